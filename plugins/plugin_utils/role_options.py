@@ -81,7 +81,8 @@ class RoleOptions:
 
     def _load(self, role: str, folder: str, name: str) -> Any:
         path = ROLES / role / folder / f"{name}.yml"
-        return self._loader.load_from_file(str(path), trusted_as_template=True) if path.exists() else {}
+        # unsafe: without a copy, which takes longer than the templates. Nothing here changes the content
+        return self._loader.load_from_file(str(path), unsafe=True, trusted_as_template=True) if path.exists() else {}
 
 
 def requested_nodes(loader: DataLoader, variables: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -53,8 +53,8 @@ class Machines:
         status = json.loads(run([str(LAB), "--name", name, "status", "--json"]).stdout)
         self.nodes: list[str] = list(status["nodes"])
         self.addresses: dict[str, str] = {node: status["nodes"][node]["addresses"][0] for node in self.nodes}
-        self.netns: str = run([str(LAB), "--name", name, "netns"]).stdout.strip()
-        self._ssh = ["ssh", "-F", status["ssh_config"]]
+        self.netns: str = status["netns"]
+        self._ssh = ["ssh", "-T", "-F", status["ssh_config"]]
 
     @property
     def manager(self) -> str:
@@ -66,7 +66,7 @@ class Machines:
 
     def shell(self, node: str, line: str, *, stdin: str | None = None, check: bool = True, timeout: float = 60) -> str:
         """Run a shell command on a node. Returns its output."""
-        return run([str(LAB), "--name", self.name, "exec", node, "--", line], stdin=stdin, check=check, timeout=timeout).stdout
+        return run([*self._ssh, node, line], stdin=stdin, check=check, timeout=timeout).stdout
 
     def send(self, node: str, folder: Path, target: str) -> None:
         """Copy the content of a local folder to a folder on the node."""
@@ -78,7 +78,7 @@ class Machines:
         target.write_bytes(self._exec(node, f"cat {path}"))
 
     def _exec(self, node: str, line: str, stdin: bytes = b"") -> bytes:
-        command = [str(LAB), "--name", self.name, "exec", node, "--", line]
+        command = [*self._ssh, node, line]
         return subprocess.run(command, input=stdin, capture_output=True, check=True, timeout=300).stdout
 
     def everywhere(self, line: str, nodes: Iterable[str] | None = None, check: bool = True) -> dict[str, str]:
@@ -147,7 +147,7 @@ class Machines:
         """The response to curl, from the controller or from a node. None if there is no response."""
         command = f"curl --silent --fail --max-time 5 {url}"
         if node:
-            done = run([str(LAB), "--name", self.name, "exec", node, "--", command], check=False)
+            done = run([*self._ssh, node, command], check=False)
         else:
             done = run(["ip", "netns", "exec", self.netns, *command.split()], check=False)
         return done.stdout.strip() if done.returncode == 0 else None

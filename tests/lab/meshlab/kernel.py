@@ -40,11 +40,26 @@ def command_line(kernel: Kernel, umid: str, uml_dir: Path, disk: str, memory: in
     ]
 
 
-def spawn(kernel: Kernel, argv: Sequence[str], console: Path) -> Process:
+def core_for(lab: str, position: int) -> int:
+    """The core for a node. The first node of a lab has the most work, so its core is the last one to get a second node.
+
+    Labs with consecutive names, such as test-1 and test-2, begin with different cores.
+    """
+    cores = sorted(os.sched_getaffinity(0))
+    first = sum(lab.encode()) % len(cores)
+    cores = cores[first:] + cores[:first]
+    return [*cores, *reversed(cores)][position % (2 * len(cores))]
+
+
+def spawn(kernel: Kernel, argv: Sequence[str], console: Path, core: int) -> Process:
     """Start ``argv``, which contains the command line of ``kernel``. Appends its output to the file ``console``.
 
     The memory of the node is in /dev/shm, not on a disk.
+
+    The node runs on one core. Each system call on a node switches between two processes of this machine, which takes twice as long
+    between two cores.
     """
+    argv = ["taskset", "--cpu-list", str(core), *argv]
     environment = {"PATH": os.environ["PATH"], "TMPDIR": "/dev/shm", "TMP": "/dev/shm", "HOME": "/root"} | kernel.environment()
     with console.open("ab") as output:
         child = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=output, stderr=output, env=environment, start_new_session=True)
@@ -66,7 +81,7 @@ def run_once(kernel: Kernel, disk: Path, work: Path, *, word: str, done: str, de
     Raises LabError with the end of the console if this does not happen within ``deadline`` seconds.
     """
     console = work / "console.log"
-    process = spawn(kernel, command_line(kernel, "seed", work / "uml", str(disk), 1500, [word]), console)
+    process = spawn(kernel, command_line(kernel, "seed", work / "uml", str(disk), 1500, [word]), console, core_for("seed", 0))
     until = time.monotonic() + deadline
     while process.runs() and time.monotonic() < until:
         time.sleep(0.2)

@@ -62,7 +62,8 @@ def boot(lab: Lab, name: str) -> None:
     disk = f"{node_folder / 'disk.cow'},{lab.images[lab.options.suite_of(name)]}"
     node_kernel = Kernel(Path(lab.kernel))
     argv = kernel.command_line(node_kernel, name, lab.folder / "uml", disk, lab.options.memory, kernel_words(lab, name))
-    process = kernel.spawn(node_kernel, [*network.inside(lab.netns), *argv], console(lab, name))
+    core = kernel.core_for(lab.name, list(lab.nodes).index(name))
+    process = kernel.spawn(node_kernel, [*network.inside(lab.netns), *argv], console(lab, name), core)
     lab.nodes[name] = Node(process=process, booted_at=time.time())
     lab.save()
 

@@ -18,6 +18,7 @@ RUN_PROGRAMS = {
     "ip": "iproute2",
     "nft": "nftables",
     "nsenter": "util-linux",
+    "taskset": "util-linux",
     "ssh": "openssh-client",
     "ssh-keygen": "openssh-client",
 }
