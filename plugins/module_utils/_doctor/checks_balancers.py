@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from .._membership.addresses import overlap
@@ -27,16 +27,17 @@ PARAMETERS: Mapping[str, tuple[str, str, str]] = {
 """Parameters with their value (moby, libnetwork/osl/sandbox_linux.go and service_linux.go), with the ID and the impact."""
 Deviation = tuple[str, tuple[Arguments, ...]]
 """What is wrong, and the commands that correct it."""
+Running = Mapping[tuple[str, str], bool]
+"""The service and the address of each running task. False during an update: the task can have stopped since the manager was read."""
 
 
 def check_balancers(cluster: Cluster) -> Iterator[Case]:
     """The load balancers of all hosts."""
-    # the manager was read before this host, and tasks that stop have the weight 0
     updating = {service["name"] for service in cluster.services if service["updating"] in IN_PROGRESS}
     running = {
-        address
+        (task["service"], address): task["service"] not in updating
         for task in cluster.tasks
-        if task["state"] == task["wanted"] == "running" and task["service"] not in updating
+        if task["state"] == task["wanted"] == "running"
         for address in task["addresses"].values()
     }
     ingress = any(network["ingress"] for network in cluster.networks)
@@ -172,8 +173,8 @@ def _connection(host: Host, network: str, settings: Document, namespace: str, st
         yield _case(host, network, "F105", seen, "it is up and in docker_gwbridge", change, impact=impact)
 
 
-def _services(host: Host, network: str, settings: Document, namespace: str, state: Document, running: Collection[str]) -> Iterator[Case]:
-    """Compare the kernel with the services that the Engine of this host knows. `running` are the addresses of running tasks."""
+def _services(host: Host, network: str, settings: Document, namespace: str, state: Document, running: Running) -> Iterator[Case]:
+    """Compare the kernel with the services that the Engine of this host knows."""
     deviations = [each for name, service in settings["services"].items() for each in _service(name, service, settings, state, running)]
     if state.get("marks") is not None and any(service["vip"] and service["tasks"] for service in settings["services"].values()):
         deviations += _translation(settings, state)
@@ -186,7 +187,7 @@ def _services(host: Host, network: str, settings: Document, namespace: str, stat
     yield _case(host, network, "F49", seen, "IPVS sends connections to the running tasks only", change, cause=cause)
 
 
-def _service(name: str, service: Document, settings: Document, state: Mapping[str, Any], running: Collection[str]) -> Iterator[Deviation]:
+def _service(name: str, service: Document, settings: Document, state: Mapping[str, Any], running: Running) -> Iterator[Deviation]:
     vip, mark, tasks = service["vip"], str(service["mark"]), service["tasks"]
     if not vip or not tasks:
         return
@@ -205,10 +206,11 @@ def _service(name: str, service: Document, settings: Document, state: Mapping[st
         return
     for address in sorted(set(tasks) - set(backends)):
         yield f"IPVS sends nothing to task {address} of {name}", (("ipvsadm", "-a", "-f", mark, "-r", address, "-m"),)
-    for address in sorted(each for each in tasks if each in running and backends.get(each) == 0):
+    for address in sorted(each for each in tasks if running.get((name, each)) and backends.get(each) == 0):
         commands = (("ipvsadm", "-d", "-f", mark, "-r", address), ("ipvsadm", "-a", "-f", mark, "-r", address, "-m"))
         yield f"IPVS sends nothing to task {address} of {name}, since its weight is 0", commands
-    for address in sorted(each for each, weight in backends.items() if each not in tasks and weight):
+    # if the Engine has lost the record of a running task (F46), the kernel is right
+    for address in sorted(each for each, weight in backends.items() if weight and each not in tasks and (name, each) not in running):
         yield f"IPVS sends connections of {name} to {address}, where no task runs", (("ipvsadm", "-d", "-f", mark, "-r", address),)
 
 

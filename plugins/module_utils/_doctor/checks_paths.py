@@ -68,7 +68,7 @@ def check_esp(cluster: Cluster) -> Iterator[Case]:
         sent: Any = host.evidence.get("esp") or {}
         for address in sent.get("to") or () if sent.get("sent") else ():
             other = cluster.by_address.get(address)
-            if other is None or not other.active or address != other.vtep:
+            if other is None or not other.active or address != other.vtep or not _tracks_connections(other):
                 continue
             received = other.evidence.get("esp") or {}
             passed = (received.get("read", 0.0) - other.skew) - (sent["sent"] - host.skew)
@@ -77,6 +77,12 @@ def check_esp(cluster: Cluster) -> Iterator[Case]:
             last = received["seen"].get(host.vtep)
             if last is None or last > passed + ESP_SECONDS:
                 yield _symptom(host, other, ESP, "ESP", f"its ESP packets do not reach {other.name}", cluster.encrypted)
+
+
+def _tracks_connections(host: Host) -> bool:
+    """Whether the kernel records ESP packets. It tracks connections only while a rule needs them, such as Docker's MASQUERADE."""
+    seen, egress = (host.evidence.get("esp") or {}).get("seen") or {}, host.firewall.get("egress") or {}
+    return bool(egress.get("translated", True)) or any(seconds < ESP_SECONDS for seconds in seen.values())
 
 
 def check_gossip(cluster: Cluster) -> Iterator[Case]:

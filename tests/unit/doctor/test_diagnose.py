@@ -655,3 +655,21 @@ def test_a_job_that_succeeded_later_has_no_finding(hosts: Hosts) -> None:
         {**task, "id": "t2", "state": "complete", "wanted": "complete", "error": ""},
     ]
     assert diagnose(hosts) == ()
+
+
+def test_the_backend_of_a_running_task_stays_if_the_engine_has_lost_its_record(hosts: Hosts) -> None:
+    hosts["node1"]["networks"]["front"]["services"]["web"]["tasks"].popitem()
+    assert [(finding.id, finding.repair) for finding in diagnose(hosts)] == [("F46", None)]
+
+
+def test_a_backend_with_the_address_of_another_service_is_stale(hosts: Hosts) -> None:
+    services = hosts["node1"]["networks"]["front"]["services"]
+    balancer(hosts, "node1", "front")["ipvs"][str(services["web"]["mark"])][min(services["agent"]["tasks"])] = 1
+    assert [finding.id for finding in diagnose(hosts)] == ["F49"]
+
+
+def test_a_host_without_nat_rules_does_not_show_whether_esp_arrives(hosts: Hosts) -> None:
+    hosts["node2"]["esp"].update(seen={}, read=max(each["esp"]["read"] for each in hosts.values()))
+    assert [finding.id for finding in diagnose(hosts)] == ["F04"]
+    hosts["node2"]["firewall"]["egress"]["translated"] = False
+    assert [finding.id for finding in diagnose(hosts)] == ["F61"]
