@@ -37,6 +37,17 @@ SERVICE = "--name everywhere --mode global --network front --network back --publ
 """A service with a task on each node, so that each fault has the same effect on any lab."""
 SETTLE, NAME_WITHIN, RECOVER_WITHIN = 8.0, 75.0, 150.0
 """Seconds until the first diagnosis, until a fault must be named, and until the swarm must have recovered."""
+PAUSE = 5.0
+"""Seconds between two diagnoses, in which the nodes have the CPU."""
+HEALTHY, HEALTHY_FOR = "healthy", 45.0
+"""The first word in the names of events that are no fault, and the seconds during which `doctor` must find nothing."""
+PAIRS = (
+    "F04-esp-blocked+F49-ipvs-flushed",
+    "F07-card-with-smaller-mtu+F111-image-missing",
+    "F28-host-does-not-forward+F106-missing-neighbor",
+    "F102-docker-stopped+F29-ipvs-without-conntrack",
+)
+"""The faults that a complete run also injects at the same time."""
 Finding = Mapping[str, Any]
 
 
@@ -74,14 +85,14 @@ def read_faults(text: str) -> dict[str, Fault]:
 
 
 def select(faults: Mapping[str, Fault], words: Iterable[str]) -> list[Fault]:
-    """The faults with these names or IDs, or all faults without `words`. `A+B` injects both at once."""
+    """The faults with these names or IDs. `A+B` injects both at once."""
     selected: list[Fault] = []
     for word in words:
         parts = [[each for name, each in faults.items() if part in (name, name.partition("-")[0])] for part in word.split("+")]
         if not all(parts):
             raise SystemExit(f"{word}: there is no such fault. The names are in {(FAULTS / 'faults.yml').relative_to(CHECKOUT)}.")
         selected += parts[0] if len(parts) == 1 else [together([found[0] for found in parts])]
-    return selected or list(faults.values())
+    return selected
 
 
 def together(faults: Sequence[Fault]) -> Fault:
@@ -97,6 +108,8 @@ def together(faults: Sequence[Fault]) -> Fault:
 def judge(fault: Fault, findings: Sequence[Finding]) -> tuple[str, tuple[str, ...]]:
     """Whether the findings name the fault (first, named or missed), and the IDs of the false ones."""
     found = [str(finding["id"]) for finding in findings]
+    if fault.name.startswith(HEALTHY):
+        return "-", tuple(found)
     correct = {identity for ids in fault.ids for identity in ids}
     false = tuple(identity for identity in found if identity not in correct)
     if not all(set(ids).intersection(found) for ids in fault.ids):
@@ -106,9 +119,10 @@ def judge(fault: Fault, findings: Sequence[Finding]) -> tuple[str, tuple[str, ..
 
 def totals(outcomes: Sequence[Outcome]) -> str:
     """The last line."""
-    named = sum(each.named != "missed" for each in outcomes)
+    faults = [each for each in outcomes if not each.name.startswith(HEALTHY)]
+    named = sum(each.named != "missed" for each in faults)
     mended = sum(each.mended == "mended" for each in outcomes)
-    return f"injected {len(outcomes)} named {named} mended {mended} false {sum(len(each.false) for each in outcomes)}"
+    return f"injected {len(faults)} named {named} mended {mended} false {sum(len(each.false) for each in outcomes)}"
 
 
 class Record:
@@ -160,6 +174,7 @@ class Swarm:
         self.ssh_config = folder / "ssh_config_faults"
         self.ssh_config.write_text(config.replace(f"{folder}/ssh/", f"{folder}/ssh/second-"), encoding="utf-8")
         self.environment = {**os.environ, "LAB_NAME": LAB_NAME, "LAB_SSH_CONFIG": str(self.ssh_config), "ANSIBLE_NOCOLOR": "1"}
+        self.environment.update(ANSIBLE_CALLBACK_PLUGINS=str(CHECKOUT / "tests" / "integration" / "callback"))
         self.connection = f"ansible_ssh_common_args='-F {self.ssh_config} -o ControlPath={folder}/faults-%h'"
         self.log = RESULTS / "log.txt"
         # in the folder of the lab, since a new lab has no fault
@@ -207,6 +222,7 @@ class Swarm:
         while self.diagnose():
             if time.monotonic() > until:
                 return False
+            time.sleep(PAUSE)
         return True
 
     def prepare(self) -> None:
@@ -226,6 +242,24 @@ def undo(swarm: Swarm, fault: Fault) -> str:
     return "undone by a restart of Docker" if swarm.recovers() else "NOT UNDONE"
 
 
+def watch(swarm: Swarm) -> list[Finding]:
+    """The first findings of repeated diagnoses. A healthy swarm has none."""
+    until = time.monotonic() + HEALTHY_FOR
+    while True:
+        findings = swarm.diagnose()
+        if findings or time.monotonic() > until:
+            return findings
+
+
+def search(swarm: Swarm, fault: Fault, until: float) -> list[Finding]:
+    """The findings of the first diagnosis that names the fault, or of the last one."""
+    while True:
+        findings = swarm.diagnose()
+        if judge(fault, findings)[0] != "missed" or time.monotonic() > until:
+            return findings
+        time.sleep(PAUSE)
+
+
 def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
     """Inject a fault, diagnose and repair it, and undo it."""
     swarm.injected.write_text(fault.name, encoding="utf-8")
@@ -236,11 +270,8 @@ def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
         if swarm.shell(fault.inject, "-e"):
             problem = "not injected"
         time.sleep(SETTLE)
-        while True:
-            findings = swarm.diagnose()
-            named, false = judge(fault, findings)
-            if named != "missed" or time.monotonic() - began > NAME_WITHIN:
-                break
+        findings = watch(swarm) if fault.name.startswith(HEALTHY) else search(swarm, fault, began + NAME_WITHIN)
+        named, false = judge(fault, findings)
         if mend and any(finding["repair"] for finding in findings):
             mended = "mended" if swarm.playbook("mend") == 0 else "not mended"
     finally:
@@ -262,7 +293,7 @@ def main(arguments: Sequence[str]) -> int:
         for fault in select(faults, [swarm.injected.read_text(encoding="utf-8")]):
             print(f"Undoing {fault.name} of an interrupted run: {undo(swarm, fault) or 'done'}", flush=True)
         swarm.injected.unlink()
-    selected = select(faults, words)
+    selected = select(faults, words or [*faults, *PAIRS])
     record = Record(RESULTS.parent / version([f"tests/faults/{path.name}" for path in FAULTS.iterdir()]))
     outcomes = [] if words else record.outcomes()
     for outcome in outcomes:

@@ -6,6 +6,31 @@
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
 
+# --- events that are no fault: `doctor` must find nothing ---
+
+healthy-fresh:
+  inject: on node1 wait_for all_tasks_run
+  undo: "true"
+
+healthy-after-a-rolling-update:
+  inject: on node1 docker service update --quiet --force everywhere
+  undo: "true"
+
+healthy-after-a-restart-of-a-node:
+  inject: |
+    on node3 "systemctl stop docker.socket docker; sync"
+    lab fault kill node3
+    lab fault start node3
+    on node3 'wait_for has_container'
+    on node1 wait_for all_tasks_run
+  undo: lab fault start node3
+
+healthy-during-a-key-rotation:
+  inject: |
+    on node1 "rotate_keys_every 30; wait_for has_container; wait_for all_tasks_run"
+    on node2 'ip xfrm policy >$saved/policies; rotated() { ! ip xfrm policy | cmp -s $saved/policies; }; wait_for rotated'
+  undo: on node1 "umount --lazy /usr/sbin/dockerd; rm /var/tmp/dockerd; systemctl restart docker; wait_for has_container; wait_for all_tasks_run"
+
 # --- the network between the nodes ---
 
 F01-gossip-port-blocked:
@@ -68,7 +93,8 @@ F08-gwbridge-with-larger-mtu:
 
 F10-advertises-another-interface:
   inject: |
-    on node3 leave
+    # without a restart, Docker can fail to create its ingress sandbox again, which is another fault (F54)
+    on node3 "leave; systemctl restart docker"
     forget node3
     join node3 10.97.1.13
   undo: |
@@ -676,8 +702,18 @@ F81-macvlan-with-duplicate-addresses:
     for node in node2 node3; do on $node remove_network lan-config; done
 
 F82-two-networks-with-one-name:
-  inject: on node1 "docker network create front || DOCKER_API_VERSION=1.43 docker network create front"
-  undo: on node1 'docker network ls -q --filter name=^front$ --filter driver=bridge | xargs -r docker network rm'
+  # Since Engine 25, a manager refuses a name that it knows. It does not know the local networks of a worker.
+  inject: |
+    on node2 "docker network create twin; open_manager_port"
+    on node3 open_manager_port
+    on node1 docker network create -d overlay twin
+    promote node2
+    promote node3
+  undo: |
+    on node1 remove_network twin
+    demote node3
+    demote node2
+    on node2 remove_network twin
 
 F21-no-route-to-the-bridge:
   inject: on node2 'ip route delete $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" docker_gwbridge) dev docker_gwbridge'

@@ -98,3 +98,34 @@ remove_network() {
         docker network rm "$1" || sleep 1
     done
 }
+
+# wait_for COMMAND: repeat a command until it succeeds, for at most two minutes
+wait_for() {
+    local until=$((SECONDS + 120))
+    until "$@"; do
+        ((SECONDS < until)) || return 1
+        sleep 2
+    done
+}
+
+# has_container: whether the container of "everywhere" runs on this node
+has_container() {
+    [ -n "$(container)" ]
+}
+
+# all_tasks_run: whether each service runs exactly its tasks
+all_tasks_run() {
+    docker service ls --format '{{.Replicas}}' | awk -F '[/ ]' '$1 != $2 { differs = 1 } END { exit differs || !NR }'
+}
+
+# rotate_keys_every SECONDS: restart this manager with a copy of dockerd that rotates the keys for gossip and IPsec more often.
+# Docker has no option for it: the 12 hours are a constant (swarmkit, manager/keymanager/keymanager.go).
+rotate_keys_every() {
+    python3 -c '
+import sys
+old, new = ((seconds * 10**9).to_bytes(8, "little") for seconds in (12 * 3600, int(sys.argv[1])))
+sys.stdout.buffer.write(sys.stdin.buffer.read().replace(old, new))' "$1" </usr/sbin/dockerd >/var/tmp/dockerd
+    chmod +x /var/tmp/dockerd
+    mount --bind /var/tmp/dockerd /usr/sbin/dockerd
+    systemctl restart docker
+}

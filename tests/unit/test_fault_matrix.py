@@ -61,7 +61,7 @@ def test_two_faults_at_once_need_a_finding_each_and_are_undone_in_reverse() -> N
 
 def test_faults_are_selected_by_id_or_name() -> None:
     faults = {ONE.name: ONE, TWO.name: TWO}
-    assert select(faults, []) == [ONE, TWO]
+    assert [len(pair.ids) for pair in select(ALL, fault_matrix.PAIRS)] == [2] * len(fault_matrix.PAIRS)
     assert select(faults, ["F28", "F01-port-blocked"]) == [TWO, ONE]
     with pytest.raises(SystemExit, match="F99: there is no such fault"):
         select(faults, ["F99"])
@@ -74,6 +74,11 @@ def test_the_last_line_has_the_totals() -> None:
         Outcome("F03", "named", "not mended", ()),
     ]
     assert totals(outcomes) == "injected 3 named 2 mended 1 false 2"
+
+
+def test_each_finding_on_a_healthy_swarm_is_false() -> None:
+    named, false = judge(ALL["healthy-fresh"], findings("F49"))
+    assert totals([Outcome("healthy-fresh", named, "-", false)]) == "injected 0 named 0 mended 0 false 1"
 
 
 class Failing(fault_matrix.Swarm):
