@@ -47,6 +47,18 @@
       register: site_host_plan
       tags: [always]
 
+    - name: Test the ports of hosts that will join
+      ansible.builtin.include_role:
+        name: meshwork.swarm.preflight
+        tasks_from: hosts
+        apply:
+          tags: [cluster, preflight]
+      when:
+        - live_manager_view.new_hosts | length > 0
+        # the addresses and networks must be valid
+        - ansible_play_hosts | map('extract', hostvars, ['site_host_plan', 'mistakes']) | select | list | length == 0
+      tags: [cluster, preflight]
+
     - name: Show the plan
       meshwork.swarm.site_plan:
         path: "{{ site_plan_path | default(omit) }}"

@@ -16,9 +16,12 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.filter.local_network_problems import local_network_problems
 from ansible_collections.meshwork.swarm.plugins.filter.swarm_states import swarm_states
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.preflight import site_messages
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.nodes import plan_listed_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import SitePlan, plan_demotion, plan_membership, plan_site
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.table import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.preflight import REGISTERED, check_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.role_options import RoleOptions, requested_nodes
 
 VARIABLE = "site_host_plan"
@@ -60,7 +63,7 @@ class ActionModule(ActionBase):
         problems = [*failures(variables), *(mistake for result in results.values() for mistake in result["mistakes"])]
         first = next(iter(results.values()))
         problems += missing_hosts(first["roles"], options, variables)
-        warnings: list[str] = []
+        unfit, warnings = preflight(options, variables)
         if "cluster" in first["roles"]:
             states = compare_members(results, options, variables)
             problems += states["problems"]
@@ -80,14 +83,24 @@ class ActionModule(ActionBase):
                 plans[next(iter(results))]["nodes"] = plan_listed_nodes(requested_nodes(self._loader, variables), listed)
         # with a mistake in a variable, its networks can be incomplete
         problems = problems or compare_local_networks(results, options, variables)
-        return plan_site(plans, problems, warnings)
+        return plan_site(plans, [*problems, *unfit], warnings)
 
 
 def failures(variables: Mapping[str, Any]) -> list[str]:
     """The errors of hosts that answered, but could not be planned. Without them, the plan would not be the one of the whole site."""
     lost = [host for host in variables["ansible_play_hosts_all"] if host not in variables["ansible_play_hosts"]]
-    results = {host: variables["hostvars"][host].get(VARIABLE) or {} for host in lost}
-    return [f"{host}: {result['msg']}" for host, result in results.items() if result.get("failed") and not result.get("unreachable")]
+    results = [(host, variables["hostvars"][host].get(name) or {}) for host in lost for name in (VARIABLE, *REGISTERED)]
+    return [f"{host}: {result['msg']}" for host, result in results if result.get("failed") and not result.get("unreachable")]
+
+
+def preflight(options: RoleOptions, variables: Mapping[str, Any]) -> tuple[list[str], list[str]]:
+    """The problems and warnings of the role `preflight`, if the run has tested new hosts."""
+    if not any(name in variables for name in REGISTERED):
+        return [], []
+    try:
+        return site_messages(check_hosts(options.module("preflight", "main", "preflight"), variables))
+    except SwarmError as error:
+        return [str(error)], []
 
 
 def missing_hosts(roles: Sequence[str], options: RoleOptions, variables: Mapping[str, Any]) -> list[str]:

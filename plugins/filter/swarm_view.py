@@ -61,6 +61,7 @@ _value:
   description:
     - C(managers) has the names of the live managers of the swarm. Those in the play come first.
     - C(all_managers) has the names of all live managers, including those of other swarms.
+    - C(new_hosts) has the hosts of the play that are in no swarm.
     - C(hidden) has the nodes that are up, but not in the play.
     - C(unlisted) has the addresses of managers that are not in the inventory.
     - C(errors) has the errors of hosts that could not be read.
@@ -93,6 +94,7 @@ def swarm_view(
     return {
         "managers": list(view.live),
         "all_managers": [host.name for host in view.hosts if host.membership.live_manager],
+        "new_hosts": view.new_hosts,
         "hidden": view.hidden,
         "unlisted": view.unlisted,
         "errors": [f"{name}: {error}" for name, error in view.errors.items()],

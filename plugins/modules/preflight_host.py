@@ -13,20 +13,62 @@ short_description: Read what a host has before it joins a swarm, and send test p
 version_added: 1.0.0
 description:
   - Reads the kernel, the addresses, the clock and the installed Docker of this host. Docker can be missing.
-  - Sends packets to the ports of the swarm on each other host, where M(meshwork.swarm.preflight_listener) waits for them.
+  - Sends packets to the ports of the swarm on each other host, and captures their packets. It listens on no port.
+  - It must run on all hosts at the same time. With more hosts than forks, use C(async) and C(poll=0).
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine.reading
-  - meshwork.swarm.preflight
 options:
+  own:
+    description: The name of this host in O(peers).
+    type: str
+    required: true
+  peers:
+    description: All hosts of the swarm, as the filter P(meshwork.swarm.preflight_peers#filter) returns them.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      name:
+        description: The name in the inventory.
+        type: str
+        required: true
+      address:
+        description: The address for the management of the swarm, and for the communication between the nodes.
+        type: str
+        required: true
+      data_path:
+        description: The address for the traffic of containers.
+        type: str
+        required: true
+      manager:
+        description: Whether the host is a manager, or becomes one.
+        type: bool
+        required: true
+      member:
+        description: Whether the host is already in a swarm. Two members send no test packets to each other.
+        type: bool
+        required: true
+  data_path_port:
+    description: The UDP port of the overlay networks.
+    type: int
+    default: 4789
+  encrypted:
+    description: Whether the swarm has encrypted networks, which need IPsec.
+    type: bool
+    default: false
+  seconds:
+    description: How long the module waits for a host that sends nothing.
+    type: int
+    default: 60
   reference_clock:
     description: The current time of another clock in seconds since 1970, such as C({{ now().timestamp() }}) for the controller.
     type: float
 notes:
   - The module must run as root.
 seealso:
-  - module: meshwork.swarm.preflight_listener
+  - module: meshwork.swarm.preflight
 """
 
 EXAMPLES = r"""
@@ -48,7 +90,7 @@ facts:
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.peers import peer_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read_requirements import read_requirements
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.send_test_packets import send_to_all
+from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.send_test_packets import exchange_packets
 
 
 def main() -> None:
@@ -59,12 +101,13 @@ def main() -> None:
             "peers": {"type": "list", "elements": "dict", "required": True, "options": peer_options()},
             "data_path_port": {"type": "int", "default": 4789},
             "encrypted": {"type": "bool", "default": False},
+            "seconds": {"type": "int", "default": 60},
             "reference_clock": {"type": "float"},
         },
         supports_check_mode=True,
     )
-    # the packets first, while the other hosts wait for them
-    run_reading(module, lambda module: {"facts": {"sent": send_to_all(module.params), **read_requirements(module.params)}})
+    # the clock first, since the wait for the other hosts would count as a difference
+    run_reading(module, lambda module: {"facts": {**read_requirements(module.params), **exchange_packets(module.params)}})
 
 
 if __name__ == "__main__":

@@ -122,6 +122,8 @@ def measure(size: int) -> Json:
     variables = objects(size)
     write_variables(variables)
     new_lab = f"{LAB} down && {LAB} up --nodes 3 && {LAB} inventory --managers 1 > {INVENTORY}/hosts.yml"
+    # real hosts compile the modules on each run
+    new_lab += "".join(f" && {LAB} exec node{number} -- rm /usr/lib/python3/dist-packages/meshlab_bytecode.pth" for number in (1, 2, 3))
     all_running = f"""until [ "$({REPLICAS} | grep -cx 1/1)" = {size} ]; do sleep 0.5; done"""
     results = {}
     for tool in tools(variables):

@@ -51,10 +51,17 @@ def test_E1_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines,
     cluster.shell(node, "docker swarm leave")
     try:
         cluster.shell(node, "iptables -w -t raw -I OUTPUT -p esp -j DROP")
-        done = ansible.playbook("preflight.yml")
+        # with one fork, the hosts start one after the other, in the background
+        done = ansible.playbook("preflight.yml", "--forks", "1")
+        site = ansible.playbook("site.yml")
+        state = cluster.membership()[node]
+        ignored = ansible.playbook("site.yml", "--check", "-e", "{preflight_ignore: [PortReachable]}")
     finally:
         cluster.shell(node, "iptables -w -t raw -D OUTPUT -p esp -j DROP", check=False)
         cluster.shell(node, f"docker swarm join --token {token} {cluster.addresses[cluster.manager]}")
         cluster.shell(cluster.manager, f"docker node rm --force {old}")
     assert done.returncode
     assert f"esp between {node} and all other hosts" in done.output
+    assert site.refused().startswith(f"PortReachable: esp between {node} and all other hosts: packets are lost")
+    assert state == "inactive"
+    assert ignored.succeeded().planned("cluster") == ["join the swarm as a worker"]

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from .._core.errors import SwarmError
 from .._host.model import FEATURES
 from .._membership.addresses import overlap
 from .._networks.address_plan import collect_host_addresses
@@ -319,7 +320,10 @@ IN_SWARM = "not tested, since all hosts are in the swarm: run the playbook docto
 
 
 def run_checks(preflight: Preflight, ignored: Sequence[str] = ()) -> tuple[Result, ...]:
-    """The results of all checks. Those in `ignored` stop no run."""
+    """The results of all checks. Those in `ignored` stop no run. Raises SwarmError if no check has one of these names."""
+    unknown = sorted(set(ignored) - CHECKS.keys())
+    if unknown:
+        raise SwarmError(f"preflight_ignore: {', '.join(unknown)} is not the name of a check. Use {', '.join(CHECKS)}.")
     members = all(peer.member for peer in preflight.peers)
     return tuple(
         Result(name, tuple(check(preflight)), IN_SWARM if members and name in BETWEEN_HOSTS else passed, name in ignored)
@@ -327,6 +331,15 @@ def run_checks(preflight: Preflight, ignored: Sequence[str] = ()) -> tuple[Resul
     )
 
 
-def unknown_names(ignored: Sequence[str]) -> list[str]:
-    """Names in the option that no check has."""
-    return sorted(set(ignored) - CHECKS.keys())
+STOP_THE_SITE = ("AddressAssigned", "PortReachable")
+WARN_THE_SITE = ("PathMTU", "EngineVersions", "EngineVulnerable", "HostUnique", "DiskSpace")
+"""These stop no run of `site`: it can upgrade Docker, and an existing network can have an MTU that is not in the inventory."""
+
+
+def site_messages(results: Sequence[Result]) -> tuple[list[str], list[str]]:
+    """The problems and the warnings for the plan of the site. The plans of the roles report what the other checks find."""
+    found = [(result, f"{result.name}: {each.text}. {each.fix}.") for result in results if not result.ignored for each in result.problems]
+    return (
+        [f"{text} To continue anyway, add {result.name} to preflight_ignore." for result, text in found if result.name in STOP_THE_SITE],
+        [text for result, text in found if result.name in WARN_THE_SITE],
+    )

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Waits for the test packets of the other hosts.
+"""Captures the test packets of the other hosts.
 
 It captures packets at the network card, before the firewall of the host, which the role firewall opens later. So no program must listen on
 the ports, and a port that is in use is no problem.
@@ -10,12 +10,10 @@ the ports, and a port that is in use is no problem.
 
 from __future__ import annotations
 
-import select
 import socket
 import struct
-import time
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Collection, Sequence
+from contextlib import suppress
 
 from .._core.errors import SwarmError
 from .._probe.packets import ETH_P_IP
@@ -30,42 +28,13 @@ from .._probe.read_capture import (
     Instruction,
     attach_filter,
 )
-from .peers import ESP, expected, read_peers
+from .peers import ESP
 
 LENGTH = 64
 """Bytes of a packet that are read: the headers of IPv4 and of UDP or TCP."""
-LARGE_SECONDS, LAST_SECONDS = 1.0, 8.0
-"""How long a large packet can follow the last missing port, and the packets for some ports those for the others."""
+SO_RCVBUFFORCE, BUFFER_FOR_A_HOST = 33, 64 * 1024
+LOAD_WORD, LONGEST_JUMP = 0x20, 255
 TCP, UDP = socket.IPPROTO_TCP, socket.IPPROTO_UDP
-
-
-def wait_for_packets(params: Mapping[str, Any]) -> dict[str, dict[str, int]]:
-    """The size of the largest packet for each port, by the source address.
-
-    Ends after packets for all ports have arrived, and at the latest after `seconds`. Raises SwarmError without root.
-    """
-    peers, port = read_peers(params["peers"]), int(params["data_path_port"])
-    own = next(peer for peer in peers if peer.name == params["own"])
-    missing = {
-        (source, name)
-        for peer in peers
-        if peer is not own
-        for name, (source, _destination) in expected(peer, own, port, params["encrypted"]).items()
-    }
-    arrived: dict[str, dict[str, int]] = {}
-    until = time.monotonic() + (float(params["seconds"]) if missing else 0.0)
-    with _open(sorted({2377, 7946, port})) as capture:
-        while select.select([capture], [], [], max(0.0, until - time.monotonic()))[0]:
-            found = parse(capture.recv(LENGTH))
-            if found is not None:
-                source, name, size = found
-                sizes = arrived.setdefault(source, {})
-                sizes[name] = max(size, sizes.get(name, 0))
-                missing.discard((source, name))
-                if {each for each, _port in missing} <= arrived.keys():
-                    # a host sends all its packets within seconds
-                    until = min(until, time.monotonic() + (LAST_SECONDS if missing else LARGE_SECONDS))
-    return arrived
 
 
 def parse(packet: bytes) -> tuple[str, str, int] | None:
@@ -81,14 +50,26 @@ def parse(packet: bytes) -> tuple[str, str, int] | None:
     return source, f"{struct.unpack_from('!H', packet, header + 2)[0]}/{'tcp' if protocol == TCP else 'udp'}", size
 
 
-def _open(ports: Sequence[int]) -> socket.socket:
-    """A capture on all interfaces."""
+def open_capture(sources: Collection[str], ports: Sequence[int]) -> socket.socket:
+    """A capture on all interfaces, of ESP and of these ports. Raises SwarmError without root."""
     try:
         opened = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(ETH_P_IP))
     except PermissionError:
         raise SwarmError("Only root can capture packets. Run the task with `become: true`.") from None
-    attach_filter(opened, program(ports))
+    # The default is too small for the packets of a hundred hosts. Root in a container cannot change it.
+    with suppress(PermissionError):
+        opened.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, BUFFER_FOR_A_HOST * (len(sources) + 1))
+    attach_filter(opened, (*_from(sources), *program(ports)))
     return opened
+
+
+def _from(sources: Collection[str]) -> tuple[Instruction, ...]:
+    """The start of a filter that rejects other sources. On a node, the traffic of the other nodes would fill the buffer of the capture."""
+    if len(sources) > LONGEST_JUMP:
+        return ()
+    numbers = (int.from_bytes(socket.inet_aton(source), "big") for source in sources)
+    jumps = ((JUMP_EQUAL, len(sources) - position, 0, number) for position, number in enumerate(numbers))
+    return ((LOAD_WORD, 0, 0, 12), *jumps, (RETURN, 0, 0, 0))
 
 
 def program(ports: Sequence[int]) -> tuple[Instruction, ...]:

@@ -2,86 +2,93 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Sends the test packets of one host to all others."""
+"""Exchanges test packets with all other hosts."""
 
 from __future__ import annotations
 
 import errno
 import os
+import select
 import socket
 import struct
 import time
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from typing import Any
 
-from .._kernel.namespaces import Namespace
-from .._probe.send_loop import RequestLoop
-from .._probe.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE, TcpConnection
+from .._probe.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
 from .peers import DENIED, ESP, GOSSIP_UDP, expected, read_peers
-from .send_packets import CONNECT_SECONDS, IP_MTU, UNUSED_SPI, NoListener
+from .read_arrivals import LENGTH, open_capture, parse
+from .send_packets import GOSSIP, IP_MTU, MANAGEMENT, UNUSED_SPI
 
-ALL_SECONDS = 60.0
+ROUND_SECONDS = 0.5
+LAST_ROUNDS, ROUNDS_WITH_LOSS = 2, 8
+"""The rounds after the first packet of the last host: if the packets for all ports have arrived, and otherwise."""
 HEADERS = 28
 """IPv4 and UDP."""
 VXLAN = struct.pack("!BxxxI", 0x08, 0xFFFFFF00)
 """A VXLAN header with the last VNI, which Docker does not use."""
-Sent = dict[str, dict[str, Any]]
 
 
-def send_to_all(params: Mapping[str, Any]) -> Sent:
-    """The error of each port by the name of the peer ("" if the packet was sent), and the MTU of the way to the peer.
+def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Send to all hosts, and capture their packets, for at most `seconds`. Raises SwarmError without root.
 
-    A refused connection is no error, since the packets arrive. UDP and ESP packets are sent twice, because one can be lost.
+    The hosts start at different times. Each one captures before it sends, so its first packet shows that it gets the next round.
+    `sent` has the error of each port ("" for none) and the MTU of the route, by the name of the peer. `arrived` has the size of the
+    largest packet for each port, by the source address.
     """
     peers, port = read_peers(params["peers"]), int(params["data_path_port"])
     own = next(peer for peer in peers if peer.name == params["own"])
-    targets = {peer.name: expected(own, peer, port, params["encrypted"]) for peer in peers if peer is not own}
-    found: Sent = {name: {} for name in targets}
-    packets = [(name, each, address) for name, ports in targets.items() for each, (_source, address) in ports.items()]
-    for _round in range(2):
-        for name, each, address in packets:
-            if not each.endswith("/tcp"):
-                found[name].update(_send(address, each))
-        if _round == 0:
-            found = {name: {**found[name], **dict(answers)} for name, answers in _connect(packets)}
-    return found
+    others = [peer for peer in peers if peer is not own]
+    outgoing = [(peer.name, name, pair) for peer in others for name, pair in expected(own, peer, port, params["encrypted"]).items()]
+    missing = {(pair[0], name): peer for peer in others for name, pair in expected(peer, own, port, params["encrypted"]).items()}
+    silent = set(missing.values())
+    sent: dict[str, dict[str, Any]] = {peer.name: {} for peer in others}
+    arrived: dict[str, dict[str, int]] = {}
+    rounds, until = 0, time.monotonic() + float(params["seconds"])
+    with open_capture({source for source, _name in missing}, sorted({MANAGEMENT, GOSSIP, port})) as capture:
+        while outgoing and rounds < (ROUNDS_WITH_LOSS if missing else LAST_ROUNDS) and time.monotonic() < until:
+            rounds += not silent
+            for host, name, pair in outgoing:
+                sent[host].update(_send(name, *pair))
+            for source, name, size in _captured(capture):
+                sizes = arrived.setdefault(source, {})
+                sizes[name] = max(size, sizes.get(name, 0))
+                if (source, name) in missing:
+                    silent.discard(missing.pop((source, name)))
+    return {"sent": sent, "arrived": arrived}
 
 
-def _connect(packets: list[tuple[str, str, str]]) -> Iterator[tuple[str, list[tuple[str, str]]]]:
-    """The error of each TCP port by the name of the peer."""
-    namespace = Namespace()
-    connections = {
-        (name, each): TcpConnection(namespace, address, int(each.partition("/")[0]), CONNECT_SECONDS)
-        for name, each, address in packets
-        if each.endswith("/tcp")
-    }
-    loop = RequestLoop(NoListener())
-    try:
-        loop.run(connections.values(), time.monotonic() + ALL_SECONDS)
-    finally:
-        loop.close()
-        namespace.close()
-    for peer in dict.fromkeys(name for name, _port, _address in packets):
-        yield peer, [(each, connection.answer.outcome) for (name, each), connection in connections.items() if name == peer]
+def _captured(capture: socket.socket) -> Iterator[tuple[str, str, int]]:
+    """The source address, the port and the size of each packet of one round."""
+    until = time.monotonic() + ROUND_SECONDS
+    while (left := until - time.monotonic()) > 0 and select.select([capture], [], [], left)[0]:
+        found = parse(capture.recv(LENGTH))
+        if found is not None:
+            yield found
 
 
-def _send(address: str, port: str) -> dict[str, Any]:
-    """Send a small packet, and over the data path before it one that is as large as the interface allows."""
+def _send(port: str, source: str, address: str) -> dict[str, Any]:
+    """Send a small packet, and over the data path before it one that is as large as the interface allows. Waits for no answer."""
     found: dict[str, Any] = {port: ""}
+    number, _slash, protocol = port.partition("/")
+    kind = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}.get(protocol, socket.SOCK_RAW)
     try:
-        if port == ESP:
-            with socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_ESP) as sender:
-                sender.sendto(struct.pack("!II", UNUSED_SPI, 1) + os.urandom(32), (address, 0))
-            return found
-        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sender:
-            sender.setsockopt(socket.IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_PROBE)
-            sender.connect((address, int(port.partition("/")[0])))
-            if port != GOSSIP_UDP:
-                found["mtu"] = sender.getsockopt(socket.IPPROTO_IP, IP_MTU)
-                sender.send(VXLAN + bytes(found["mtu"] - HEADERS - len(VXLAN)))
-            sender.send(VXLAN + bytes(16))
-    except ConnectionRefusedError:
-        # no program listens, so the packets arrive
+        with socket.socket(socket.AF_INET, kind | socket.SOCK_NONBLOCK, socket.IPPROTO_ESP if port == ESP else 0) as sender:
+            # the check AddressAssigned reports an address that the host does not have
+            with suppress(OSError):
+                sender.bind((source, 0))
+            sender.connect((address, 0 if port == ESP else int(number)))
+            if port == ESP:
+                sender.send(struct.pack("!II", UNUSED_SPI, 1) + os.urandom(32))
+            elif protocol == "udp":
+                sender.setsockopt(socket.IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_PROBE)
+                if port != GOSSIP_UDP:
+                    found["mtu"] = sender.getsockopt(socket.IPPROTO_IP, IP_MTU)
+                    sender.send(VXLAN + bytes(found["mtu"] - HEADERS - len(VXLAN)))
+                sender.send(VXLAN + bytes(16))
+    except (BlockingIOError, ConnectionRefusedError):
+        # the first packet of TCP was sent, or the other host has answered that no program listens
         return found
     except OSError as error:
         found[port] = DENIED if error.errno == errno.EPERM else os.strerror(error.errno or 0)

@@ -4,5 +4,5 @@
 
 ---
 preflight_ignore: []
-preflight_data_path_port: "{{ (swarm_settings | default({}, true)).data_path_port | default(4789) }}"
+preflight_data_path_port: "{{ __preflight_swarms_port or (swarm_settings | default({}, true)).data_path_port | default(4789) }}"
 preflight_seconds: "{{ 30 + 2 * ansible_play_hosts | length }}"

@@ -16,7 +16,7 @@ argument_specs:
         elements: str
         default: []
       preflight_data_path_port:
-        description: The UDP port of the overlay networks. Default is C(data_path_port) in C(swarm_settings), else 4789.
+        description: The UDP port of the overlay networks. Default is the port of the swarm, else C(data_path_port) in C(swarm_settings), else 4789.
         type: int
       preflight_seconds:
         description: How long each host waits for the packets of the others. Default is 30, and 2 more for each host.

@@ -9,42 +9,8 @@
     tasks_from: before_install
   when: live_manager_view is not defined
 
-- name: Use the system's Python on hosts without the Python of the inventory
-  ansible.builtin.set_fact:
-    ansible_python_interpreter: "{{ live_manager_python }}"
-  when: live_manager_python is defined
-
-- name: Wait for the test packets of the other hosts
-  meshwork.swarm.preflight_listener:
-    own: "{{ inventory_hostname }}"
-    peers: "{{ __preflight_peers }}"
-    data_path_port: "{{ preflight_data_path_port }}"
-    encrypted: "{{ __preflight_encrypted }}"
-    seconds: "{{ preflight_seconds }}"
-  async: "{{ preflight_seconds | int + 30 }}"
-  poll: 0
-  register: preflight_job
-  changed_when: false
-  # Ansible has no background tasks in check mode. This one only reads.
-  check_mode: false
-
-- name: Read each host, and send test packets to the others
-  meshwork.swarm.preflight_host:
-    own: "{{ inventory_hostname }}"
-    peers: "{{ __preflight_peers }}"
-    data_path_port: "{{ preflight_data_path_port }}"
-    encrypted: "{{ __preflight_encrypted }}"
-    reference_clock: "{{ now().timestamp() }}"
-  register: preflight_host
-
-- name: Collect the packets that arrived
-  ansible.builtin.async_status:
-    jid: "{{ preflight_job.ansible_job_id }}"
-  register: preflight_arrivals
-  until: preflight_arrivals is finished
-  retries: "{{ preflight_seconds | int }}"
-  delay: 3
-  check_mode: false
+- name: Read each host, and test the ports between the hosts
+  ansible.builtin.import_tasks: hosts.yml
 
 - name: Show the results of all checks
   meshwork.swarm.preflight:

@@ -14,3 +14,11 @@ __preflight_networks: >-
     + swarm_stacks | default([], true) | meshwork.swarm.stack_networks
   }}
 __preflight_encrypted: "{{ __preflight_networks | selectattr('encrypted', 'defined') | selectattr('encrypted') | list | length > 0 }}"
+# The Python of the inventory can be missing until the role engine has created its virtual environment.
+__preflight_python: >-
+  {{
+    live_manager_python | default(hostvars[inventory_hostname].ansible_python_interpreter)
+    | default(ansible_facts.discovered_interpreter_python) | default('/usr/bin/python3')
+  }}
+# The port of the running swarm, which cannot change. 0 without a live manager.
+__preflight_swarms_port: "{{ hostvars[live_manager_host].live_manager_info.membership.data_path_port if live_manager_host | default('') else 0 }}"

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.peers import DENIED, Peer, expected, list_peers
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.preflight import CHECKS, Preflight, run_checks
+from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.preflight import CHECKS, Preflight, run_checks, site_messages
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read_arrivals import parse
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.report import render_preflight
 
@@ -180,3 +180,15 @@ def test_a_member_keeps_its_addresses() -> None:
 def test_captured_packets(protocol: int, port: int, name: str) -> None:
     header = struct.pack("!BBHHHBBH4s4s", 0x45, 0, 1500, 0, 0, 64, protocol, 0, socket.inet_aton("10.0.0.1"), socket.inet_aton("10.0.0.2"))
     assert parse(header + struct.pack("!HHI", 40000, port, 0)) == ("10.0.0.1", name, 1500)
+
+
+def test_E1_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts) -> None:
+    """The plan of the networks reports the route."""
+    close_esp(facts)
+    add_route(facts)
+    facts["node3"]["disk"]["free_space"] = 2.0
+    preflight = Preflight(PEERS, facts, networks=NETWORKS)
+    (problem,), (warning,) = site_messages(run_checks(preflight))
+    assert problem.startswith("PortReachable: esp between node2 and all other hosts")
+    assert warning.startswith("DiskSpace: node3")
+    assert site_messages(run_checks(preflight, ["PortReachable", "DiskSpace"])) == ([], [])

@@ -20,7 +20,7 @@ import pytest
 from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]
-READING = ("cluster_info", "host_plan", "stat", "find")
+READING = ("cluster_info", "host_plan", "preflight_host", "stat", "find")
 """Modules that only read."""
 PYTHON = """#!{python}
 import json, os, sys
