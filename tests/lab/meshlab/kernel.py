@@ -56,10 +56,11 @@ def spawn(kernel: Kernel, argv: Sequence[str], console: Path, core: int) -> Proc
 
     The memory of the node is in /dev/shm, not on a disk.
 
-    The node runs on one core. Each system call on a node switches between two processes of this machine, which takes twice as long
-    between two cores.
+    With the kernel of Debian, the node runs only on ``core``. Each system call switches between two processes of this machine, which takes
+    twice as long between two cores. The built kernel gains less from this than it loses while another core is idle.
     """
-    argv = ["taskset", "--cpu-list", str(core), *argv]
+    if not kernel.built:
+        argv = ["taskset", "--cpu-list", str(core), *argv]
     environment = {"PATH": os.environ["PATH"], "TMPDIR": "/dev/shm", "TMP": "/dev/shm", "HOME": "/root"} | kernel.environment()
     with console.open("ab") as output:
         child = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=output, stderr=output, env=environment, start_new_session=True)
