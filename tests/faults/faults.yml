@@ -446,17 +446,18 @@ F13-wrong-route-to-a-node:
 # --- services and tasks ---
 
 F46-missing-record:
-  inject: |
-    on node2 'diagnostics on
-      network=$(docker network inspect -f "{{.Id}}" front)
-      endpoint=$(docker network inspect --verbose front -f "{{range (index .Services \"everywhere\").Tasks}}{{index .Info \"Host IP\"}} {{.EndpointID}}
-    {{end}}" | sed -n "s/^10.97.0.13 //p")
-      curl -sS "http://127.0.0.1:2000/deleteentry?nid=$network&tname=endpoint_table&key=$endpoint"'
+  inject: on node2 delete_record
   undo: |
     on node2 diagnostics off
     on node3 'docker rm -f $(container)'
     # the DNS server of dockerd keeps the address of the old container
     on node2 systemctl restart docker
+
+F49-stale-dns-record:
+  inject: |
+    on node2 "delete_record; diagnostics off"
+    on node3 'docker rm -f $(container); wait_for has_container'
+  undo: on node2 "diagnostics off; systemctl restart docker"
 
 F49-stale-backend:
   inject: on node2 'balancer front ipvsadm -a -f $(mark front) -r 10.20.1.250 -m'

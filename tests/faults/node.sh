@@ -91,6 +91,16 @@ diagnostics() {
     sleep 2
 }
 
+# delete_record: delete the record of the task of "everywhere" on node3 from the gossip of the network front
+delete_record() {
+    local network endpoint
+    diagnostics on
+    network=$(docker network inspect -f '{{.Id}}' front)
+    endpoint=$(docker network inspect --verbose front -f \
+        '{{range (index .Services "everywhere").Tasks}}{{index .Info "Host IP"}} {{.EndpointID}}{{"\n"}}{{end}}' | sed -n 's/^10.97.0.13 //p')
+    curl -sS "http://127.0.0.1:2000/deleteentry?nid=$network&tname=endpoint_table&key=$endpoint"
+}
+
 # remove_network NAME: remove a network as soon as no task uses it
 remove_network() {
     for _try in $(seq 60); do

@@ -59,6 +59,7 @@ CAUSES: tuple[Check, ...] = (
 """What nothing else on the hosts explains. A check can explain the findings of those after it."""
 STATES: tuple[Check, ...] = (
     checks_balancers.check_balancers,
+    checks_balancers.check_dns,
     checks_containers.check_containers,
     checks_overlay.check_forwarding,
 )

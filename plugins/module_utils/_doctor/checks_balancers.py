@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Checks of the load balancer that each node has for each overlay network: virtual IPs, firewall marks and IPVS."""
+"""Checks of the load balancer that each node has for each overlay network: virtual IPs, firewall marks, IPVS and DNS records."""
 
 from __future__ import annotations
 
@@ -58,6 +58,32 @@ def check_balancers(cluster: Cluster) -> Iterator[Case]:
                 yield from _connection(host, name, network, namespace, state)
             if state.get("ipvs") is not None or state.get("marks"):
                 yield from _services(host, name, network, namespace, state, running)
+
+
+def check_dns(cluster: Cluster) -> Iterator[Case]:
+    """Addresses that only the DNS server of an Engine still has. Without a live manager, new tasks would look the same."""
+    used = {address for task in cluster.tasks if task["wanted"] != "shutdown" for address in task["addresses"].values()}
+    for host in cluster.active if cluster.live else ():
+        known = {address for network in host.networks.values() for each in network["services"].values() for address in each["tasks"]}
+        stale = [
+            f"tasks.{record['service']} on network {record['network']} returns {address}"
+            for record in host.evidence.get("dns") or ()
+            for address in record["addresses"]
+            if address not in used and address not in known
+        ]
+        if stale:
+            finding = Finding(
+                id="F49",
+                host=host.name,
+                subject="DNS server of the Engine",
+                seen=f"{'; '.join(stale)}, where no task runs",
+                expected="it returns only the addresses of running tasks",
+                cause="the Engine missed the end of a task",
+                impact="containers on this node that connect to tasks directly, such as proxies, fail for a part of their connections",
+                fix=RESTART_FIX,
+                repair=RESTART,
+            )
+            yield Case(finding, BALANCER, frozenset((host.name,)))
 
 
 def _has_sandbox(host: Host) -> bool:

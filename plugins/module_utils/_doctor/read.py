@@ -25,7 +25,7 @@ from .read_engine import Answers, read_containers, read_engine, read_networks, r
 from .read_firewall import Swarm, published_ports, read_firewall
 from .read_host import read_disk, read_journal, read_kernel, read_rules, read_settings, read_units, uptime
 from .read_namespaces import namespace_names, read_denied, read_namespaces
-from .send_packets import esp_seen, next_peers, ping_networks, reach, send_esp
+from .send_packets import esp_seen, next_peers, ping_networks, reach, resolve_tasks, send_esp
 
 Shown = dict[str, Any]
 DATA_ROOT = "/var/lib/docker"
@@ -97,7 +97,9 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
     uses_iptables = not str(evidence["engine"].get("firewall") or "").startswith("nftables") and host.has("iptables-save")
     namespaces = read_namespaces(host, names, overlay_addresses, uses_iptables)
     kernel = {**read_kernel(peers), "rules": read_rules(host)}
-    pings = ping_networks({name: each for name, each in networks.items() if each["driver"] == "overlay"}, namespaces)
+    overlays = {name: each for name, each in networks.items() if each["driver"] == "overlay"}
+    records = resolve_tasks(overlays, namespaces)
+    pings = ping_networks(overlays, namespaces)
     if uses_iptables:
         # Docker has no rules there, so they are read only if packets are lost
         for network in (networks[name] for name in dict.fromkeys(ping["network"] for ping in pings if not ping["full"])):
@@ -110,6 +112,7 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
         "firewall": read_firewall(host, _swarm(evidence, kernel, namespaces, own, peers), uses_iptables),
         "reach": reach(peers, managers) if own else {},
         "pings": pings,
+        "dns": records,
         "esp": {"sent": sent, "to": peers, "read": time.time(), "seen": esp_seen(peers, own) if own and ":" not in own else None},
     }
 

@@ -11,6 +11,7 @@ import socket
 import struct
 import time
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import ExitStack, closing, suppress
 from typing import Any
 
 from .._core.errors import SwarmError
@@ -18,8 +19,9 @@ from .._kernel import netlink
 from .._kernel.namespaces import Namespace, docker_namespace
 from .._probe.ingress_sandbox import INGRESS_SANDBOX
 from .._probe.plan import share
-from .._probe.send_loop import Listener, RequestLoop
-from .._probe.send_requests import Ping, TcpConnection
+from .._probe.send_loop import Listener, Request, RequestLoop
+from .._probe.send_requests import DnsQuery, Ping, TcpConnection
+from .cluster import addresses_of
 
 Shown = dict[str, Any]
 GOSSIP, MANAGEMENT = 7946, 2377
@@ -41,6 +43,11 @@ class NoListener(Listener):
 
     def read(self, ready: socket.socket) -> None:
         return
+
+
+def _run(requests: Iterable[Request]) -> None:
+    with closing(RequestLoop(NoListener())) as loop:
+        loop.run(requests, time.monotonic() + ALL_SECONDS)
 
 
 def next_peers(peers: Iterable[str], own: str) -> list[str]:
@@ -70,12 +77,8 @@ def reach(peers: Sequence[str], managers: Collection[str]) -> dict[str, Shown]:
         for peer in peers
         for port in ((GOSSIP, MANAGEMENT) if peer in managers else (GOSSIP,))
     }
-    loop = RequestLoop(NoListener())
-    try:
-        loop.run(connections.values(), time.monotonic() + ALL_SECONDS)
-    finally:
-        loop.close()
-        own.close()
+    with closing(own):
+        _run(connections.values())
     found = {peer: _route(peer) for peer in peers}
     for (peer, port), connection in connections.items():
         found[peer][f"{port}/tcp"] = "" if connection.answer.is_open else str(connection.answer)
@@ -115,11 +118,7 @@ def ping_networks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping
             for vtep, address in targets:
                 small, full = Ping(namespace, address, PING_SECONDS), Ping(namespace, address, PING_SECONDS, mtus)
                 pings.append((name, vtep, address, small, full))
-        loop = RequestLoop(NoListener())
-        try:
-            loop.run([ping for *_target, small, full in pings for ping in (small, full)], time.monotonic() + ALL_SECONDS)
-        finally:
-            loop.close()
+        _run(ping for *_target, small, full in pings for ping in (small, full))
     finally:
         for namespace in opened:
             namespace.close()
@@ -145,6 +144,31 @@ def _remote_endpoints(network: Mapping[str, Any], namespaces: Mapping[str, Mappi
             for address, mac in state["neighbors"].items():
                 if mac in state["forwarding"]:
                     yield address, state["forwarding"][mac]
+
+
+def resolve_tasks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping[str, Mapping[str, Any]]) -> list[Shown]:
+    """The addresses that the DNS server of this Engine returns for the tasks of each service, to one container on each network."""
+    containers = {
+        address: name
+        for name, state in namespaces.items()
+        if state["kind"] == "container"
+        for link in state["links"].values()
+        for address in addresses_of(link)
+    }
+    queries = []
+    with ExitStack() as opened:
+        for name, network in networks.items():
+            client = next((containers[address] for address in network["endpoints"] if address in containers), "")
+            if network["ingress"] or not client:
+                continue
+            # the container can have stopped in the meantime
+            with suppress(SwarmError):
+                namespace = opened.enter_context(closing(docker_namespace(client)))
+                # dockerd would send a name without tasks to the nameservers of the host
+                services = [service for service, each in network["services"].items() if service and each["tasks"]]
+                queries += [(name, service, DnsQuery(namespace, f"tasks.{service}.{name}", PING_SECONDS)) for service in services]
+        _run(query for _network, _service, query in queries)
+    return [{"network": name, "service": service, "addresses": sorted(query.response.addresses)} for name, service, query in queries]
 
 
 def esp_seen(peers: Iterable[str], own: str) -> dict[str, float] | None:

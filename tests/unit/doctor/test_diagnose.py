@@ -673,3 +673,12 @@ def test_a_host_without_nat_rules_does_not_show_whether_esp_arrives(hosts: Hosts
     assert [finding.id for finding in diagnose(hosts)] == ["F04"]
     hosts["node2"]["firewall"]["egress"]["translated"] = False
     assert [finding.id for finding in diagnose(hosts)] == ["F61"]
+
+
+def test_dns_returns_the_address_of_a_removed_task(hosts: Hosts) -> None:
+    addresses = [*hosts["node2"]["networks"]["front"]["services"]["web"]["tasks"]]
+    hosts["node2"]["dns"] = [{"network": "front", "service": "web", "addresses": addresses}]
+    assert diagnose(hosts) == ()
+    addresses.append("10.20.1.250")
+    (finding,) = diagnose(hosts)
+    assert (finding.host, finding.seen) == ("node2", "tasks.web on network front returns 10.20.1.250, where no task runs")
