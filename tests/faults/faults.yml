@@ -620,10 +620,17 @@ F55-published-port-in-use:
 F60-firewalld-reloaded:
   or: [F61]
   inject: |
-    on node2 "rules save; systemctl start firewalld; firewall-cmd --set-default-zone=trusted; systemctl restart docker
-      until iptables -t nat -S DOCKER-INGRESS | grep -q 8081; do sleep 1; done; firewall-cmd --reload"
+    # drained: an Engine that restarts with tasks can miss a service, which is another fault (F49)
+    on node1 docker node update --availability drain node2
+    on node2 'stopped() { [ -z "$(docker ps -q)" ]; }; wait_for stopped
+      rules save; systemctl start firewalld; firewall-cmd --set-default-zone=trusted; systemctl restart docker'
+    on node1 docker node update --availability active node2
+    on node2 wait_for has_container
+    on node1 wait_for all_tasks_run
+    on node2 firewall-cmd --reload
   undo: |
     on node2 "systemctl stop firewalld; rules restore; systemctl restart docker"
+    on node1 docker node update --availability active node2
 
 F61-nat-rules-flushed:
   inject: on node2 "rules save; iptables -t nat -F"

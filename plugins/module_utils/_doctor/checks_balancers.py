@@ -56,7 +56,10 @@ def check_balancers(cluster: Cluster) -> Iterator[Case]:
             yield from _interfaces(host, name, network, namespace, state)
             if network["ingress"]:
                 yield from _connection(host, name, network, namespace, state)
-            if state.get("ipvs") is not None or state.get("marks"):
+            if _has_unbound_service(network, state):
+                seen, cause = "the Engine knows a service, but has not added it", "it missed a message of another node while it started"
+                yield _case(host, name, "F49", seen, "it has each service on the network", RESTART, cause=cause)
+            elif state.get("ipvs") is not None or state.get("marks"):
                 yield from _services(host, name, network, namespace, state, running)
 
 
@@ -84,6 +87,12 @@ def check_dns(cluster: Cluster) -> Iterator[Case]:
                 repair=RESTART,
             )
             yield Case(finding, BALANCER, frozenset((host.name,)))
+
+
+def _has_unbound_service(network: Document, state: Document) -> bool:
+    """Whether the Engine has no firewall mark for a service. It then fails to list the services, or reports the mark 0 for IPVS."""
+    services = network["services"].values() if state.get("ipvs") is not None else ()
+    return bool(network.get("services_unknown")) or any(each["vip"] and each["tasks"] and not each["mark"] for each in services)
 
 
 def _has_sandbox(host: Host) -> bool:

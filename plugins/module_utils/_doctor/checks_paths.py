@@ -104,7 +104,7 @@ def check_gossip(cluster: Cluster) -> Iterator[Case]:
                 yield _symptom(host, cluster.by_name[other], GOSSIP, f"network {name}", seen, (name,))
             known = {address for service in network["services"].values() for address in service["tasks"]}
             missing = [address for address in expected[network["id"]] - known if overlay.by_address[address].host not in lost]
-            if missing:
+            if missing and not network.get("services_unknown"):
                 yield _unknown_tasks(host, name, sorted({running[address] for address in missing}), len(missing))
         yield from _failed_probes(cluster, host)
 

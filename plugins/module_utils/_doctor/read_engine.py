@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from .._core.errors import EngineError
+from .._core.errors import EngineError, EngineUnreachable
 from .._core.item import Item
 from .._core.private import mask
 from .._engine.client import Engine
@@ -86,6 +86,10 @@ def _verbose(engine: Any, network_id: str) -> Document:
     """The network with its endpoints on all nodes, or {} if it was removed in the meantime."""
     try:
         found: Document = engine.get(f"/networks/{network_id}", {"verbose": "true"})
+    except EngineUnreachable:
+        # The handler panics if the gossip has a service for which the Engine has no load balancer on this network, and dockerd closes the
+        # connection (moby, libnetwork/service_common.go: getLBIndex; seen with Engine 26.1 after a restart).
+        return {**engine.get(f"/networks/{network_id}"), "ServicesUnknown": True}
     except EngineError as error:
         if error.status != NOT_FOUND:
             raise
@@ -116,6 +120,7 @@ def _network(document: Document) -> Shown:
             for key, endpoint in (document.get("Containers") or {}).items()
             if endpoint.get("IPv4Address")
         },
+        "services_unknown": bool(document.get("ServicesUnknown")),
         "services": {str(name): _service_on_network(service) for name, service in (document.get("Services") or {}).items()},
     }
 

@@ -13,8 +13,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.model import Finding
+from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read_engine import read_networks
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
 
 CHECKOUT = Path(__file__).resolve().parents[3]
@@ -682,3 +684,24 @@ def test_dns_returns_the_address_of_a_removed_task(hosts: Hosts) -> None:
     addresses.append("10.20.1.250")
     (finding,) = diagnose(hosts)
     assert (finding.host, finding.seen) == ("node2", "tasks.web on network front returns 10.20.1.250, where no task runs")
+
+
+def test_a_service_without_a_mark_needs_a_restart_and_no_rule_with_the_mark_0(hosts: Hosts) -> None:
+    hosts["node2"]["networks"]["front"]["services"]["web"]["mark"] = 0
+    (finding,) = diagnose(hosts)
+    assert finding.id == "F49" and finding.repair and finding.repair.restarts_docker
+
+
+def test_an_engine_that_fails_to_list_the_services_of_a_network_still_answers(hosts: Hosts) -> None:
+    front = hosts["node2"]["networks"]["front"]
+    document = {"Id": front["id"], "Name": "front", "Driver": "overlay", "Scope": "swarm"}
+
+    class Panicking:
+        def get(self, path: str, query: Any = None) -> Any:
+            if query:
+                raise EngineUnreachable("Remote end closed connection without response")
+            return [document] if path == "/networks" else document
+
+    found = read_networks(Panicking(), [*hosts["node2"]["namespaces"]])["front"]
+    front.update(services=found["services"], services_unknown=found["services_unknown"])
+    assert [(finding.id, finding.subject) for finding in diagnose(hosts)] == [("F49", "load balancer of network front")]

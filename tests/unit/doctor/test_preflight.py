@@ -182,7 +182,7 @@ def test_captured_packets(protocol: int, port: int, name: str) -> None:
     assert parse(header + struct.pack("!HHI", 40000, port, 0)) == ("10.0.0.1", name, 1500)
 
 
-def test_E1_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts) -> None:
+def test_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts) -> None:
     """The plan of the networks reports the route."""
     close_esp(facts)
     add_route(facts)

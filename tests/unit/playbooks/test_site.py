@@ -258,7 +258,7 @@ def test_the_plan_has_the_options_that_the_roles_give_to_their_modules(play: Pla
 
 
 @pytest.mark.parametrize(("arguments", "tested"), [((), ["m1", "new"]), (("--skip-tags", "preflight"), []), (("--tags", "services"), [])])
-def test_E1_the_ports_are_tested_before_a_host_joins(play: Play, arguments: tuple[str, ...], tested: list[str]) -> None:
+def test_the_ports_are_tested_before_a_host_joins(play: Play, arguments: tuple[str, ...], tested: list[str]) -> None:
     done = play("site", {"m1": Node("manager", port=7789), "new": Node(swarm="")}, "--check", *arguments, plans=NOTHING)
     assert done.returncode == 0, done.output
     assert {host: options["data_path_port"] for host, options in done.of("preflight_host").items()} == dict.fromkeys(tested, 7789)
