@@ -23,7 +23,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("confirm", "path", "fail"))
+    _VALID_ARGS = frozenset(("confirm", "last", "path", "fail"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The findings. Fails if there are any, unless `fail` is false."""
@@ -31,10 +31,11 @@ class ActionModule(ActionBase):
         evidence = all_evidence(task_vars or {})
         findings = diagnose(evidence)
         earlier = self._task.args.get("confirm")
-        if earlier is None and findings:
-            return {"findings": [finding.shown() for finding in findings], "confirmed": False}
         known = {(each["id"], each["host"], each["subject"]) for each in earlier or ()}
-        findings = tuple(finding for finding in findings if finding.key in known)
+        confirmed = tuple(finding for finding in findings if finding.key in known)
+        if findings and not confirmed and (earlier is None or not self._task.args.get("last", True)):
+            return {"findings": [finding.shown() for finding in findings], "confirmed": False}
+        findings = confirmed
         for line, color in render(findings, evidence, details=Display().verbosity > 0):
             Display().display(line, color=color or None)
         shown = [finding.shown() for finding in findings]

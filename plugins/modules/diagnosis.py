@@ -34,6 +34,10 @@ options:
     description: Whether to fail if there are findings.
     type: bool
     default: true
+  last:
+    description: With V(false), the module returns its findings for another diagnosis if none of them is in O(confirm), and shows nothing.
+    type: bool
+    default: true
   path:
     description: A file on the controller for the findings as JSON.
     type: path

@@ -238,6 +238,9 @@ def undo(swarm: Swarm, fault: Fault) -> str:
     swarm.shell(fault.undo)
     if swarm.recovers():
         return ""
+    # a restart of Docker in the commands can leave a real fault, such as a stale VXLAN interface
+    if swarm.playbook("mend") == 0:
+        return "undone by mend"
     swarm.shell("for node in node1 node2 node3; do on $node systemctl restart docker; done")
     return "undone by a restart of Docker" if swarm.recovers() else "NOT UNDONE"
 

@@ -93,8 +93,7 @@ F08-gwbridge-with-larger-mtu:
 
 F10-advertises-another-interface:
   inject: |
-    # without a restart, Docker can fail to create its ingress sandbox again, which is another fault (F54)
-    on node3 "leave; systemctl restart docker"
+    on node3 leave
     forget node3
     join node3 10.97.1.13
   undo: |

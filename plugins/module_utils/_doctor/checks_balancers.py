@@ -25,6 +25,8 @@ PARAMETERS: Mapping[str, tuple[str, str, str]] = {
     "vs/conn_reuse_mode": ("0", "F29", "new connections to virtual IPs can wait for a second"),
 }
 """Parameters with their value (moby, libnetwork/osl/sandbox_linux.go and service_linux.go), with the ID and the impact."""
+STARTING_SECONDS = 120.0
+"""For about a minute after its start, an Engine can know services that it has not added (seen with Engine 26.1)."""
 Deviation = tuple[str, tuple[Arguments, ...]]
 """What is wrong, and the commands that correct it."""
 Running = Mapping[tuple[str, str], bool]
@@ -57,8 +59,7 @@ def check_balancers(cluster: Cluster) -> Iterator[Case]:
             if network["ingress"]:
                 yield from _connection(host, name, network, namespace, state)
             if _has_unbound_service(network, state):
-                seen, cause = "the Engine knows a service, but has not added it", "it missed a message of another node while it started"
-                yield _case(host, name, "F49", seen, "it has each service on the network", RESTART, cause=cause)
+                yield from _unbound(host, name)
             elif state.get("ipvs") is not None or state.get("marks"):
                 yield from _services(host, name, network, namespace, state, running)
 
@@ -93,6 +94,12 @@ def _has_unbound_service(network: Document, state: Document) -> bool:
     """Whether the Engine has no firewall mark for a service. It then fails to list the services, or reports the mark 0 for IPVS."""
     services = network["services"].values() if state.get("ipvs") is not None else ()
     return bool(network.get("services_unknown")) or any(each["vip"] and each["tasks"] and not each["mark"] for each in services)
+
+
+def _unbound(host: Host, network: str) -> Iterator[Case]:
+    if (host.evidence["units"].get("docker", {}).get("uptime") or STARTING_SECONDS) >= STARTING_SECONDS:
+        seen, cause = "the Engine knows a service, but has not added it", "it missed a message of another node"
+        yield _case(host, network, "F49", seen, "it has each service on the network", RESTART, cause=cause)
 
 
 def _has_sandbox(host: Host) -> bool:

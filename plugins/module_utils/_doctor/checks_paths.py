@@ -47,7 +47,13 @@ def check_connections(cluster: Cluster) -> Iterator[Case]:
 
 def check_pings(cluster: Cluster) -> Iterator[Case]:
     """Pings over each overlay network. A node can still have entries for endpoints that are gone."""
-    existing = {(endpoint.host, endpoint.address) for overlay in cluster.overlays.values() for endpoint in overlay.endpoints}
+    existing = {
+        (endpoint.host, endpoint.address)
+        for overlay in cluster.overlays.values()
+        for endpoint in overlay.endpoints
+        # a container has its endpoint before it runs, and until after it has stopped
+        if not endpoint.container or endpoint.since < cluster.by_name[endpoint.host].now - SETTLED_SECONDS
+    }
     for host in cluster.active:
         for ping in host.evidence.get("pings") or ():
             other = cluster.by_address.get(ping["vtep"])

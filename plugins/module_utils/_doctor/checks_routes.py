@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
 from .._membership.addresses import overlap
-from .cases import NETWORK, TUNNEL, UNDERLAY, Case
+from .cases import BALANCER, NETWORK, TUNNEL, UNDERLAY, Case
 from .cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, Host, addresses_of
 from .model import Finding, Repair
 from .repairs import link_up, parameter, repair, text
@@ -236,7 +236,8 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
             impact="packets of encrypted networks are lost, and the others can take a slow way",
             fix=f"Set `swarm_address: {own}` for this host, and run the playbook readdress",
         )
-        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES)
+        # such a node can lack its ingress sandbox, also after a restart of Docker (seen with Engine 26.1)
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {BALANCER})
 
 
 def _subnet(host: Host, address: str) -> str:

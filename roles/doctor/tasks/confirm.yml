@@ -10,6 +10,7 @@
 - name: Show the problems
   meshwork.swarm.diagnosis:
     confirm: "{{ doctor_diagnosis.findings }}"
+    last: "{{ __doctor_last | default(false) }}"
     fail: "{{ doctor_fail | bool }}"
     path: "{{ doctor_report_path or omit }}"
   register: doctor_diagnosis

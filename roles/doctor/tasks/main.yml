@@ -15,3 +15,10 @@
 - name: Check that the problems remain
   ansible.builtin.include_tasks: confirm.yml
   when: not doctor_diagnosis.confirmed
+
+# A problem can change its name: some seconds after the Engine of a manager has stopped, the others have no leader.
+- name: Check that the new problems remain
+  ansible.builtin.include_tasks: confirm.yml
+  vars:
+    __doctor_last: true
+  when: not doctor_diagnosis.confirmed

@@ -688,6 +688,9 @@ def test_dns_returns_the_address_of_a_removed_task(hosts: Hosts) -> None:
 
 def test_a_service_without_a_mark_needs_a_restart_and_no_rule_with_the_mark_0(hosts: Hosts) -> None:
     hosts["node2"]["networks"]["front"]["services"]["web"]["mark"] = 0
+    hosts["node2"]["units"]["docker"]["uptime"] = 50.0
+    assert diagnose(hosts) == (), "this is usual after a start"
+    hosts["node2"]["units"]["docker"]["uptime"] = 500.0
     (finding,) = diagnose(hosts)
     assert finding.id == "F49" and finding.repair and finding.repair.restarts_docker
 
@@ -703,5 +706,13 @@ def test_an_engine_that_fails_to_list_the_services_of_a_network_still_answers(ho
             return [document] if path == "/networks" else document
 
     found = read_networks(Panicking(), [*hosts["node2"]["namespaces"]])["front"]
+    hosts["node2"]["units"]["docker"]["uptime"] = 500.0
     front.update(services=found["services"], services_unknown=found["services_unknown"])
     assert [(finding.id, finding.subject) for finding in diagnose(hosts)] == [("F49", "load balancer of network front")]
+
+
+def test_a_container_that_starts_need_not_answer_pings(hosts: Hosts) -> None:
+    hosts["node2"]["networks"]["back"]["endpoints"]["10.20.2.99"] = {"mac": "02:42:0a:14:02:63", "name": "web.3.starting"}
+    lost = {"network": "back", "vtep": hosts["node2"]["membership"]["node_addr"], "address": "10.20.2.99", "small": False, "full": False}
+    hosts["node1"]["pings"].append(lost)
+    assert diagnose(hosts) == ()

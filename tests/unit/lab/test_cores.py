@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 
 import pytest
-from meshlab.kernel import core_for
+from ansible_collections.meshwork.swarm.tests.lab.meshlab.kernel import core_for
 
 
 def test_the_first_node_has_its_own_core_and_two_labs_share_the_cores_evenly(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,0 +1,28 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which findings the action plugin diagnosis confirms."""
+
+from __future__ import annotations
+
+from typing import Any
+from unittest.mock import MagicMock
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.action import diagnosis
+from fakes.evidence import recorded
+
+
+def test_a_problem_that_has_changed_its_name_gets_a_third_diagnosis(monkeypatch: pytest.MonkeyPatch) -> None:
+    hosts = recorded()
+    hosts["node2"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
+    monkeypatch.setattr(diagnosis, "all_evidence", lambda _variables: hosts)
+
+    def run(**options: Any) -> dict[str, Any]:
+        return diagnosis.ActionModule(MagicMock(args=options, async_val=0), *(MagicMock() for _ in range(4))).run()
+
+    other = [{"id": "F102", "host": "node2", "subject": "Docker Engine"}]
+    second = run(confirm=other, last=False)
+    assert not second["confirmed"]
+    assert run(confirm=second["findings"]) == {"failed": True, "msg": "1 problem found on node2."}
+    assert run(confirm=other) == {"findings": [], "confirmed": True}
