@@ -13,7 +13,7 @@ short_description: Check all hosts before they join a swarm
 version_added: 1.0.0
 description:
   - Compares the results of M(meshwork.swarm.preflight_host) of all hosts in the play. They must be in the variable C(preflight_host), or
-    in C(preflight_job) if they are from M(ansible.builtin.async_status).
+    in C(preflight_job) if they are from C(async_status).
   - Shows all checks in one table, and fails if one of them has an error.
   - It runs on the controller. Use C(run_once=true).
 author:
