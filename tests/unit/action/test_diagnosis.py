@@ -19,7 +19,7 @@ def test_a_problem_that_has_changed_its_name_gets_a_third_diagnosis(monkeypatch:
     monkeypatch.setattr(diagnosis, "all_evidence", lambda _variables: hosts)
 
     def run(**options: Any) -> dict[str, Any]:
-        return diagnosis.ActionModule(MagicMock(args=options, async_val=0), *(MagicMock() for _ in range(4))).run()
+        return diagnosis.ActionModule(MagicMock(args=options, async_val=0), *(MagicMock() for _argument in range(4))).run()
 
     other = [{"id": "F102", "host": "node2", "subject": "Docker Engine"}]
     second = run(confirm=other, last=False)

@@ -252,8 +252,8 @@ def test_the_plan_has_the_options_that_the_roles_give_to_their_modules(play: Pla
         passed = [compared(call.module, call.options, member) for call in done.calls if call.host == host]
         assert len(planned) >= (5 if host == "w1" else 14)
         assert [each for each in planned if each not in passed] == []
-        # the comparison of all hosts plans who joins
-        applied = {module for module, _options in passed} - {"cluster_info", "host_plan", "membership"}
+        # the comparison of all hosts plans who joins, and preflight changes nothing
+        applied = {module for module, _options in passed} - {"cluster_info", "host_plan", "membership", "preflight_host"}
         assert applied == {module for module, _options in planned}
 
 
