@@ -152,6 +152,20 @@ def converged(again: Phase, playbook: bool) -> Json:
     return {"converged": min(seconds), "module_runs": Counter(module_runs.read_text().split())}
 
 
+def measure_diagnosis(size: int) -> Json:
+    """The seconds of the playbook `doctor` on the swarm of the lab, its module runs and its findings."""
+    report = LOGS / f"{size}-findings.json"
+    variables = json.dumps({"doctor_fail": False, "doctor_report_path": str(report)})
+    command = ["ansible-playbook", "-i", str(INVENTORY), "playbooks/doctor.yml", "-e", variables]
+    result = converged(Phase("doctor.yml", command, LOGS / f"{size}-doctor.log"), playbook=False)
+    return {
+        "networks and services": size,
+        "doctor.yml": f"{result['converged']:.1f} s",
+        "module runs per host": module_runs(result),
+        "findings": len(json.loads(report.read_text())),
+    }
+
+
 def measure_wait(size: int) -> Json:
     """The busy cores of the manager: before a run, and while the playbook waits for a service."""
     idle = Phase("idle manager", [*MANAGER, f"{CPU_TIME}; sleep {SAMPLE_SECONDS}; {CPU_TIME}"], LOGS / "idle.log")
@@ -238,6 +252,7 @@ def print_report(results: Mapping[str, Any]) -> None:
     for heading, rows in (
         ("Converged run", comparison(results["sizes"], "converged")),
         ("First run on new nodes, until all tasks run", comparison(results["sizes"], "first")),
+        ("Diagnosis of the healthy swarm", results["diagnoses"]),
         ("Busy cores of the manager", cores),
         ("Plan of a simulated site, in CPU seconds", results["planning"]),
         ("Goals", goals(results)),
@@ -255,10 +270,11 @@ def main() -> int:
     LOGS.mkdir(parents=True, exist_ok=True)
     (manifest,) = PEER.glob("lib/*/site-packages/ansible_collections/community/docker/MANIFEST.json")
     version = json.loads(manifest.read_text())["collection_info"]["version"]
-    results: Json = {"community_docker": version, "load": os.getloadavg()[0], "sizes": {}}
+    results: Json = {"community_docker": version, "load": os.getloadavg()[0], "sizes": {}, "diagnoses": []}
     try:
         for size in SIZES:
             results["sizes"][size] = measure(size)
+            results["diagnoses"].append(measure_diagnosis(size))
             RESULTS.write_text(json.dumps(results, indent=1))
         results["waiting"] = measure_wait(SIZES[-1])
         perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
