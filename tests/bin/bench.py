@@ -138,15 +138,15 @@ def measure(size: int) -> Json:
     return results
 
 
-def converged(again: Phase, playbook: bool) -> Json:
-    """The seconds of the fastest run, and its module runs on each host. Raises PhaseFailed if a playbook changes something."""
+def converged(again: Phase, check_recap: bool) -> Json:
+    """The seconds of the fastest run, and its module runs on each host. With `check_recap`, a change raises PhaseFailed."""
     module_runs = LOGS / "module-runs.txt"
     seconds: list[float] = []
     while len(seconds) < RUNS and sum(seconds) < RUN_SECONDS:
         module_runs.write_text("")
         phase = Phase(again.title, again.command, again.log)
         perform(phase)
-        if playbook:
+        if check_recap:
             require_no_change(phase)
         seconds.append(phase.seconds)
     return {"converged": min(seconds), "module_runs": Counter(module_runs.read_text().split())}
@@ -157,7 +157,7 @@ def measure_diagnosis(size: int) -> Json:
     report = LOGS / f"{size}-findings.json"
     variables = json.dumps({"doctor_fail": False, "doctor_report_path": str(report)})
     command = ["ansible-playbook", "-i", str(INVENTORY), "playbooks/doctor.yml", "-e", variables]
-    result = converged(Phase("doctor.yml", command, LOGS / f"{size}-doctor.log"), playbook=False)
+    result = converged(Phase("doctor.yml", command, LOGS / f"{size}-doctor.log"), check_recap=False)
     return {
         "networks and services": size,
         "doctor.yml": f"{result['converged']:.1f} s",
