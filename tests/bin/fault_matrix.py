@@ -53,10 +53,10 @@ Finding = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Fault:
-    """One or several faults that are injected together. `ids` has the correct findings of each of them."""
+    """One or several faults that are injected together. `ids` has the correct finding of each of them."""
 
     name: str
-    ids: tuple[tuple[str, ...], ...]
+    ids: tuple[str, ...]
     inject: str
     undo: str
 
@@ -79,7 +79,7 @@ class Outcome:
 def read_faults(text: str) -> dict[str, Fault]:
     """The faults by name, from the content of faults.yml."""
     return {
-        name: Fault(name, ((name.partition("-")[0], *each.get("or", ())),), each["inject"], each["undo"])
+        name: Fault(name, (each.get("finding", name.partition("-")[0]),), each["inject"], each["undo"])
         for name, each in yaml.safe_load(text).items()
     }
 
@@ -99,7 +99,7 @@ def together(faults: Sequence[Fault]) -> Fault:
     """Several faults as one. They are undone in the reverse order."""
     return Fault(
         "+".join(each.name for each in faults),
-        tuple(ids for each in faults for ids in each.ids),
+        tuple(identity for each in faults for identity in each.ids),
         "\n".join(each.inject for each in faults),
         "\n".join(each.undo for each in reversed(faults)),
     )
@@ -110,9 +110,9 @@ def judge(fault: Fault, findings: Sequence[Finding]) -> tuple[str, tuple[str, ..
     found = [str(finding["id"]) for finding in findings]
     if fault.name.startswith(HEALTHY):
         return "-", tuple(found)
-    correct = {identity for ids in fault.ids for identity in ids}
+    correct = set(fault.ids)
     false = tuple(identity for identity in found if identity not in correct)
-    if not all(set(ids).intersection(found) for ids in fault.ids):
+    if not correct.issubset(found):
         return "missed", false
     return "first" if found[0] in correct else "named", false
 

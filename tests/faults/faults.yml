@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Faults for `make fault-matrix`. Each name begins with the ID of the finding that `doctor` must report first. `or` lists other correct IDs.
+# Faults for `make fault-matrix`. Each name begins with the ID of the finding that `doctor` must report first.
+# If a fault is a case of a more general finding, `finding` has that ID.
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
 
@@ -56,7 +57,7 @@ F01-worker-does-not-reach-the-manager:
   undo: on node2 iptables -D OUTPUT -p tcp --dport 2377 -j DROP
 
 F02-vxlan-port-opened-for-tcp:
-  or: [F01, F63]
+  finding: F01
   inject: |
     on node2 "rules save; iptables -I INPUT -p udp --dport 4789 -j DROP; iptables -I INPUT -p tcp --dport 4789 -j ACCEPT"
   undo: on node2 rules restore
@@ -86,7 +87,6 @@ F07-network-with-larger-mtu:
   undo: on node1 docker network rm jumbo
 
 F08-gwbridge-with-larger-mtu:
-  or: [F07]
   inject: |
     on node2 "ip link set eth1 mtu 1400; ip route replace default via 10.97.1.1 dev eth1"
   undo: on node2 "ip link set eth1 mtu 1500; ip route replace default via 10.97.0.1 dev eth0"
@@ -161,7 +161,6 @@ F19-no-free-address:
   undo: on node1 "docker service rm crowd; remove_network tiny"
 
 F20-route-to-gwbridge-subnet:
-  or: [F15, F16]
   inject: on node2 ip route replace 172.18.16.0/20 via 10.97.1.1
   undo: on node2 "ip route delete 172.18.16.0/20 via 10.97.1.1"
 
@@ -617,7 +616,7 @@ F55-published-port-in-use:
 # --- the firewall of a node ---
 
 F60-firewalld-reloaded:
-  or: [F61]
+  finding: F61
   inject: |
     # drained: an Engine that restarts with tasks can miss a service, which is another fault (F49)
     on node1 docker node update --availability drain node2
@@ -649,7 +648,7 @@ F61-ingress-rule-deleted:
   undo: on node2 rules restore
 
 F62-two-iptables-backends:
-  or: [F61, F63]
+  finding: F63
   inject: on node2 "iptables-nft -A FORWARD -p tcp --dport 8080 -j DROP"
   undo: on node2 "iptables-nft -F; iptables-nft -X"
 
@@ -662,7 +661,6 @@ F63-published-port-redirected:
   undo: on node2 iptables -t nat -D PREROUTING -p tcp --dport 8081 -j REDIRECT --to-ports 22
 
 F67-iptables-off:
-  or: [F61, F71]
   inject: |
     on node2 'rules save; echo "{\"iptables\":false}" >/etc/docker/daemon.json
       systemctl stop docker.socket docker; iptables -t nat -F; iptables -t mangle -F; iptables -F FORWARD; systemctl start docker'

@@ -18,8 +18,8 @@ lab() { :; }; forget() { :; }; join() { :; }; promote() { :; }; demote() { :; }
 on() { printf 'on_%s() {\\n%s\\n}\\n' "$1" "${*:2}" >&2; }
 """
 """The functions of controller.sh, without a lab: `on` prints the commands for the node as a function."""
-ONE = Fault("F01-port-blocked", (("F01", "F63"),), "inject one", "undo one")
-TWO = Fault("F28-no-forwarding", (("F28",),), "inject two", "undo two")
+ONE = Fault("F01-port-blocked", ("F01",), "inject one", "undo one")
+TWO = Fault("F28-no-forwarding", ("F28",), "inject two", "undo two")
 
 
 def findings(*ids: str) -> list[dict[str, str]]:
@@ -42,7 +42,7 @@ def test_nodes_get_valid_commands(part: str) -> None:
     ("ids", "expected"),
     [
         (("F01",), ("first", ())),
-        (("F63", "F45"), ("first", ("F45",))),
+        (("F01", "F45"), ("first", ("F45",))),
         (("F45", "F01"), ("named", ("F45",))),
         (("F45",), ("missed", ("F45",))),
         ((), ("missed", ())),

@@ -94,13 +94,13 @@ def uptime() -> float:
 
 
 def read_settings(host: Host) -> Shown:
-    """What can prevent the next start of dockerd: whether its configuration file is valid, and whether it sets live-restore."""
+    """Whether the configuration file of dockerd is valid, and its settings that a swarm does not work with."""
     try:
         settings = daemon_settings(host.read(DEFAULT_FILE), DEFAULT_FILE) or {}
     except SwarmError as error:
         # without the line, which can contain the password of a proxy
-        return {"error": str(error).partition(": ")[0], "live_restore": False}
-    return {"error": "", "live_restore": settings.get("live-restore") is True}
+        return {"error": str(error).partition(": ")[0], "live_restore": False, "without_iptables": False}
+    return {"error": "", "live_restore": settings.get("live-restore") is True, "without_iptables": settings.get("iptables") is False}
 
 
 def read_disk(path: str) -> Shown:

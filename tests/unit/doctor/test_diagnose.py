@@ -677,6 +677,15 @@ def test_a_host_without_nat_rules_does_not_show_whether_esp_arrives(hosts: Hosts
     assert [finding.id for finding in diagnose(hosts)] == ["F61"]
 
 
+def test_docker_is_not_restarted_for_rules_that_it_is_told_not_to_create(hosts: Hosts) -> None:
+    hosts["node2"]["settings"]["without_iptables"] = True
+    assert diagnose(hosts) == ()
+    flush_rules(hosts)
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.host, finding.repair) == ("F67", "node2", None)
+    assert "iptables: true" in finding.fix
+
+
 def test_dns_returns_the_address_of_a_removed_task(hosts: Hosts) -> None:
     addresses = [*hosts["node2"]["networks"]["front"]["services"]["web"]["tasks"]]
     hosts["node2"]["dns"] = [{"network": "front", "service": "web", "addresses": addresses}]
