@@ -18,7 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.filter.local_network_problems im
 from ansible_collections.meshwork.swarm.plugins.filter.swarm_states import swarm_states
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.preflight import site_messages
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.nodes import plan_listed_nodes
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.nodes import plan_listed_nodes, restart_problems
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import SitePlan, plan_demotion, plan_membership, plan_site
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.table import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.preflight import REGISTERED, check_hosts
@@ -83,7 +83,7 @@ class ActionModule(ActionBase):
                 plans[next(iter(results))]["nodes"] = plan_listed_nodes(requested_nodes(self._loader, variables), listed)
         # with a mistake in a variable, its networks can be incomplete
         problems = problems or compare_local_networks(results, options, variables)
-        return plan_site(plans, [*problems, *unfit], warnings)
+        return plan_site(plans, [*problems, *unfit, *refused_restarts(results, options, variables)], warnings)
 
 
 def failures(variables: Mapping[str, Any]) -> list[str]:
@@ -115,6 +115,16 @@ def missing_hosts(roles: Sequence[str], options: RoleOptions, variables: Mapping
         needs.append("networks")
     missing = variables["live_manager_view"]["missing"]
     return [message for need in needs for message in missing[need]]
+
+
+def refused_restarts(results: Results, options: RoleOptions, variables: Mapping[str, Any]) -> list[str]:
+    """The restarts that the role `engine` would refuse, after it has changed the settings of all hosts."""
+    engines = {host: result["plans"]["engine"]["results"] for host, result in results.items() if "engine" in result["plans"]}
+    manager = variables.get("live_manager_host")
+    if not manager or options.variable("engine", "engine_allow_interruption | bool or engine_restart == 'never'"):
+        return []
+    memberships = {host: results[host]["membership"]["info"]["membership"] for host in engines}
+    return restart_problems(engines, memberships, variables["hostvars"][manager]["live_manager_info"]["nodes"])
 
 
 def compare_members(results: Results, options: RoleOptions, variables: Mapping[str, Any]) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans the nodes if `--limit` excludes the managers, which are then only read."""
+"""Plans on the controller with the nodes that a manager has listed: their changes if `--limit` excludes it, and their restarts."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from .._core.errors import SwarmError
 from .._core.item import parse_items
 from .._nodes.model import NODE, read_node
 from .._nodes.plan import RequestedNodes, joining_node, plan_nodes
+from .._nodes.rolling_restart import plan_restarts, read_hosts
 from .plan import planned
 
 Document = Mapping[str, Any]
@@ -33,6 +34,19 @@ def plan_listed_nodes(requested: Sequence[Document], listed: Sequence[Document])
         "problems": [str(problem) for problem in plan.problems],
         "warnings": list(plan.warnings),
     }
+
+
+def restart_problems(engines: Mapping[str, Document], memberships: Mapping[str, Document], listed: Sequence[Document]) -> list[str]:
+    """Why the nodes cannot restart for their new settings. `engines` has the results of `daemon_config` by host."""
+    # the role starts stopped Engines first, so the majority is not known yet
+    if not all(engine.get("running") for engine in engines.values() if engine.get("member")):
+        return []
+    hosts = [
+        {"host": host, "membership": memberships[host], "reason": ", ".join(engine.get("pending_restart") or ())}
+        for host, engine in engines.items()
+        if memberships[host]["state"] == "active"
+    ]
+    return [str(problem) for problem in plan_restarts(read_hosts(hosts), listed).problems]
 
 
 def _document(node: Document) -> dict[str, Any]:

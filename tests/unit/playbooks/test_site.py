@@ -39,6 +39,16 @@ def test_only_roles_with_changes_run(play: Play) -> None:
     assert "1 change on 3 hosts: services 1." in done.text
 
 
+def test_a_restart_of_the_only_manager_is_refused_before_any_change(play: Play) -> None:
+    ready = {"installed": True, "running": True, "enabled": True, "member": True, "missing_packages": [], "missing_libraries": []}
+    restart = {"engine": {**CHANGED, "results": {**ready, "pending_restart": ["log-driver"]}}}
+    done = play("site", SITE, plans={**NOTHING, "m1": restart, "w1": restart})
+    assert "m1: its Engine must be restarted for log-driver, and during the restart the swarm would have no manager" in done.text
+    assert (done.returncode, done.changes) == (2, [])
+    assert play("site", SITE, "--check", plans={**NOTHING, "m1": restart}, engine_allow_interruption=True).returncode == 0
+    assert play("site", SITE, "--check", plans={**NOTHING, "w1": restart}).returncode == 0
+
+
 def test_networks_are_removed_after_their_services(play: Play) -> None:
     old = {"name": "old", "state": "absent"}
     variables = {"swarm_networks": [FRONT, old], "swarm_services": [{"name": "web", "networks": [{"name": "front"}]}, old]}
