@@ -626,6 +626,8 @@ F60-firewalld-reloaded:
     on node2 wait_for has_container
     on node1 wait_for all_tasks_run
     on node2 firewall-cmd --reload
+    # firewalld drops all packets during the reload. If that takes long, the others remove the node for a while, which is another fault (F46)
+    on node1 'has_peers() { [ "$(docker network inspect ingress -f "{{len .Peers}}")" = "$(docker node ls -q | wc -l)" ]; }; wait_for has_peers'
   undo: |
     on node2 "systemctl stop firewalld; rules restore; systemctl restart docker"
     on node1 docker node update --availability active node2

@@ -283,7 +283,7 @@ def _missing_rules(host: Host, missing: Sequence[str], data_path_port: int) -> C
     )
     if not encryption and (host.evidence.get("settings") or {}).get("without_iptables"):
         cause = '/etc/docker/daemon.json has `"iptables": false`, so a restart of Docker does not create them'
-        fix = "Set `iptables: true` in engine_daemon, and run the playbook `site`"
+        fix = "Remove the setting with `iptables: null` in engine_daemon, and run the playbook `site`"
         finding = replace(finding, id="F67", cause=cause, fix=fix, repair=None)
     return Case(finding, RULES, frozenset((host.name,)), causes=frozenset((PORT, PATH, SIZE, TUNNEL, RULES)))
 

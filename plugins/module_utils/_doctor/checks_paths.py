@@ -202,5 +202,27 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
         impact=impact,
         fix=fix,
     )
+    if ports == {GOSSIP_UDP} and _was_interrupted(cluster, [host, *others]):
+        finding = _interruption(host, shown, impact)
     scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)
     return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes)
+
+
+def _was_interrupted(cluster: Cluster, names: Sequence[str]) -> bool:
+    """Whether the journals show that a node did not answer at all for some time, and no loss of UDP packets now."""
+    hosts = [cluster.by_name[name] for name in names]
+    suspected = any("gossip_lost" in (host.evidence.get("journal") or {}) for host in hosts)
+    return suspected and not any(case for host in hosts for case in _failed_probes(cluster, host))
+
+
+def _interruption(host: str, others: str, impact: str) -> Finding:
+    return Finding(
+        id="F46",
+        host=host,
+        subject="peers of overlay networks",
+        seen=f"{host} and {others} reach each other, but do not know all networks of each other",
+        expected="each node knows the others on its networks",
+        cause="a node did not answer for some seconds, for example during a reload of its firewall, and the others removed it",
+        impact=impact,
+        fix="The nodes compare their state every 30 seconds. If the problem remains after two minutes, restart Docker on this node",
+    )

@@ -683,7 +683,18 @@ def test_docker_is_not_restarted_for_rules_that_it_is_told_not_to_create(hosts: 
     flush_rules(hosts)
     (finding,) = diagnose(hosts)
     assert (finding.id, finding.host, finding.repair) == ("F67", "node2", None)
-    assert "iptables: true" in finding.fix
+    assert "iptables: null" in finding.fix
+
+
+def test_a_node_that_was_briefly_unreachable_has_no_closed_port(hosts: Hosts) -> None:
+    peers = hosts["node1"]["networks"]["ingress"]["peers"]
+    (name,) = (name for name, address in peers.items() if address == hosts["node2"]["membership"]["node_addr"])
+    del peers[name]
+    for host in hosts.values():
+        host["journal"] = {}
+    assert [finding.id for finding in diagnose(hosts)] == ["F03"]
+    hosts["node1"]["journal"]["gossip_lost"] = {"count": 1, "last": hosts["node1"]["clock"] - 10, "values": [name], "recent": []}
+    assert [(finding.id, finding.host) for finding in diagnose(hosts)] == [("F46", "node2")]
 
 
 def test_dns_returns_the_address_of_a_removed_task(hosts: Hosts) -> None:
