@@ -13,6 +13,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, Union
 
 from .._core.errors import InvalidOption
@@ -58,7 +59,7 @@ class HostAddresses:
     used_subnets: tuple[UsedSubnet, ...] = ()
     underlays: tuple[Underlay, ...] = ()
 
-    @property
+    @cached_property
     def smallest_underlay(self) -> Underlay | None:
         """The underlay with the smallest MTU."""
         return min(self.underlays, key=lambda underlay: underlay.mtu, default=None)

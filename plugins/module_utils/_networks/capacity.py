@@ -180,6 +180,6 @@ def _uses_ingress(values: Mapping[str, Any]) -> bool:
 
 def _shared_networks(item: Item, networks: Mapping[str, NetworkSpace]) -> list[str]:
     """The networks on which a service needs addresses. Unknown networks, such as host, are left out."""
-    ingress = [name for name, space in networks.items() if space.nodes and _uses_ingress(item.values)]
+    ingress = [name for name, space in networks.items() if space.nodes] if _uses_ingress(item.values) else []
     others = [entry["name"] for entry in item.values.get("networks") or ()]
     return [*ingress, *(name for name in others if name in networks and networks[name].pools)]

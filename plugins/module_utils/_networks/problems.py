@@ -60,10 +60,11 @@ def change_problems(requested: Item, existing: Item, current: Networks) -> list[
 
 def creation_problems(network: Item, requested: RequestedNetworks, current: Networks) -> list[Problem]:
     """Why a new network cannot be created or would not work, except for overlapping subnets."""
-    earlier = requested.items[: requested.items.index(network)]
+    # most networks leave the VNI to Docker, and need no comparison with all others
+    others = (*current.items, *requested.items[: requested.items.index(network)]) if network.values.get("vnis") else ()
     return [
         *next((problems for problems in (name_problems(network, other) for other in current.items) if problems), []),
-        *(problem for other in (*current.items, *earlier) for problem in vni_problems(network, other)),
+        *(problem for other in others for problem in vni_problems(network, other)),
         *windows_problems(network, current.windows_nodes),
         *(_config_problems(network, requested, current) if requested.scope == "local" else ()),
         *parent_problems(network, current.interfaces),

@@ -96,7 +96,21 @@ class Cluster:
     unlock_key: bool = False
     addresses: frozenset[str] = frozenset()
 
-    @property
+    @cached_property
+    def sources(self) -> Mapping[str, str]:
+        """The address from which the managers see the connections of each node, by its ID."""
+        return {str(node["id"]): str(node["address"]) for node in self.nodes}
+
+    @cached_property
+    def advertisers(self) -> Mapping[str, Sequence[Host]]:
+        """The members by their advertised address."""
+        found: dict[str, list[Host]] = {}
+        for host in self.hosts:
+            if host.member:
+                found.setdefault(host.membership.node_addr, []).append(host)
+        return found
+
+    @cached_property
     def ids(self) -> frozenset[str]:
         """The IDs of the nodes in the swarm."""
         return frozenset(str(node["id"]) for node in self.nodes)
@@ -348,7 +362,7 @@ def _wrong_addresses(host: Host, cluster: Cluster) -> Iterator[Finding]:
     address = host.membership.node_addr
     if host.membership.state != "active" or not address:
         return
-    source = next((str(node["address"]) for node in cluster.nodes if node["id"] == host.membership.node_id), "")
+    source = cluster.sources.get(host.membership.node_id, "")
     seen = f". The managers see connections from {source}" if source not in ("", address) else ""
     if host.address_here is False:
         reason = f"this node advertises {address}, but its host no longer has this address{seen}"
@@ -361,7 +375,7 @@ def _wrong_addresses(host: Host, cluster: Cluster) -> Iterator[Finding]:
         return
     if host.manager_addr_here is False:
         yield _restored_elsewhere(host)
-    others = [other.name for other in cluster.hosts if other is not host and other.member and other.membership.node_addr == address]
+    others = [other.name for other in cluster.advertisers.get(address, ()) if other is not host]
     if host.interface in _ON_EVERY_HOST or others:
         cause = f"{', '.join(others)} advertises it, too" if others else f"every host has its own {host.interface}"
         reason = f"this node advertises {address}, but other nodes cannot reach it there, because {cause}{seen}"
