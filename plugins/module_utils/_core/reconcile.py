@@ -33,6 +33,8 @@ MAX_POLL_SECONDS = 3.0
 """A busy host answers slowly. So the pause between two reads is several times as long as a read, within these limits."""
 PAUSE_SHARE = 0.25
 """A pause is no longer than this share of the wait so far, since most changes need only seconds."""
+FULL_READ_SECONDS = 30.0
+"""How long a wait relies on `unchanged`, which sees only a part of the state."""
 ELECTION = 60.0
 """Seconds within which the managers elect a leader. An election starts 10 to 20 s after the leader is lost."""
 PARALLEL_STEPS = 8
@@ -281,6 +283,7 @@ def _await(
     began = monotonic()
     until = watch.until if watch and watch.until is not None else began + seconds
     remaining: Sequence[str] = ()
+    full_read = began
     while True:
         failure: Sequence[str] = ()
         started = monotonic()
@@ -288,13 +291,14 @@ def _await(
             waiting = quick_check() if quick_check else ""
             if waiting:
                 remaining = (waiting,)
-            else:
+            elif quick_check or started >= full_read or not work.unchanged():
+                full_read = min(started + FULL_READ_SECONDS, until)
                 found = work.read()
                 remaining = left(found)
                 if not remaining:
                     return found
         except (EngineError, EngineUnreachable, NoControl) as error:
-            failure = (str(error),)
+            failure, full_read = (str(error),), started
         if monotonic() >= until:
             raise NotReady(f"Timed out after {seconds:g} s: " + "; ".join([*remaining, *failure]))
         if watch and monotonic() - began >= watch.pause and _moved(work, watch):

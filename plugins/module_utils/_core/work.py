@@ -65,6 +65,10 @@ class Reconciliation(ABC, Generic[State]):
         """What a step still waits for, if that can be read faster than the whole state. Empty if only a full read can tell."""
         return ""
 
+    def unchanged(self) -> bool:
+        """Whether the last result of `pending` is still true, if that can be read faster than the whole state."""
+        return False
+
     def wait_status(self, awaited: str, found: State) -> str:
         """What a step still waits for, in more detail than its description."""
         return ""

@@ -124,6 +124,12 @@ class ServicesWork(ManagerWork[Services]):
         waiting = not_started(found.items, since, self.clock)
         return [*unfinished(self.found, self.updated), *waiting]
 
+    def unchanged(self) -> bool:
+        # the monitor time of a task ends without a change of the task
+        if self.listed is None or any(each.monitored for each in self.found):
+            return False
+        return self.listed.still_starting({each.name for each in self.found if not each.done})
+
     def progress_lines(self) -> Mapping[str, str]:
         shown = self.watch.lines if self.watch else {}
         return {each.name: each.line for each in self.found if not each.done or each.name in shown}

@@ -30,6 +30,8 @@ from .references import config_names, secret_names, with_names
 from .scheduling import Candidates
 
 Document = Mapping[str, Any]
+SLOW_STATES = ("pending", "preparing", "starting")
+"""A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
 
 
 def tasks_held(engine: Engine, services: Sequence[str]) -> int:
@@ -48,6 +50,7 @@ class ServiceList:
 
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
+        self._tasks: Sequence[Document] = ()
         self.documents: Sequence[Document] = engine.get("/services", {"status": "true"}) or ()
         self._usable = [each for each in engine.get("/networks") or () if each.get("Scope") == "swarm"]
         self.network_names = network_names(engine, self._usable, self.documents)
@@ -119,15 +122,25 @@ class ServiceList:
         requested = [document for document in self.documents if document["Spec"]["Name"] in names]
         if not requested:
             return []
-        tasks = self._engine.get("/tasks", {"filters": {"service": [str(each["ID"]) for each in requested]}}) or ()
+        self._tasks = self._tasks_of([str(each["ID"]) for each in requested])
         hostnames = {node.id: hostname(node) for node in self._nodes}
-        by_service = tasks_by_service(tasks)
+        by_service = tasks_by_service(self._tasks)
         paused_nodes = frozenset(node.id for node in self._nodes if paused(node))
         found = [
             progress(each, by_service.get(str(each["ID"]), []), hostnames, self._mesh, clock, self._eligible_nodes(each), paused_nodes)
             for each in requested
         ]
         return [self._possible(one, each) for one, each in zip(found, requested)] if only_possible else found
+
+    def still_starting(self, names: Collection[str]) -> bool:
+        """Whether a task of these services was starting at the last call of `progress`, and none of their tasks has changed since then."""
+        ids = {str(each["ID"]) for each in self.documents if each["Spec"]["Name"] in names}
+        before = {task["ID"]: task for task in self._tasks if task.get("ServiceID") in ids}
+        starting = any(task["DesiredState"] == "running" and task["Status"]["State"] in SLOW_STATES for task in before.values())
+        return starting and before == {task["ID"]: task for task in self._tasks_of(sorted(ids))}
+
+    def _tasks_of(self, services: list[str]) -> Sequence[Document]:
+        return self._engine.get("/tasks", {"filters": {"service": services}}) or ()
 
     def _possible(self, found: Progress, document: Document) -> Progress:
         """The progress without the tasks that no active node can run now, because of constraints, host-mode ports or a maximum."""

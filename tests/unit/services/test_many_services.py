@@ -58,6 +58,17 @@ def test_new_object_needs_no_list_for_each_service(kind: str, run_module: Runner
     assert max(lists[0].values()) < FEW
 
 
+def test_only_the_tasks_of_a_starting_service_are_read_during_the_wait(run_module: Runner) -> None:
+    lists = []
+    for slow in (20, 50):
+        engine = used(FEW, run_module)
+        engine.delays.task_start = slow
+        calls = counted(engine)
+        assert not run_module("services", engine, {"services": [{"name": "slow", "image": "x:1"}]})["failed"]
+        lists.append(dict(calls))
+    assert lists[0] == lists[1]
+
+
 def test_network_replacement_needs_a_bounded_number_of_lists(run_module: Runner) -> None:
     """This does not depend on how long the tasks take. While a service moves, only this service and the nodes are read."""
     lists = {}

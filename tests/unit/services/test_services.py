@@ -12,6 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconc
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merge_results
 from fakes import documents
 from fakes.engine import Delays, FakeEngine
 from fakes.module import Runner
@@ -211,11 +212,11 @@ def test_failure_of_one_creation_reports_the_other_created_services(run_module: 
 
 
 def with_progress(run_module: Runner, engine: FakeEngine, requested: dict[str, Any]) -> tuple[list[dict[str, str]], dict[str, Any], int]:
-    """The progress lines of each run of the module, the last result and the number of runs."""
-    lines, progress = [], {}
+    """The progress lines of each run of the module, their result as the action plugin merges it, and the number of runs."""
+    lines, progress, result = [], {}, {}
     for runs in range(1, 50):
-        result = run_module("services", engine, {**requested, "_progress": progress})
-        progress = result["progress"]
+        last = run_module("services", engine, {**requested, "_progress": progress})
+        result, progress = merge_results(result, last), last["progress"]
         lines.append(progress["lines"])
         if "until" not in progress:
             return lines, result, runs
