@@ -71,6 +71,9 @@ def control(cluster: Machines, node: str) -> str:
 def set_clocks(cluster: Machines, ahead: float = 0, nodes: Iterable[str] | None = None) -> None:
     """Set clocks to the time of the controller plus `ahead` seconds."""
     cluster.everywhere(f"date --set @{time.time() + ahead:.0f}", nodes)
+    if not ahead:
+        # later tests would find the entries from the future with `journalctl --since`
+        cluster.everywhere("journalctl --rotate && journalctl --quiet --vacuum-size=1", nodes)
 
 
 def leave(cluster: Machines, ansible: Ansible, node: str) -> None:
