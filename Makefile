@@ -173,9 +173,9 @@ test: venv system ## run the tests of CI: lint, sanity, unit, molecule and the d
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
 
 .PHONY: test-all
-test-all: venv system ## run all tests on two labs; a second run continues with those that have not passed
+test-all: venv system ## run all tests on three labs; a second run continues with those that have not passed
 	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-all
-	@for lab in $(TEST_LAB)-1 $(TEST_LAB)-2; do $(LAB) --name $$lab down; done
+	@for lab in $(TEST_LAB)-{1,2,3}; do $(LAB) --name $$lab down; done
 
 .PHONY: demo
 demo: ## create and test a swarm on three virtual machines; the lab keeps running

@@ -4,8 +4,8 @@
 """Runs the test suite in parallel: ``suite.py test`` and ``suite.py test-all``.
 
 ``test`` runs lint, sanity and unit tests. At the same time, molecule creates the cluster in a lab, and the daily integration tests use
-it. ``test-all`` runs all integration tests in two labs. If you run it again, it continues with the parts that have not passed with the
-current files, also in another clone. The last line has the counts of all tests, in the format of pytest.
+it. ``test-all`` runs all integration tests in three labs. If you run it again, it continues with the parts that have not passed with
+the current files, also in another clone. The last line has the counts of all tests, in the format of pytest.
 """
 
 from __future__ import annotations
@@ -120,12 +120,12 @@ def slowest(files: Iterable[Path]) -> list[str]:
 
 
 def tracks(which: str, environment: Mapping[str, str], marks: dict[str, Path]) -> list[Track]:
-    """The tracks: one lab and the phases without a lab, or two labs that share one queue. A third lab makes the others slower."""
+    """The tracks: one lab and the phases without a lab, or three labs that share one queue, since each lab often waits for Docker."""
     if which == "test":
         static, on_the_lab = daily()
         return [Track(on_the_lab, environment), Track(static, environment)]
     queue = without_passed(everything(), marks)
-    return [Track(queue, {**environment, "LAB_NAME": f"{LAB_NAME}-{number}"}) for number in (1, 2)]
+    return [Track(queue, {**environment, "LAB_NAME": f"{LAB_NAME}-{number}"}) for number in (1, 2, 3)]
 
 
 def main(which: str) -> int:
