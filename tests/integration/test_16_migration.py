@@ -119,6 +119,25 @@ def counted(swarm: Machines) -> dict[str, tuple[int, int]]:
     return totals
 
 
+def await_steady_traffic(swarm: Machines, clients: Sequence[str]) -> None:
+    """Wait until each client has sent 150 requests in a row without a failure.
+
+    A client can start before its peer. These failures reach its counts seconds later, and are not caused by the replacement.
+    """
+    history: list[dict[str, tuple[int, int]]] = []
+
+    def since_last_failure() -> list[int]:
+        now = counted(swarm)
+        history.append(now)
+        return [
+            max((now[client][0] - then[client][0] for then in history if client in then and then[client][1] == now[client][1]), default=0)
+            for client in clients
+            if client in now
+        ]
+
+    eventually(since_last_failure, lambda sent: len(sent) == len(clients) and min(sent) >= 150, 120, "clients call without a failure")
+
+
 def failures(swarm: Machines) -> str:
     return "".join(swarm.everywhere(f"cat {FOLDER}/log/*.failures 2>/dev/null", check=False).values())
 
@@ -149,7 +168,7 @@ def recreate_without_lost_requests(
 ) -> None:
     """Encrypt the network, then change its subnet, while the services send requests. Their settings must stay the same."""
     converged(swarm)
-    eventually(lambda: counted(swarm), lambda seen: all(seen.get(client, (0, 0))[0] > 50 for client in clients), 120, "clients call")
+    await_steady_traffic(swarm, clients)
     swarm.everywhere(f"rm -f {FOLDER}/log/*.failures")
     before, specs, began = counted(swarm), {name: spec(swarm, name) for name in services}, time.monotonic()
     recreate(ansible, swarm, *services, encrypted=True)
