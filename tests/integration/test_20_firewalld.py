@@ -16,12 +16,13 @@ from stories.playing import Ansible
 from stories.wire import ESP, captured, vni
 
 ROLE = ("site.yml", "--tags", "firewall")
+PORT = 8081
 SILENT = 20
 """After this many seconds without an answer, Docker does not restore its rules."""
 
 
 def address(cluster: Machines, node: str) -> str:
-    return f"http://{cluster.addresses[node]}:8080"
+    return f"http://{cluster.addresses[node]}:{PORT}"
 
 
 def processes(cluster: Machines) -> dict[str, str]:
@@ -29,7 +30,7 @@ def processes(cluster: Machines) -> dict[str, str]:
 
 
 @pytest.fixture
-def member(cluster: Machines, ansible: Ansible) -> Iterator[str]:
+def member(cluster: Machines, ansible: Ansible, wire: str) -> Iterator[str]:
     """The last node, with firewalld instead of iptables during the test."""
     node = cluster.nodes[-1]
     ansible.module(node, "firewall", {"state": "absent"}).succeeded()
@@ -43,9 +44,12 @@ def member(cluster: Machines, ansible: Ansible) -> Iterator[str]:
 
 @pytest.fixture
 def wire(cluster: Machines) -> Iterator[str]:
-    """A service on the encrypted network with a task on each worker."""
-    words = "--detach --quiet --mode global --constraint node.role==worker --network back --no-resolve-image"
-    cluster.shell(cluster.manager, f"docker service create {words} --name wire meshwork-lab:1 /bin/busybox sleep 100000")
+    """A service on the encrypted network with a published port, and a task on each worker.
+
+    A slow reload of firewalld interrupts the gossip. A node without a task of a service then removes its port, and adds it again.
+    """
+    words = f"--detach --quiet --mode global --constraint node.role==worker --network back --publish {PORT}:8080 --no-resolve-image"
+    cluster.shell(cluster.manager, f"docker service create {words} --name wire meshwork-lab:1")
     yield "wire"
     cluster.shell(cluster.manager, "docker service rm wire")
 
@@ -83,7 +87,7 @@ def test_B2_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
 
     dry = ansible.playbook(*ROLE, "--check", timeout=900).succeeded()
     (planned,) = dry.planned("firewall")
-    assert "rules of Docker" in planned and "8080/tcp, isolation" in planned
+    assert "rules of Docker" in planned and f"{PORT}/tcp, isolation" in planned
     assert processes(cluster) == running
 
     repair = ansible.playbook(*ROLE, timeout=900).succeeded()

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from stories.machines import Machines
+from stories.machines import Machines, eventually
 from stories.playing import Ansible
 
 STATE = r"""
@@ -22,7 +22,11 @@ ipset save; docker ps -a --no-trunc --format '{{.ID}} {{.State}}'; ls -lR --time
 
 
 def test_E3_doctor_finds_nothing_on_a_healthy_cluster_and_changes_nothing(cluster: Machines, ansible: Ansible) -> None:
-    before = cluster.everywhere(STATE)
+    # the tasks of an earlier test can still be stopping
+    services = """docker ps --format '{{.Label "com.docker.swarm.service.name"}}'"""
+    defined = sorted(["agent", "api", "web"] * 2)
+    eventually(lambda: sorted("".join(cluster.everywhere(services).values()).split()), defined.__eq__, 120, "no other containers run")
+    before, _same = eventually(lambda: [cluster.everywhere(STATE) for _read in range(2)], lambda both: both[0] == both[1], 120, "no change")
     done = ansible.playbook("doctor.yml").succeeded()
     assert "No problems found: 3 hosts, 3 networks, 3 services." in done.output
     after = cluster.everywhere(STATE)
