@@ -12,7 +12,6 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from .._core.errors import EngineError, EngineUnreachable
 from .._core.item import Item
 from .._core.private import mask
 from .._engine.client import Engine
@@ -20,6 +19,7 @@ from .._membership.model import instant
 from .._networks.capacity import Listing, capacity
 from .._networks.model import read_network, subnets_of
 from .._networks.pools import read_default_pools
+from .._networks.read_overlays import read_endpoints
 from .._nodes.read import list_nodes, show_node
 from .._services.placement import meets
 from .read_host import STOPPED, process_state
@@ -28,7 +28,6 @@ Document = Mapping[str, Any]
 Shown = dict[str, Any]
 TASK, SERVICE = "com.docker.swarm.task.name", "com.docker.swarm.service.name"
 MASQUERADE_OPTION = "com.docker.network.bridge.enable_ip_masquerade"
-NOT_FOUND = 404
 RECENT_SECONDS = 3600.0
 """How old the error of a task can be."""
 ERROR_LENGTH = 300
@@ -76,24 +75,9 @@ def read_networks(engine: Any, namespaces: Sequence[str]) -> dict[str, Shown]:
         here = any(name.endswith(f"-{network_id[:10]}") for name in namespaces)
         document = listed
         if listed.get("Driver") == "overlay" and (here or listed.get("Ingress")):
-            document = _verbose(engine, network_id) or listed
+            document = read_endpoints(engine, network_id) or listed
         name = str(listed["Name"])
         found[f"{name} ({network_id[:12]})" if name in found else name] = _network(document)
-    return found
-
-
-def _verbose(engine: Any, network_id: str) -> Document:
-    """The network with its endpoints on all nodes, or {} if it was removed in the meantime."""
-    try:
-        found: Document = engine.get(f"/networks/{network_id}", {"verbose": "true"})
-    except EngineUnreachable:
-        # The handler panics if the gossip has a service for which the Engine has no load balancer on this network, and dockerd closes the
-        # connection (moby, libnetwork/service_common.go: getLBIndex; seen with Engine 26.1 after a restart).
-        return {**engine.get(f"/networks/{network_id}"), "ServicesUnknown": True}
-    except EngineError as error:
-        if error.status != NOT_FOUND:
-            raise
-        return {}
     return found
 
 

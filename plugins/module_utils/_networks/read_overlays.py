@@ -10,7 +10,7 @@ import ipaddress
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from .._core.errors import EngineError
+from .._core.errors import EngineError, EngineUnreachable
 from .._engine.client import Engine
 from .model import read_network
 
@@ -25,15 +25,23 @@ def overlays(engine: Engine) -> dict[str, Any]:
     networks = engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ()
     ingress = next((str(each["Id"]) for each in networks if each.get("Ingress")), "")
     return {
-        "peers": sorted(set(_addresses(_verbose(engine, ingress)))) if ingress else [],
+        "peers": sorted(set(_addresses(read_endpoints(engine, ingress)))) if ingress else [],
         "encrypted": sorted(str(each["Name"]) for each in networks if read_network(each).values["encrypted"]),
     }
 
 
-def _verbose(engine: Engine, network: str) -> Mapping[str, Any]:
-    """The network with its peers and endpoints on all nodes, or {} if it was removed in the meantime."""
+def read_endpoints(engine: Engine, network: str) -> Mapping[str, Any]:
+    """The network with its peers and endpoints on all nodes, or {} if it was removed in the meantime.
+
+    If the Engine cannot list the endpoints, the network has only its peers, and `ServicesUnknown`.
+    Raises EngineError and EngineUnreachable.
+    """
     try:
         found: Mapping[str, Any] = engine.get(f"/networks/{network}", {"verbose": "true"})
+    except EngineUnreachable:
+        # The handler panics if the gossip has a service for which the Engine has no load balancer on this network, and dockerd closes the
+        # connection (moby, libnetwork/service_common.go: getLBIndex; seen with Engine 26.1 after a restart and after a join).
+        return {**engine.get(f"/networks/{network}"), "ServicesUnknown": True}
     except EngineError as error:
         if error.status != NOT_FOUND:
             raise

@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a host reports about the overlay networks of its Engine."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
+
+INGRESS = {"Id": "ingress-id", "Name": "ingress", "Driver": "overlay", "Scope": "swarm", "Ingress": True}
+PEERS = [{"IP": "10.97.0.11"}, {"IP": "10.97.0.13"}]
+
+
+class JoinedEngine:
+    """An Engine that closes the connection if it is asked for the endpoints, as shortly after a join. `stops` makes it end then."""
+
+    def __init__(self, stops: bool = False) -> None:
+        self._stops = stops
+
+    def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
+        if path == "/networks":
+            return [INGRESS]
+        if query or self._stops:
+            raise EngineUnreachable("Remote end closed connection without response")
+        return {**INGRESS, "Peers": PEERS}
+
+
+def test_an_engine_that_cannot_list_its_endpoints_yet_reports_its_peers() -> None:
+    assert overlays(JoinedEngine()) == {"peers": ["10.97.0.11", "10.97.0.13"], "encrypted": []}
+
+
+def test_an_engine_that_has_stopped_is_an_error() -> None:
+    with pytest.raises(EngineUnreachable):
+        overlays(JoinedEngine(stops=True))
