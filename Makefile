@@ -130,7 +130,7 @@ lab-down: ## stop and remove the lab LAB_NAME (main)
 	@$(LAB) down
 
 .PHONY: lab-kernel
-lab-kernel: ## build a faster kernel for new labs; takes about 8 minutes, once
+lab-kernel: ## build a faster kernel for new labs; takes about 9 minutes, once
 	@tests/bin/debian-packages.sh make gcc libc6-dev flex bison bc xz-utils patch
 	@$(LAB) kernel
 
