@@ -37,7 +37,8 @@
 - name: Let new tasks run for some seconds
   ansible.builtin.pause:
     seconds: 15
-  when: mend_swarm.attempts | default(1) > 1
+  # on a busy machine, the task of a removed container can run again before the first read
+  when: mend_swarm.attempts | default(1) > 1 or 'rm' in mend_plan.repairs.values() | flatten | map(attribute='commands') | flatten
 
 - name: Find the remaining problems
   ansible.builtin.include_role:
