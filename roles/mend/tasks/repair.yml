@@ -36,9 +36,11 @@
 # The diagnosis reports a failing service until one of its tasks has run for 15 seconds.
 - name: Let new tasks run for some seconds
   ansible.builtin.pause:
-    seconds: 15
-  # on a busy machine, the task of a removed container can run again before the first read
-  when: mend_swarm.attempts | default(1) > 1 or 'rm' in mend_plan.repairs.values() | flatten | map(attribute='commands') | flatten
+    seconds: "{{ 30 if __mend_removed else 15 }}"
+  when: mend_swarm.attempts | default(1) > 1 or __mend_removed
+  vars:
+    # The first read can come before the manager knows that a container is gone. Its new task then starts during this pause.
+    __mend_removed: "{{ 'rm' in mend_plan.repairs.values() | flatten | map(attribute='commands') | flatten }}"
 
 - name: Find the remaining problems
   ansible.builtin.include_role:
