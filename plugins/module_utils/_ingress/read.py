@@ -10,10 +10,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .._core.errors import EngineError
 from .._engine.client import Engine
 from .._networks.model import Networks, read_network
-from .._networks.read import NOT_FOUND
+from .._networks.read_overlays import read_endpoints
 from .._nodes.model import hostname, paused, ready
 from .._nodes.read import HELD_STATES, list_nodes
 from .._services.convergence import ingress_networks, progress, tasks_by_service, tasks_on_paused_nodes
@@ -76,12 +75,8 @@ def _endpoints(engine: Engine, network: str) -> list[str]:
 
     The endpoint of a task exists for a moment after the end of the task (moby daemon/monitor.go: SetStopped, then Cleanup).
     """
-    if not network:
-        return []
-    try:
-        services = engine.get(f"/networks/{network}", {"verbose": "true"}).get("Services") or {}
-    except EngineError as error:
-        if error.status != NOT_FOUND:
-            raise
-        return []
+    found = read_endpoints(engine, network) if network else {}
+    if found.get("ServicesUnknown"):
+        return ["unknown (the Engine cannot list the endpoints)"]
+    services = found.get("Services") or {}
     return [f"{name} (endpoint)" for name, service in sorted(services.items()) if name and (service or {}).get("Tasks")]

@@ -9,6 +9,7 @@ import copy
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.read import read_ingress, read_ingress_users
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.suspended_ports import (
@@ -321,3 +322,20 @@ def test_the_wait_for_old_tasks_is_as_long_as_their_updates(reads: int, grace: i
         service["Spec"]["TaskTemplate"]["ContainerSpec"]["StopGracePeriod"] = grace * 10**9
     result = run_module("ingress_network", engine, {**REQUESTED, "wait_timeout": 5})
     assert not result["failed"], result["msg"]
+
+
+def test_the_network_counts_as_used_while_the_engine_cannot_list_its_endpoints(monkeypatch: pytest.MonkeyPatch) -> None:
+    engine = FakeEngine()
+    engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
+    for _read in range(3):
+        engine.get("/networks")
+    assert not read_ingress_users(engine, read_ingress(engine)).users
+    answer = engine.get
+
+    def panic(path: str, query: dict[str, Any] | None = None) -> Any:
+        if query and "verbose" in query:
+            raise EngineUnreachable("Remote end closed connection without response")
+        return answer(path, query)
+
+    monkeypatch.setattr(engine, "get", panic)
+    assert read_ingress_users(engine, read_ingress(engine)).users
