@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Records the managers of a swarm in a lab every second, with the docker CLI on each node.
+"""Records the managers of a swarm in a lab every second, with curl on each node.
 
 Usage: ``watch.py LAB FILE``. Writes one line of JSON for each second: {"second", "managers", "reachable", "leader"}, from the first manager
 that answers. "leader" is empty if none answers. Ends if the file FILE.stop exists, or after 15 minutes.
@@ -15,18 +15,22 @@ import sys
 import time
 from pathlib import Path
 from threading import Thread
+from typing import Any
 
 LAB = Path(__file__).resolve().parents[2] / "tests" / "lab" / "lab"
 MAX_SECONDS = 900
-NODE_LS = """while sleep 1; do echo $(docker node ls --format '{{.Hostname}}={{.ManagerStatus}}' 2>/dev/null); done"""
+CURL = f"curl -sN --fail-early --rate 1/s --unix-socket /run/docker.sock 'http://docker/nodes?[1-{MAX_SECONDS}]' -w '\\n'"
+"""One process for all requests. The docker CLI on five nodes would use half a core."""
+LIST_NODES = f"while echo; do {CURL}; sleep 1; done"
+"""Continues after a restart of Docker, and ends if nobody reads its output."""
 
 
 class Watch:
-    """Runs `docker node ls` on a node every second, and collects its output."""
+    """Asks the Engine of a node for the list of nodes every second, and collects its answers."""
 
     def __init__(self, lab: str, node: str) -> None:
         self.lines: list[str] = []
-        self._shell = subprocess.Popen([LAB, "--name", lab, "exec", node, "--", NODE_LS], stdout=subprocess.PIPE, text=True)
+        self._shell = subprocess.Popen([LAB, "--name", lab, "exec", node, "--", LIST_NODES], stdout=subprocess.PIPE, text=True)
         Thread(target=self._listen, daemon=True).start()
 
     def _listen(self) -> None:
@@ -36,12 +40,23 @@ class Watch:
     def since(self) -> list[dict[str, str]]:
         """The answers since the last call: the status of each manager."""
         lines, self.lines = self.lines, []
-        answers = [dict(word.split("=", 1) for word in line.split()) for line in lines]
-        return [{name: status for name, status in answer.items() if status} for answer in answers if "Leader" in answer.values()]
+        # an error is an object, and not a list
+        answers = [managers(json.loads(line)) for line in lines if line.startswith("[") and line.endswith("]\n")]
+        return [answer for answer in answers if "Leader" in answer.values()]
 
     def stop(self) -> None:
         self._shell.terminate()
         self._shell.wait(10)
+
+
+def managers(nodes: list[dict[str, Any]]) -> dict[str, str]:
+    """The status of each manager, as `docker node ls` shows it."""
+    statuses = {
+        node["Description"]["Hostname"]: node["ManagerStatus"]
+        for node in nodes
+        if node.get("ManagerStatus") and node["Description"].get("Hostname")
+    }
+    return {name: "Leader" if status.get("Leader") else status["Reachability"].capitalize() for name, status in statuses.items()}
 
 
 def summary(answer: dict[str, str]) -> dict[str, object]:

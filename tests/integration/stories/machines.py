@@ -37,12 +37,14 @@ def eventually(read: Callable[[], Value], accept: Callable[[Value], bool], withi
     """Call `read` until `accept` returns true for its result. After `within` seconds, raises AssertionError with the last result."""
     until = time.monotonic() + within
     while True:
+        began = time.monotonic()
         value = read()
         if accept(value):
             return value
         if time.monotonic() >= until:
             raise AssertionError(f"Timed out after {within:g} s: {what}. Last result: {value!r}")
-        time.sleep(0.5)
+        # slow reads take the cores from the nodes, for which the test waits
+        time.sleep(min(max(0.5, 2 * (time.monotonic() - began)), 2))
 
 
 class Machines:
