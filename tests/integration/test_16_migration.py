@@ -255,7 +255,8 @@ def test_C4_after_a_rollback_the_service_stays_on_its_network(plain: Machines, a
         assert failed.returncode != 0 and "frail" in failed.only.message, failed.output
         assert spec(plain, "frail")["TaskTemplate"] == before["TaskTemplate"]
         assert plain.inspect("service", "frail")["UpdateStatus"]["State"] == "rollback_completed"
-        assert len(plain.tasks("frail")) == 1
+        # Docker can report the rollback as completed before its task runs
+        eventually(lambda: plain.tasks("frail"), lambda tasks: len(tasks) == 1, 60, "the task of the rollback runs")
     plain.shell(plain.manager, "docker service update --quiet --args /serve frail", timeout=STEP)
     ansible.module(plain.manager, "networks", requested, timeout=4 * STEP).succeeded()
     assert "encrypted" in plain.inspect("network", NETWORK)["Options"]
