@@ -57,10 +57,10 @@ def stories(name: str, *selection: str) -> Phase:
     return Phase(f"integration tests: {name}", [*pytest, *selection], RESULTS / f"{name}.log")
 
 
-def daily() -> tuple[list[Phase], list[Phase]]:
-    """The phases that need no lab, and those that run on the lab, in their order."""
+def daily() -> list[list[Phase]]:
+    """The phases of ``test``, in three lists that run at the same time. With two, a core would be idle after the tests on the lab."""
     on_the_lab = [make("lab-up", "lab"), make("molecule"), stories("daily", "tests/integration", "-m", "daily")]
-    return [make("sanity"), make("unit"), make("lint")], on_the_lab
+    return [on_the_lab, [make("unit")], [make("sanity"), make("lint")]]
 
 
 def everything() -> list[Phase]:
@@ -122,8 +122,7 @@ def slowest(files: Iterable[Path]) -> list[str]:
 def tracks(which: str, environment: Mapping[str, str], marks: dict[str, Path]) -> list[Track]:
     """The tracks: one lab and the phases without a lab, or three labs that share one queue, since each lab often waits for Docker."""
     if which == "test":
-        static, on_the_lab = daily()
-        return [Track(on_the_lab, environment), Track(static, environment)]
+        return [Track(phases, environment) for phases in daily()]
     queue = without_passed(everything(), marks)
     return [Track(queue, {**environment, "LAB_NAME": f"{LAB_NAME}-{number}"}) for number in (1, 2, 3)]
 
