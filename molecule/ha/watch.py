@@ -22,7 +22,7 @@ MAX_SECONDS = 900
 CURL = f"curl -sN --fail-early --rate 1/s --unix-socket /run/docker.sock 'http://docker/nodes?[1-{MAX_SECONDS}]' -w '\\n'"
 """One process for all requests. The docker CLI on five nodes would use half a core."""
 LIST_NODES = f"while echo; do {CURL}; sleep 1; done"
-"""Continues after a restart of Docker, and ends if nobody reads its output."""
+"""Continues after a restart of Docker, and ends when its output is closed."""
 
 
 class Watch:
