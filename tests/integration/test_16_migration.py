@@ -4,7 +4,7 @@
 """Networks are recreated while services use them: no request is lost, and the next run completes a killed one.
 
 `make migrate-proof` runs this file on a lab and ends with the number of all requests. The services run stories/caller.py in containers with
-the Python of the node, and write their counts to a folder of the node.
+the Python of the node, and write their counts to a folder of the node. The only accepted loss is a bug of the Engine: see `failures`.
 """
 
 from __future__ import annotations
@@ -32,6 +32,10 @@ LEAST = 10
 """The minimum number of requests per second from each client."""
 STEP = 600
 """The timeout of each step in seconds, on a busy machine."""
+MISSED_STOP = "addServiceBinding .* possible transient state ok:false entries:1 "
+"""What an Engine before 29.0 logs if it takes the message that a task stops for the start of this task (Moby commit c68671d908)."""
+STOPPING = 15
+"""The seconds from this message to the end of the task: 2 of the Engine, DRAIN of stories/caller.py, and a reserve for a busy machine."""
 
 
 @pytest.fixture(scope="module")
@@ -138,8 +142,21 @@ def await_steady_traffic(swarm: Machines, clients: Sequence[str]) -> None:
     eventually(since_last_failure, lambda sent: len(sent) == len(clients) and min(sent) >= 150, 120, "clients call without a failure")
 
 
-def failures(swarm: Machines) -> str:
-    return "".join(swarm.everywhere(f"cat {FOLDER}/log/*.failures 2>/dev/null", check=False).values())
+def failures(swarm: Machines) -> tuple[list[str], list[str]]:
+    """The failed requests in two lists: those after a stop that the Engine of the client has missed, and all others.
+
+    A node that learns of a stop from the periodic bulk sync, before the gossip arrives, sends requests to the task until it has ended. This
+    happens in any rolling update, and no client of the Engine can prevent it. docs/updates.md describes it.
+    """
+    journals = swarm.everywhere(f"journalctl --unit docker --output short-unix | grep '{MISSED_STOP}'", check=False)
+    after_missed_stop: list[str] = []
+    others: list[str] = []
+    for node, text in swarm.everywhere(f"cat {FOLDER}/log/*.failures 2>/dev/null", check=False).items():
+        missed = [float(line.split()[0]) for line in journals[node].splitlines()]
+        for line in text.splitlines():
+            explained = any(0 < float(line.split()[0]) - moment < STOPPING for moment in missed)
+            (after_missed_stop if explained else others).append(f"{node}: {line}")
+    return after_missed_stop, others
 
 
 def recreate(ansible: Ansible, swarm: Machines, *services: str, **options: object) -> list[str]:
@@ -186,7 +203,9 @@ def recreate_without_lost_requests(
         lines.write(f"{requests} {failed}\n")
     each = ", ".join(f"{client} {(after[client][0] - before[client][0]) / seconds:.1f}/s" for client in clients)
     figures.append(f"{' and '.join(services)}: {requests} requests, {failed} failed, in {seconds:.0f} s ({each})")
-    assert failed == 0, failures(swarm)
+    after_missed_stop, others = failures(swarm)
+    figures.extend(f"lost because the Engine missed the stop of a task: {line}" for line in after_missed_stop)
+    assert not others and failed <= len(after_missed_stop), "\n".join(others)
     assert all((after[client][0] - before[client][0]) / seconds >= LEAST for client in clients), figures[-1]
 
 

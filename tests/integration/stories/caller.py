@@ -52,12 +52,16 @@ class Server(socketserver.ThreadingTCPServer):
 def send_request(peer: str) -> None:
     """Send one request. Raises OSError if the response is not complete."""
     with socket.create_connection((resolved.get(peer, peer), PORT), TIMEOUT) as connection:
+        local, remote = connection.getsockname(), connection.getpeername()
         if os.environ.get("RESOLVE") == "once":
-            resolved[peer] = connection.getpeername()[0]
-        connection.sendall(b"GET / HTTP/1.0\r\n\r\n")
+            resolved[peer] = remote[0]
         answer = b""
-        while part := connection.recv(4096):
-            answer += part
+        try:
+            connection.sendall(b"GET / HTTP/1.0\r\n\r\n")
+            while part := connection.recv(4096):
+                answer += part
+        except OSError as error:
+            raise OSError(f"{error} on the connection from {local} to {remote}, after {len(answer)} bytes") from error
     if not answer.startswith(b"HTTP/1.0 200"):
         raise OSError(f"incomplete response: {answer!r}")
 
