@@ -20,7 +20,7 @@ PORTS = {"story-web": 8085, "story-agent": 8086}
 SUSPENDED_PORTS = "io.meshwork.swarm.suspended-ports"
 WAIT = 400
 
-# Kills the module on its node at a moment of the replacement. Arguments: the moment, and the ID of the old network
+# Kills the module on its node at a moment of the replacement. Arguments: the moment, and the ID of the current network, if any
 KILLER = r"""
 import os, signal, sys, time
 import docker
@@ -119,12 +119,12 @@ def test_C2_the_ingress_network_is_replaced_while_services_publish_ports(publish
 
 
 def test_C2_the_next_run_completes_a_killed_replacement(published: Machines, ansible: Ansible) -> None:
-    before, old = settings(published), published.inspect("network", "ingress")["Id"]
+    before = settings(published)
     first = {"subnets": [{"subnet": "10.20.6.0/24"}], "replace": "in_use"}
     # in the meantime, the user requests another subnet, and no longer allows the replacement: no service publishes ports now
     second = {"subnets": [{"subnet": "10.20.7.0/24"}]}
     for moment, options in (("suspended", first), ("removed", first), ("created", second)):
-        killed(published, ansible, options, moment, old)
+        killed(published, ansible, options, moment)
         labels = {name: published.inspect("service", name)["Spec"]["Labels"] for name in PORTS}
         assert any(SUSPENDED_PORTS in each for each in labels.values()), f"killed too late: {moment}"
 
@@ -147,11 +147,13 @@ def test_C2_the_next_run_completes_a_killed_replacement(published: Machines, ans
     assert not configure(published, ansible, second).succeeded().only.changed
 
 
-def killed(cluster: Machines, ansible: Ansible, options: dict[str, Any], moment: str, old: str) -> None:
+def killed(cluster: Machines, ansible: Ansible, options: dict[str, Any], moment: str) -> None:
     """Run the module, and kill it at this moment of the replacement."""
+    # read for each run: on a busy machine, the previous run can have created a network before it was killed
+    old = cluster.shell(cluster.manager, "docker network ls --quiet --no-trunc --filter name=^ingress$").strip()
     # without pipelining, the module is a file, and its process can be found by the name
     with ThreadPoolExecutor(1) as pool:
-        line = f"cat > /tmp/killer.py && python3 /tmp/killer.py {moment} {old}"
+        line = f"cat > /tmp/killer.py && python3 /tmp/killer.py {moment} '{old}'"
         killer = pool.submit(cluster.shell, cluster.manager, line, stdin=KILLER, timeout=600)
         run = configure(cluster, ansible, options, "-e", "ansible_pipelining=false")
         assert int(killer.result().split()[-1]) > 0, "nothing was killed"
