@@ -66,6 +66,9 @@ def test_F6_a_second_run_on_another_manager_fails_and_names_the_first_one(stuck:
         assert f"(module services on {stuck.manager}, since " in messages[0] and "or stop it with `kill " in messages[0]
     finally:
         stuck.shell(stuck.manager, f"docker node demote {other}")
+        # a node that loses the leader before it has its new certificate tries to become a manager again, without end
+        subject = "openssl x509 -noout -subject -in /var/lib/docker/swarm/certificates/swarm-node.crt"
+        eventually(lambda: stuck.shell(other, subject), lambda seen: "swarm-worker" in seen, 120, "the node is a worker again")
         stuck.shell(other, f"iptables -D {rule}")
 
 
