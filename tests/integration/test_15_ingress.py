@@ -20,17 +20,17 @@ PORTS = {"story-web": 8085, "story-agent": 8086}
 SUSPENDED_PORTS = "io.meshwork.swarm.suspended-ports"
 WAIT = 400
 
-# Kills the module on its node at a moment of the replacement. Arguments: the moment, and the ID of the current network, if any
+# Kills the module on its node at a moment of the replacement. Arguments: the moment, and the IDs of the networks before the run
 KILLER = r"""
 import os, signal, sys, time
 import docker
 client = docker.APIClient(version="auto")
-moment, old = sys.argv[1:]
+moment, old = sys.argv[1], set(sys.argv[2:])
 def suspended():
     return [each["Spec"]["Name"] for each in client.services() if "io.meshwork.swarm.suspended-ports" in each["Spec"].get("Labels", {})]
 def reached():
-    existing = [each["Id"] for each in client.networks() if each.get("Ingress")]
-    return suspended() and {"suspended": True, "removed": old not in existing, "created": bool(set(existing) - {old})}[moment]
+    existing = {each["Id"] for each in client.networks() if each.get("Ingress")}
+    return suspended() and {"suspended": True, "removed": not existing & old, "created": bool(existing - old)}[moment]
 until = time.time() + 500
 while not reached():
     if time.time() > until:
@@ -150,10 +150,10 @@ def test_C2_the_next_run_completes_a_killed_replacement(published: Machines, ans
 def killed(cluster: Machines, ansible: Ansible, options: dict[str, Any], moment: str) -> None:
     """Run the module, and kill it at this moment of the replacement."""
     # read for each run: on a busy machine, the previous run can have created a network before it was killed
-    old = cluster.shell(cluster.manager, "docker network ls --quiet --no-trunc --filter name=^ingress$").strip()
+    old = cluster.shell(cluster.manager, "docker network ls --quiet --no-trunc").split()
     # without pipelining, the module is a file, and its process can be found by the name
     with ThreadPoolExecutor(1) as pool:
-        line = f"cat > /tmp/killer.py && python3 /tmp/killer.py {moment} '{old}'"
+        line = f"cat > /tmp/killer.py && python3 /tmp/killer.py {moment} {' '.join(old)}"
         killer = pool.submit(cluster.shell, cluster.manager, line, stdin=KILLER, timeout=600)
         run = configure(cluster, ansible, options, "-e", "ansible_pipelining=false")
         assert int(killer.result().split()[-1]) > 0, "nothing was killed"
