@@ -12,8 +12,8 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.checks import diagnose
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.report import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.evidence import all_evidence
 
 

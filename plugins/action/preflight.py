@@ -11,8 +11,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.report import preflight_summary, render_preflight
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.preflight import check_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import preflight_summary, render_preflight
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.hosts import check_hosts
 
 
 class ActionModule(ActionBase):

@@ -17,11 +17,11 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.filter.local_network_problems import local_network_problems
 from ansible_collections.meshwork.swarm.plugins.filter.swarm_states import swarm_states
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.preflight import site_messages
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.nodes import plan_listed_nodes, restart_problems
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import SitePlan, plan_demotion, plan_membership, plan_site
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.table import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.preflight import REGISTERED, check_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.checks import site_messages
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.hosts import REGISTERED, check_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.nodes import plan_listed_nodes, restart_problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.role_options import RoleOptions, requested_nodes
 
 VARIABLE = "site_host_plan"

@@ -79,7 +79,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._edge.plan import plan_edge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import plan_edge
 
 
 def edge_routes(

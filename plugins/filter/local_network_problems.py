@@ -58,7 +58,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks import compare_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts import local_networks as compare_hosts
 
 VARIABLES = ("swarm_local_networks", "swarm_host_local_networks")
 

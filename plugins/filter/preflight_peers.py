@@ -47,7 +47,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.peers import list_peers
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.peers import list_peers
 
 
 def preflight_peers(hosts: Iterable[Mapping[str, Any]], managers: Sequence[str]) -> list[dict[str, Any]]:

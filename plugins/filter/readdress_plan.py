@@ -62,8 +62,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._membership.readdress import plan_readdress, read_members, show_moves
-from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.rolling_restart import running_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress import plan_readdress, read_members, show_moves
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.rolling_restart import running_services
 
 
 def readdress_plan(

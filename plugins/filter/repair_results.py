@@ -53,7 +53,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.mend import check_repairs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import check_repairs
 
 
 def repair_results(

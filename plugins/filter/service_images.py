@@ -55,7 +55,7 @@ _value:
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._images.references import requested_images
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.image_references import requested_images
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import load_stacks
 
 

@@ -63,7 +63,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.compare_hosts import IGNORABLE, Cluster, findings, read_host, unlockable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.states import IGNORABLE, Cluster, findings, read_host, unlockable
 
 
 def swarm_states(hosts: Sequence[Mapping[str, Any]], manager: str, ignored: Sequence[str] = (), unlock_key: bool = False) -> dict[str, Any]:

@@ -76,7 +76,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.visibility import missing, read_view
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.visibility import missing, read_view
 
 
 def swarm_view(

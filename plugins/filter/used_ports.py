@@ -54,7 +54,7 @@ _value:
 from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._edge.ports import used_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.ports import used_ports
 
 
 def _used_ports(

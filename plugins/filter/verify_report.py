@@ -58,7 +58,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._probe.report import report
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
 
 
 def verify_report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: Mapping[str, Any]) -> dict[str, Any]:

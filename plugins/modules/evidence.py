@@ -61,8 +61,8 @@ evidence:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read import read_evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read import read_evidence
 
 
 def main() -> None:

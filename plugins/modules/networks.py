@@ -267,7 +267,7 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.apply import NetworksWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.apply import NetworksWork, options
 
 
 def main() -> None:

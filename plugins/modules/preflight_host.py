@@ -88,9 +88,9 @@ facts:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.peers import peer_options
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read_requirements import read_requirements
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.send_test_packets import exchange_packets
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.peers import peer_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.read_requirements import read_requirements
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.send_test_packets import exchange_packets
 
 
 def main() -> None:

@@ -96,7 +96,7 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.apply import OPTIONS, RepairWork, parse_repairs
+from ansible_collections.meshwork.swarm.plugins.module_utils._repair.apply import OPTIONS, RepairWork, parse_repairs
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 
 

@@ -164,7 +164,7 @@ steps:
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
-from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.apply import ContentsWork, contents_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._rotation.apply import ContentsWork, contents_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.model import SECRET
 
 

@@ -18,20 +18,14 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import 
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply as firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._gwbridge.plan import TABLE as GWBRIDGE
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress import apply as ingress
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks import apply as networks
-from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.apply import contents_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.model import CONFIG, SECRET
 from ansible_collections.meshwork.swarm.plugins.module_utils._services import apply as services
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.inventory import (
-    Mistake,
-    Place,
-    Spec,
-    check_value,
-    unknown_variables,
-    without,
-)
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.model import SWARM
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import stack_options
+
+from ..module_utils._recreation import apply as networks
+from ..module_utils._rotation.apply import contents_options
+from ._site.inventory import Mistake, Place, Spec, check_value, unknown_variables, without
 
 try:
     from ansible._internal._datatag._tags import Origin

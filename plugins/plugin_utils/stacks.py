@@ -14,14 +14,15 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.convert import Stack, convert_project
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.load import load_project
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.model import UNSET
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.plan import plan_entries
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.unsupported import DANGEROUS, DANGEROUS_VALUES
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._images.references import with_references
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import JOBS
+
+from ..module_utils._services.image_references import with_references
+from ._compose.convert import Stack, convert_project
+from ._compose.load import load_project
+from ._compose.model import UNSET
+from ._compose.plan import plan_entries
+from ._compose.unsupported import DANGEROUS, DANGEROUS_VALUES
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""

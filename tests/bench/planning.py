@@ -25,14 +25,14 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import P
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.address_plan import collect_host_addresses, parse_host_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.capacity import NetworkSpace
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model import NETWORK, Networks, RequestedNetworks
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import NODE, Nodes, read_node
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.plan import RequestedNodes, plan_nodes
+from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import SitePlan, plan_membership, plan_site
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.table import render
-from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.compare_hosts import Cluster, findings, read_host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.states import Cluster, findings, read_host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
 
 Json = dict[str, Any]
 MANAGERS = 5

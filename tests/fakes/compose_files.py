@@ -10,8 +10,8 @@ import os
 from collections.abc import Mapping, Sequence
 from textwrap import dedent
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.load import load_project
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.model import Project
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.load import load_project
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.model import Project
 
 FOLDER = "/shop"
 

@@ -9,6 +9,7 @@ import ipaddress
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import values
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.stack import STACK_LABELS
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Kind, Row
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model import DRIVER_OPTS, IPAM_OPTS, MANAGED_OPTIONS, NETWORK, VNIS
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.subnets import POOLS
@@ -18,7 +19,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services import co
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import MONITOR, SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.placement import CONSTRAINTS
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.ports import PUBLISH
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.stack import STACK_LABELS
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm import root_ca
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.model import SWARM
 from hypothesis import strategies as st

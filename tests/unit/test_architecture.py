@@ -18,7 +18,13 @@ PLUGINS = CHECKOUT / "plugins"
 MODULE_UTILS = PLUGINS / "module_utils"
 
 MAX_FUNCTION_LINES = 40
-BASE = ("_core", "_system", "_kernel")
+FLOORS = (
+    *("_core", "_system", "_kernel", "_engine"),
+    *("_daemon", "_host", "_membership", "_firewall", "_nodes", "_networks", "_secrets", "_services", "_attachments", "_images"),
+    *("_gwbridge", "_recreation", "_rotation", "_ingress", "_backup", "_swarm"),
+    *("_probe", "_evidence", "_preflight", "_trace", "_repair", "_site"),
+)
+"""The folders of module_utils from the bottom to the top. Each imports only those before it."""
 IMPURE_FOLDERS = ("_engine", "_system", "_kernel")
 IMPURE_FILES = ("reconcile", "work", "load")
 IMPURE_NAMES = ("read", "apply", "send")
@@ -56,11 +62,13 @@ def pure_imports_only(source: str, folder: str = "_networks") -> Iterator[str]:
                 yield f"line {node.lineno}: imports {name}"
 
 
-def base_imports_only(source: str) -> Iterator[str]:
-    """``_core``, ``_system`` and ``_kernel`` do not depend on other folders: they import only each other."""
+def imports_go_down(source: str, folder: str = "_networks") -> Iterator[str]:
+    """A folder of module_utils imports only the folders below it, and nothing that exists only on the controller."""
     for node in ast.walk(ast.parse(source)):
-        if isinstance(node, ast.ImportFrom) and node.level == 2 and (node.module or "").split(".")[0] not in BASE:
-            yield f"line {node.lineno}: imports {node.module}"
+        if isinstance(node, ast.ImportFrom) and node.level > 1:
+            names = [node.module] if node.module else [alias.name for alias in node.names]
+            if node.level > 2 or any(name.split(".")[0] not in FLOORS[: FLOORS.index(folder) + 1] for name in names):
+                yield f"line {node.lineno}: imports {', '.join(names)}"
 
 
 def no_module_exit(source: str) -> Iterator[str]:
@@ -164,7 +172,6 @@ OTHERS_THAN_RECONCILE = [path for path in ALL_PLUGINS if path != MODULE_UTILS / 
 @pytest.mark.parametrize(
     ("rule", "paths"),
     [
-        (base_imports_only, [path for path in ALL_PLUGINS if path.parent.name in BASE]),
         (no_module_exit, OTHERS_THAN_RECONCILE),
         (no_assert, ALL_PLUGINS),
         (no_blind_except, ALL_PLUGINS),
@@ -188,6 +195,12 @@ def test_files_with_the_name_of_a_pure_file_are_pure() -> None:
     assert found == []
 
 
+def test_no_import_goes_up() -> None:
+    paths = [path for path in MODULES.values() if path.parent != MODULE_UTILS]
+    found = [f"{path}: {each}" for path in paths for each in imports_go_down(path.read_text(encoding="utf-8"), path.parent.name)]
+    assert found == []
+
+
 def test_the_documentation_lists_every_folder() -> None:
     text = (CHECKOUT / "docs" / "architecture.md").read_text(encoding="utf-8")
     listed = set(re.findall(r"^\| `(_[a-z]+)/` \|", text, re.MULTILINE))
@@ -202,7 +215,9 @@ FORBIDDEN = [
     (pure_imports_only, "def late():\n    import pyroute2\n"),
     (pure_imports_only, "from .._engine import client\n"),
     (pure_imports_only, "from .read import list_networks\n"),
-    (base_imports_only, "from .._networks.plan import Networks\n"),
+    (imports_go_down, "from .._services.plan import Services\n"),
+    (imports_go_down, "from .. import _swarm\n"),
+    (imports_go_down, "from ...plugin_utils._core import plan\n"),
     (no_module_exit, "module.fail_json(msg='x')\n"),
     (no_module_exit, "stop = module.exit_json\nstop(changed=False)\n"),
     (no_assert, "def f(x):\n    assert x\n"),
@@ -229,7 +244,7 @@ def test_a_rule_detects_wrong_code(rule: Rule, source: str) -> None:
 
 ALLOWED = [
     (pure_imports_only, "import json\nfrom .model import NETWORK\nfrom .._core.table import Table\nfrom . import subnets\n"),
-    (base_imports_only, "from .table import Table\nfrom .._core.errors import SwarmError\n"),
+    (imports_go_down, "from .table import Table\nfrom .._core.errors import SwarmError\n"),
     (no_module_exit, "runner.finish(plan)\n"),
     (no_assert, "if not x:\n    raise ValueError('x')\n"),
     (no_blind_except, "try:\n    f()\nexcept (OSError, ValueError):\n    g()\n"),

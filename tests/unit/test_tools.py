@@ -20,7 +20,7 @@ import pytest
 import sanity
 import suite
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import plan_site
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.table import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

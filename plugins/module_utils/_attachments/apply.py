@@ -21,9 +21,9 @@ from .._engine import client
 from .._engine.client import connect
 from .._membership.read import own_membership
 from .._networks.model import read_network, subnets_of
+from .._networks.read_containers import TASK_LABEL, container_name, show_attachments, without_automatic_addresses
 from .model import ATTACHMENT, Container, attachment_name, parse_attachments, read_attachment, read_container
 from .plan import NEW, Attachments, Connect, NetworkInfo, plan_attachments
-from .read import TASK_LABEL, container_name, show_attachments, without_automatic_addresses
 
 TIMED_OUT = "attaching to network failed"
 TEMPORARY = (TIMED_OUT, "CreateEndpoint", " not found")

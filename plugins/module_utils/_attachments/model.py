@@ -15,8 +15,7 @@ from .._core.errors import InvalidOption
 from .._core.item import Item, parse_items
 from .._core.table import Kind, Row, Table, read
 from .._core.values import NAMES, address
-
-SHORT_ID = 12
+from .._networks.model import SHORT_ID
 
 
 def _ipv4(value: Any) -> str:

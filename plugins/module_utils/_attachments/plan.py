@@ -14,7 +14,8 @@ from typing import Any
 from .._core.item import Item
 from .._core.plan import Call, Plan, Problem, Step
 from .._core.table import Json, differences, write
-from .model import ATTACHMENT, SHORT_ID, Container, RequestedAttachment, attachment_name, read_attachment
+from .._networks.model import SHORT_ID
+from .model import ATTACHMENT, Container, RequestedAttachment, attachment_name, read_attachment
 
 NEW = "(new)"
 """The address of an attachment that is only planned."""

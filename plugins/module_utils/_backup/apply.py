@@ -18,9 +18,8 @@ from pathlib import Path
 
 from .._core.errors import CommandFailed, SwarmError
 from .._membership.read import DETACHED
-from .._swarm.recovery import OnDisk
 from .apply_key import KEY_FILE, decrypted, locked, remove_lock
-from .model import Manifest, read_manifest, show_manifest
+from .model import Manifest, OnDisk, read_manifest, show_manifest
 
 MANIFEST = "manifest.json"
 FOLDER = "swarm"

@@ -77,3 +77,12 @@ def read_manifest(document: Any) -> Manifest:
         return Manifest(**fields)
     except (TypeError, KeyError, ValueError):
         raise SwarmError("The manifest of the archive is not valid. Use an archive that meshwork.swarm.backup has created.") from None
+
+
+@dataclass(frozen=True)
+class OnDisk:
+    """The swarm state in the folder of the Engine. `key_locked` is true if the key of the node is encrypted with the unlock key."""
+
+    folder: str = ""
+    raft: bool = False
+    key_locked: bool = False

@@ -12,9 +12,9 @@ from dataclasses import dataclass, field, replace
 from .._core.item import Item
 from .._core.plan import Call, Plan, Problem, Step
 from .._membership.model import Membership
+from .._membership.problems import not_a_live_manager
+from .._membership.quorum import arithmetic, majority
 from .._nodes.model import leader, manager, reachable
-from .._nodes.quorum import arithmetic, majority
-from .._swarm.plan import not_a_live_manager
 from .model import Manifest
 
 BACKUP = "backup"

@@ -20,13 +20,13 @@ from .._core.errors import CommandFailed
 from .._core.lock_holder import run_option
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
-from .._nodes.read_saved_availability import read_saved_availability
 from .._system.host import Host
 from .._system.packages import installed, libraries
 from .apply_start import PREVIOUS, RolledBack, find_reason, has_credentials, restart_or_roll_back, save_previous
 from .model import effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
 from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, argument, missing, plan_daemon, show_daemon
+from .read_saved_availability import read_saved_availability
 
 MARKER = "/run/meshwork-swarm/daemon.json"
 """In /run, since the Engine reads the whole file after a boot."""

@@ -17,7 +17,7 @@ from .._core.work import Reconciliation
 from .._daemon.apply_service import control
 from .._engine import client
 from .._engine.client import connect
-from .._engine.manager import apply_call
+from .._membership.apply_manager import apply_call
 from .._system.host import Host
 from .plan import (
     NAME,

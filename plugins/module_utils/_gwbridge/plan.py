@@ -24,10 +24,10 @@ from .._core.table import Json, Table, differences, parse
 from .._membership.addresses import overlap
 from .._membership.model import Membership
 from .._membership.problems import own_problem
+from .._membership.quorum import arithmetic, majority
 from .._networks.address_plan import overlap_problem
 from .._networks.model import MTU_OPTION, NETWORK, check_network, subnets_of
 from .._networks.steps import create_step, network_body, predicted_network, remove_step
-from .._nodes.quorum import arithmetic, majority
 
 NAME = "docker_gwbridge"
 SANDBOX = "ingress-sbox"

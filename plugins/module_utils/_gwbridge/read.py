@@ -12,16 +12,16 @@ from collections.abc import Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
-from .._attachments.read import TASK_LABEL, container_name
 from .._core.commands import Command
 from .._core.item import Item
+from .._daemon.read_saved_availability import read_saved_availability
 from .._engine.client import Engine
 from .._membership.read import own_membership
 from .._networks.address_plan import DEFAULT_ROUTE_PREFIX
 from .._networks.model import read_network, subnets_of
+from .._networks.read_containers import TASK_LABEL, container_name
 from .._nodes.model import manager, reachable
 from .._nodes.read import list_nodes
-from .._nodes.read_saved_availability import read_saved_availability
 from .._system.host import Host
 from .plan import NAME, RESTART_MARKER, SANDBOX, GatewayBridge
 

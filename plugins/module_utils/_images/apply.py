@@ -16,7 +16,7 @@ from .._core.errors import EngineError, SwarmError
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._engine import client
-from .._engine.manager import apply_call
+from .._membership.apply_manager import apply_call
 from .._services.registry import credentials, registry_options
 from .plan import Image, Images, missing_copies, old_images, plan_images
 from .read import read_images, read_layers

@@ -17,11 +17,11 @@ from .._core.reconcile import PARALLEL_STEPS
 from .._core.table import dig
 from .._engine.client import Engine
 from .._nodes.read import list_nodes
+from .._services.image_references import reference
 from .._services.registry import credentials, familiar, registry_of
 from .._services.scheduling import Candidates
 from .archive import chain_ids
 from .plan import Images
-from .references import reference
 
 IMAGE = ("TaskTemplate", "ContainerSpec", "Image")
 

@@ -17,7 +17,7 @@ from .._core.plan import Call, Plan, Step
 from .._core.table import argument_spec, parse, show
 from .._engine import client
 from .._engine.client import Engine
-from .._engine.manager import ManagerWork
+from .._membership.apply_manager import ManagerWork
 from .._networks.address_plan import HostAddresses, parse_host_addresses
 from .._networks.model import NETWORK, check_network, is_allocated
 from .._networks.subnets import SWARM_POOLS

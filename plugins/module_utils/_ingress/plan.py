@@ -30,7 +30,7 @@ from .._nodes.plan import held_by_paused
 from .._services.convergence import Progress
 from .._services.model import is_job, stopping_seconds, update_parts
 from .._services.ports import PUBLISH, Port, port_text
-from .suspended_ports import SUSPENDED_PORTS_LABEL, mesh_ports, restore_ports, saved_endpoint, suspend_ports
+from .._services.suspended_ports import SUSPENDED_PORTS_LABEL, mesh_ports, restore_ports, saved_endpoint, suspend_ports
 
 REMOVED, UNUSED, CREATED = "gone:", "unused", "created"
 """The conditions that steps wait for. The first one is followed by the ID of the network."""

@@ -12,9 +12,10 @@ from typing import Any
 from .._core.errors import EngineError, OutOfSequence
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
-from .._engine import client, manager
+from .._engine import client
 from .._kernel.links import interfaces
 from .._kernel.ports import tcp_port_free
+from . import apply_manager as manager
 from .model import read_addresses, show_membership
 from .plan import Host, RequestedMembership, plan_membership
 from .ports import GOSSIP_PORT

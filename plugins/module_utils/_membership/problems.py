@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from datetime import datetime, timezone
 
 from .._core.plan import Problem
-from .._nodes.quorum import majority
 from .model import Membership
+from .quorum import majority
 
 HALF_JOINED = "half_joined"
 LOCKED = "locked"
@@ -201,3 +201,15 @@ def _node(membership: Membership) -> str:
 
 def _time(seconds: float) -> str:
     return datetime.fromtimestamp(seconds, timezone.utc).strftime("%Y-%m-%d %H:%M UTC")
+
+
+def not_a_live_manager(membership: Membership, item: str) -> Problem:
+    """Why the swarm cannot be managed on this host."""
+    own = own_problem(membership)
+    if own:
+        return own.problem(item)
+    if membership.state == "inactive":
+        return Problem(item, "this host is not in a swarm", "Run meshwork.swarm.cluster on it first, or run this task on a manager")
+    managers = ", ".join(address for _id, address in membership.managers) or "none"
+    fix = f"Run this task on a manager. This worker knows these managers: {managers}"
+    return Problem(item, "this host is a worker, and only a manager can do this", fix)

@@ -40,6 +40,8 @@ VXLAN_OVERHEAD = 50
 ESP_OVERHEAD = 26
 LAST_VNI = 2**24 - 1
 
+SHORT_ID = 12
+
 
 def _get_encrypted(document: Mapping[str, Any]) -> bool:
     """The driver only checks if the option is present: encrypted=false encrypts, too (moby overlay/ov_network.go)."""
@@ -360,3 +362,8 @@ def align_vnis(requested: Item, existing: Item) -> Item:
 def is_allocated(item: Item) -> bool:
     """Whether an overlay network has its subnet. Docker allocates it after the answer 201, and IPAM.Config is empty until then."""
     return item.values["driver"] != "overlay" or bool(item.values["subnets"])
+
+
+def networks_of(spec: Mapping[str, Any]) -> list[Json]:
+    """The networks in the spec of a service, from the current or the deprecated field."""
+    return list((spec.get("TaskTemplate") or {}).get("Networks") or spec.get("Networks") or ())

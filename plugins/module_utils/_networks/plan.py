@@ -14,16 +14,12 @@ from .._core.plan import Plan, Problem, empty_exclusive_list
 from .address_plan import HostAddresses, check_default_pools, check_host_addresses
 from .model import Networks, RequestedNetworks, subnets_of
 from .problems import change_problems, creation_problems, missing_config_warnings, overlap_problems, removal_problems
-from .recreate_plan import plan_replacements
 from .steps import create_step, network_body, predicted_network, remove_step
 
-NOT_READ = HostAddresses()
 
-
-def plan_networks(requested: RequestedNetworks, current: Networks, host_addresses: HostAddresses = NOT_READ) -> Plan[Networks]:
-    """Remove networks, so that their subnets are free. Then recreate networks that differ, one after the other, and create new ones."""
-    recreated = plan_replacements(requested, current, host_addresses)
-    networks = recreated.after
+def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_addresses: HostAddresses) -> Plan[Networks]:
+    """Remove networks, so that their subnets are free. Then follow the plan that recreates networks, and create new ones."""
+    current, networks = recreated.before, recreated.after
     existing = {item.name: item for item in networks.items if item.values["scope"] == requested.scope}
     present = [item for item in requested.items if item.state == "present"]
     absent = [item for item in requested.items if item.state == "absent"]

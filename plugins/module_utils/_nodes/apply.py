@@ -14,7 +14,7 @@ from .._core.item import Item, parse_items
 from .._core.plan import Plan, Step
 from .._core.table import argument_spec, show
 from .._engine import client
-from .._engine.manager import ManagerWork
+from .._membership.apply_manager import ManagerWork
 from .model import NODE, Nodes, hostname, manager, reachable, running_tasks
 from .plan import (
     EMPTY,

@@ -13,8 +13,8 @@ from typing import Any
 from .._core.item import Item
 from .._core.plan import Call, Plan, Problem, Step, Wait
 from .._core.table import Difference, differences, merged, read, write
+from .._membership.quorum import arithmetic, majority, spread
 from .model import NODE, Nodes, hostname, leader, manager, reachable, ready, running_tasks
-from .quorum import arithmetic, majority, spread
 
 REACHABLE = "reachable:"
 EMPTY = "empty:"

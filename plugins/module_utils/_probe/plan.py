@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeVar, Union
 
-from .ingress_sandbox import INGRESS_SANDBOX
+from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .model import (
     ENCRYPTION,
     HOST_MODE,

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from .._kernel.ipvs import service_count
 from .._kernel.namespaces import docker_namespace, has_namespace
-from .ingress_sandbox import INGRESS_SANDBOX, Sandbox
+from .._membership.ingress_sandbox import INGRESS_SANDBOX, Sandbox
 
 IP_FORWARD = Path("/proc/sys/net/ipv4/ip_forward")
 

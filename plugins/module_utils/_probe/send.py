@@ -16,9 +16,9 @@ from .._engine.client import Engine
 from .._kernel.ipvs import Endpoint, backends
 from .._kernel.links import egress_interfaces, mtu_by_address, vteps
 from .._kernel.namespaces import Namespace, docker_namespace
+from .._membership.ingress_sandbox import sandbox_problem
 from .._membership.model import read_membership
 from .encryption import CapturedPackets, Peer, encryption_results, loss
-from .ingress_sandbox import sandbox_problem
 from .model import INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
 from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, plan_probes
 from .read_capture import Capture, decrypts_before_captures

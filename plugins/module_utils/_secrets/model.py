@@ -20,9 +20,9 @@ from typing import Any
 
 from .._core.errors import InvalidOption, SwarmError
 from .._core.item import OUR_LABELS, Item
+from .._core.stack import labels_row
 from .._core.table import Json, Row, Table, read
 from .._core.values import LABELS, TEXT, choice
-from .._services.stack import labels_row
 
 NAME_LABEL = OUR_LABELS + "name"
 """The label with the name that services use, on each object that this collection creates."""

@@ -15,10 +15,10 @@ from .._core.plan import Call, Plan, Step
 from .._core.progress import Watch
 from .._core.table import argument_spec, check_api, dig, show
 from .._engine import client
-from .._engine.manager import ManagerWork
-from .._images.references import with_references
+from .._membership.apply_manager import ManagerWork
 from .check import check_service
 from .convergence import Progress, not_started, unfinished
+from .image_references import with_references
 from .impact import tasks_text
 from .model import SERVICE, forced_updates
 from .on_failure import (

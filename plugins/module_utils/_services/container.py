@@ -13,6 +13,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._core.records import Entry, Records
+from .._core.stack import labels_row
 from .._core.table import Json, Kind, Row, Table, Unfit, dig
 from .._core.values import (
     ADDRESSES,
@@ -35,7 +36,6 @@ from .._core.values import (
 from . import references
 from .mounts import MOUNTS
 from .registry import familiar
-from .stack import labels_row
 
 SECOND = 10**9
 CONTAINER = references.CONTAINER

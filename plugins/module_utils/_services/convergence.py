@@ -14,10 +14,10 @@ from typing import Any
 
 from .._core.errors import NotReady
 from .._core.item import Item
-from .._ingress.suspended_ports import mesh_ports
 from .._membership.model import instant
 from .._secrets.use import IN_PROGRESS
 from .model import DEFAULT_UPDATE, JOBS, MONITOR, is_job
+from .suspended_ports import mesh_ports
 
 FAILED_STATES = frozenset({"failed", "rejected", "orphaned"})
 ENDED_STATES = FAILED_STATES | {"complete", "shutdown", "remove"}

@@ -10,12 +10,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._core.item import Item
+from .._core.stack import labels_row
 from .._core.table import Json, Kind, Row, Table, dig, get, nested, read
 from .._core.values import COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, TEXT, choice
 from . import container
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
 from .ports import ATTACHMENTS, PUBLISH, put_ports
-from .stack import labels_row
 
 SECOND = container.SECOND
 TASK = "Spec/TaskTemplate/"

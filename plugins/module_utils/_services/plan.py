@@ -12,10 +12,10 @@ from dataclasses import dataclass, field, replace
 
 from .._core.item import STACK_LABEL, Item, owned
 from .._core.plan import Call, Plan, Problem, Step, Wait, empty_exclusive_list
+from .._core.stack import stack_problems, stack_warnings
 from .._core.table import Difference, Json, differences, dig, merged
-from .._ingress.suspended_ports import has_suspended_ports
 from .._networks.capacity import NetworkSpace, check_capacity, takes_addresses
-from .._networks.recreate_interrupted import without_moving_options
+from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
 from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
@@ -28,7 +28,7 @@ from .ports import Port, describe_ports_change, ports_text, ranges, with_chosen
 from .references import config_names, secret_names, with_ids, with_names
 from .scheduling import Candidates, check_placement, depends_on_nodes, task_count
 from .spec import all_options, exact_spec, predicted_service, service_from_spec, service_spec, updated_spec, without_old_platforms
-from .stack import stack_problems, stack_warnings
+from .suspended_ports import has_suspended_ports
 
 SHOWN_NAMES = 10
 STAGES = {"remove": 1, "create": 2, "update": 3}

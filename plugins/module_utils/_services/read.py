@@ -12,14 +12,13 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from .._attachments.read import attachments
 from .._core.item import Item
 from .._engine.client import Engine
-from .._ingress.suspended_ports import has_suspended_ports, restore_ports
 from .._networks.capacity import NetworkSpace
 from .._networks.model import Networks, read_network
+from .._networks.parallel import parallel_networks
 from .._networks.read import network_names
-from .._networks.recreate_plan import parallel_networks
+from .._networks.read_containers import attachments
 from .._nodes.model import Nodes, hostname, paused
 from .._nodes.read import HELD_STATES, is_up, list_nodes
 from .._secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
@@ -28,6 +27,7 @@ from .model import PREDEFINED, named_networks, read_service
 from .plan import RequestedServices, Services, lists_needed
 from .references import config_names, secret_names, with_names
 from .scheduling import Candidates
+from .suspended_ports import has_suspended_ports, restore_ports
 
 Document = Mapping[str, Any]
 SLOW_STATES = ("pending", "preparing", "starting")

@@ -104,7 +104,7 @@ def _absent(entries: Sequence[Mapping[str, Any]]) -> set[str]:
 
 def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     """The options that remove what is no longer in the files of stacks."""
-    from .._compose.read import read_unlisted
+    from .read_stacks import read_unlisted
 
     return read_unlisted(engine, module, entry["prune"], entry["keep"])
 
@@ -212,14 +212,14 @@ def _swarm_module(name: str) -> Module:
 
         return ingress.options(), ingress.IngressWork
     if name == "networks":
-        from .._networks import apply as networks
+        from .._recreation import apply as networks
 
         return networks.options(), networks.NetworksWork
     if name == "services":
         from .._services import apply as services
 
         return services.options(), services.ServicesWork
-    from .._secrets import apply as secrets
+    from .._rotation import apply as secrets
     from .._secrets.model import CONFIG, SECRET
 
     family = SECRET if name == "secrets" else CONFIG

@@ -11,23 +11,24 @@ from dataclasses import replace
 from typing import Any
 
 from .._backup.apply import state_on_disk
+from .._backup.model import OnDisk
 from .._core.lock_holder import Holder, Lock
 from .._core.plan import Plan, Step
 from .._core.table import argument_spec, parse, show
 from .._core.work import Reconciliation
-from .._daemon import apply_service
-from .._engine import client, manager
+from .._engine import client
 from .._engine.lock import SwarmLock
 from .._kernel.links import interfaces
 from .._kernel.ports import tcp_port_free
+from .._membership import apply_manager as manager
 from .._membership.model import read_addresses, show_membership
 from .._membership.ports import GOSSIP_PORT
 from .._membership.read import left_state, own_membership, state_folder
 from .._nodes.read import list_nodes
-from . import root_ca
+from . import apply_detach, root_ca
 from .model import SWARM, check_swarm, read_swarm
 from .plan import ROTATIONS, Cluster, RequestedCluster, plan_cluster
-from .recovery import Detach, OnDisk
+from .recovery import Detach
 from .root_ca import check_key
 
 
@@ -74,7 +75,7 @@ class ClusterWork(Reconciliation[Cluster]):
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, Detach):
-            apply_service.restart_outside_the_swarm(step.call, self.requested.unlock_key, self.deadline)
+            apply_detach.restart_outside_the_swarm(step.call, self.requested.unlock_key, self.deadline)
             self.engine = client.connect(self._params)
             return
         manager.apply_call(self.engine, step)

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from .._backup.model import OnDisk
 from .._core.item import Item
 from .._core.plan import Call, Plan, Problem, Step
 from .._core.private import describe_change
@@ -17,10 +18,10 @@ from .._core.table import Difference, differences, merged, write
 from .._membership.addresses import READDRESS, address_differences, address_problems, resolved, without_interface_names
 from .._membership.model import Addresses, Interfaces, Membership
 from .._membership.plan import wait_for_gossip_port
-from .._membership.problems import left_state_problems, own_problem
+from .._membership.problems import left_state_problems, not_a_live_manager
 from . import root_ca
 from .model import DEFAULT_SUBNET_SIZE, SWARM
-from .recovery import OnDisk, plan_new_cluster
+from .recovery import plan_new_cluster
 
 ROTATIONS = {
     "worker_token": "rotateWorkerToken",
@@ -77,18 +78,6 @@ def plan_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
     if not membership.live_manager or found.swarm is None:
         return Plan(found, found, problems=(not_a_live_manager(membership, "swarm"),))
     return _update(requested, found, found.swarm)
-
-
-def not_a_live_manager(membership: Membership, item: str) -> Problem:
-    """Why the swarm cannot be managed on this host."""
-    own = own_problem(membership)
-    if own:
-        return own.problem(item)
-    if membership.state == "inactive":
-        return Problem(item, "this host is not in a swarm", "Run meshwork.swarm.cluster on it first, or run this task on a manager")
-    managers = ", ".join(address for _id, address in membership.managers) or "none"
-    fix = f"Run this task on a manager. This worker knows these managers: {managers}"
-    return Problem(item, "this host is a worker, and only a manager can do this", fix)
 
 
 def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:

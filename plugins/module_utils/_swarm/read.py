@@ -15,10 +15,10 @@ from .._kernel.host_network import interface_of, is_here
 from .._kernel.namespaces import has_namespace
 from .._membership.addresses import host_part
 from .._membership.certificate import show_certificate
+from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._membership.model import Membership, show_membership
 from .._membership.read import own_membership
 from .._nodes.read import list_nodes, show_node
-from .._probe.ingress_sandbox import INGRESS_SANDBOX
 
 Shown = dict[str, Any]
 LOCAL_NETWORKS = "local_networks"

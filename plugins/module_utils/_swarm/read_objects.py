@@ -9,15 +9,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Callable
 
-from .._attachments.read import attachments, show_attachments
+from .._core.stack import stack_of
 from .._core.table import show
 from .._engine.client import Engine
 from .._networks.capacity import Listing, capacity
 from .._networks.model import NETWORK, read_network
 from .._networks.read import network_names
+from .._networks.read_containers import attachments, show_attachments
 from .._services.model import SERVICE, named_networks, read_service
 from .._services.ports import read_ports, show_ports
-from .._services.stack import stack_of
 from .model import SWARM, read_swarm
 
 Shown = dict[str, Any]

@@ -9,20 +9,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
+from .._backup.model import OnDisk
 from .._core.plan import Call, Problem, Step
 from .._membership.addresses import address_problems, resolved, without_interface_names
 from .._membership.model import Addresses, Interfaces, Membership
 
 ITEM = "swarm"
-
-
-@dataclass(frozen=True)
-class OnDisk:
-    """The swarm state in the folder of the Engine. `key_locked` is true if the key of the node is encrypted with the unlock key."""
-
-    folder: str = ""
-    raft: bool = False
-    key_locked: bool = False
 
 
 @dataclass(frozen=True)

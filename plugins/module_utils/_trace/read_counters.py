@@ -10,9 +10,9 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from .._core.errors import SwarmError
+from .._evidence.cluster import IPSEC
 from .._kernel import netlink
 from .._kernel.namespaces import docker_namespace
-from .probe import IPSEC
 
 INTERFACES = Path("/proc/thread-self/net/dev")
 RECEIVED, SENT = 1, 9

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._core.errors import SwarmError
-from .._doctor.send_packets import NoListener
+from .._evidence.send_packets import NoListener
 from .._kernel.namespaces import Namespace, docker_namespace
 from .._probe.results import ANSWERED
 from .._probe.send_loop import RequestLoop

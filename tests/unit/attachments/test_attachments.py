@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._attachments.read import without_automatic_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_containers import without_automatic_addresses
 from fakes import containers
 from fakes.engine import FakeEngine
 from fakes.module import Runner

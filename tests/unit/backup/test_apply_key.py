@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup import apply, apply_key
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import Manifest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import MissingLibrary, SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import apply_service
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm import apply_detach
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.recovery import Detach
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import (
@@ -122,9 +122,9 @@ def test_a_header_of_another_key_changes_nothing(folder: Path) -> None:
 def test_without_a_library_nothing_is_changed(folder: Path, monkeypatch: pytest.MonkeyPatch, flag: str, library: str, package: str) -> None:
     calls: list[object] = []
     monkeypatch.setattr(apply_key, flag, False)
-    monkeypatch.setattr(apply_service, "control", lambda command, timeout: calls.append(command))
+    monkeypatch.setattr(apply_detach, "control", lambda command, timeout: calls.append(command))
     with pytest.raises(MissingLibrary, match=f"library {library} is not installed on this host. Install the package {package},"):
-        apply_service.restart_outside_the_swarm(Detach(str(folder), unlock=True), UNLOCK, 1)
+        apply_detach.restart_outside_the_swarm(Detach(str(folder), unlock=True), UNLOCK, 1)
     assert calls == []
     assert (folder / apply_key.KEY_FILE).read_text() == LOCKED
 

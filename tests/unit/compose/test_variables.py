@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.env_file import parse_env_file, parse_raw_file
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.interpolate import substitute
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.env_file import parse_env_file, parse_raw_file
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.interpolate import substitute
 
 VARIABLES = {"TAG": "1.4", "EMPTY": "", "_x1": "x"}
 TEXTS = {

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import OWNER_LABEL, STACK_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Row, differences, merged, parse, read, show, write
-from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.suspended_ports import SUSPENDED_PORTS_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import SUSPENDED_PORTS_LABEL
 from fakes.written import ROWS, TABLES, nested, options, sensible, written
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st

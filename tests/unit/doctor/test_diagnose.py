@@ -14,9 +14,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.checks import diagnose
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.model import Finding
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read_engine import read_networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_engine import read_networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
 
 CHECKOUT = Path(__file__).resolve().parents[3]
@@ -542,7 +542,7 @@ def test_a_repair_has_no_values_that_could_be_options(hosts: Hosts) -> None:
 
 
 def test_every_finding_is_documented() -> None:
-    code = "".join(path.read_text() for path in (CHECKOUT / "plugins/module_utils/_doctor").glob("checks*.py"))
+    code = "".join(path.read_text() for path in (CHECKOUT / "plugins/plugin_utils/_doctor").glob("checks*.py"))
     rows = re.findall(r"^\| (F[\d, F]+) \|", (CHECKOUT / "docs/diagnose.md").read_text(), re.MULTILINE)
     assert {each for row in rows for each in row.split(", ")} == set(re.findall(r'"(F\d+)"', code))
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.journal import classify
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.journal import classify
 
 UDP = "memberlist: Was able to connect to 7999a863b204 over TCP but UDP probes failed, network may be misconfigured"
 LINES = (

@@ -10,9 +10,9 @@ from typing import Any
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Command
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.work import Outcome
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.apply import RepairWork, parse_repairs
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.mend import check_repairs, plan_repairs
+from ansible_collections.meshwork.swarm.plugins.module_utils._repair.apply import RepairWork, parse_repairs
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import check_repairs, plan_repairs
 
 FORWARD = {"commands": [["sysctl", "-w", "ip_forward=1"]], "undo": [["sysctl", "-w", "ip_forward=0"]]}
 RESTART: dict[str, Any] = {"commands": [], "undo": []}

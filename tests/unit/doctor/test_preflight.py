@@ -11,10 +11,10 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.peers import DENIED, Peer, expected, list_peers
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.preflight import CHECKS, Preflight, run_checks, site_messages
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read_arrivals import parse
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.report import render_preflight
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.peers import DENIED, Peer, expected, list_peers
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.read_arrivals import parse
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render_preflight
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.checks import CHECKS, Preflight, run_checks, site_messages
 
 Facts = dict[str, dict[str, Any]]
 PEERS = tuple(Peer(f"node{number}", f"10.0.0.{number}", f"10.0.0.{number}", number == 1, member=False) for number in (1, 2, 3))

@@ -9,7 +9,7 @@ from typing import Any, cast
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Command
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.read_firewall import Swarm, read_firewall
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_firewall import Swarm, read_firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 
 SWARM = Swarm("10.0.0.11", "eth0", ["10.0.0.12"], 4789, manager=True, published=(8080,), gossip=("10.0.0.11", "eth0"))

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.model import Finding
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.repairs import link_up, parameter
-from ansible_collections.meshwork.swarm.plugins.module_utils._doctor.report import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.repairs import link_up, parameter
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import simulate
 
 EVIDENCE = simulate(3)

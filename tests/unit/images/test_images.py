@@ -14,7 +14,7 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._images.references import requested_images
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.image_references import requested_images
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 

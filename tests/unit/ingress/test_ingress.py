@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.read import read_ingress, read_ingress_users
-from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.suspended_ports import (
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import (
     SUSPENDED_PORTS_LABEL,
     restore_ports,
     saved_endpoint,

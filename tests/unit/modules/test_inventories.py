@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._edge.plan import plan_edge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import plan_edge
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.quorum import spread
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.quorum import spread
 
 
 def zone_warning(zone: str, count: int, managers: int, left: int, majority: int) -> str:

@@ -13,9 +13,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import I
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import parse
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.plan import Ingress, RequestedIngress, plan_ingress, read_publisher
-from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.suspended_ports import suspend_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Addresses, Membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.plan import Host, RequestedMembership, plan_membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.quorum import majority, tolerance
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model import (
     NETWORK,
     Networks,
@@ -23,16 +23,16 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model imp
     check_network,
     read_network,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import NODE, Nodes, reachable, read_node, ready
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.plan import RequestedNodes, plan_nodes
-from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.quorum import majority, tolerance
+from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import plan_networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._rotation.plan import Contents, RequestedContents, plan_contents
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets import use
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.model import CONFIG, config_data, generations
-from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.plan import Contents, RequestedContents, plan_contents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.check import check_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import suspend_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.model import SWARM, check_swarm, read_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.plan import Cluster, RequestedCluster, plan_cluster
 from fakes import documents

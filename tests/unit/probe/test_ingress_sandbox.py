@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.ipvs import count_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.namespaces import has_namespace
-from ansible_collections.meshwork.swarm.plugins.module_utils._probe.ingress_sandbox import Sandbox, sandbox_problem
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.ingress_sandbox import Sandbox, sandbox_problem
 
 HEADINGS = """IP Virtual Server version 1.2.1 (size=4096)
 Prot LocalAddress:Port Scheduler Flags

@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._probe.model import
     Result,
     skip,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._probe.report import aligned, report
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import aligned, report
 
 FACTS: dict[str, Any] = {
     "nodes": [

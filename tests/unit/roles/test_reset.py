@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.stack import stack_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.stack import stack_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.role_options import RoleOptions
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.inventory import check_value, unknown_variables, without
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.inventory import check_value, unknown_variables, without
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.inventory import VARIABLES
 
 CHECKOUT = Path(__file__).resolve().parents[3]

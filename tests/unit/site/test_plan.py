@@ -9,7 +9,6 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.nodes import plan_listed_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import (
     Change,
     plan_demotion,
@@ -17,6 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import (
     plan_site,
     planned,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.nodes import plan_listed_nodes
 
 NOTHING = planned([])
 

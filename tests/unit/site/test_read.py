@@ -31,7 +31,7 @@ def entry(name: str, module: str = "", **options: Any) -> dict[str, Any]:
 @pytest.fixture
 def plan(monkeypatch: pytest.MonkeyPatch) -> Plan:
     """Plans entries on an Engine. Without one, no Engine answers on the host."""
-    for name in ("_swarm.apply", "_networks.apply"):
+    for name in ("_swarm.apply", "_recreation.apply"):
         simulate_host(monkeypatch, importlib.import_module(UTILITIES + name), INTERFACES)
 
     def run(engine: FakeEngine | None, *entries: Mapping[str, Any]) -> dict[str, dict[str, Any]]:

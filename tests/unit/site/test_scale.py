@@ -20,13 +20,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import P
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import write
 from ansible_collections.meshwork.swarm.plugins.module_utils._host.plan import plan_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model import NETWORK, Networks, RequestedNetworks
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import NODE
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
+from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import SitePlan, plan_site, planned
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.table import render
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
 
 from ..host.test_plan import BARE, desired
 

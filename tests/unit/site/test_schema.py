@@ -17,7 +17,7 @@ from typing import Any
 import jsonschema
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.inventory import check_value, json_schema
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.inventory import check_value, json_schema
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.inventory import VARIABLES
 
 from ..modules.test_modules import documented

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import Change, SitePlan
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.table import WIDTH, render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import WIDTH, render, summary
 
 HOSTS = ("node1", "node2", "node3")
 CHANGES = (

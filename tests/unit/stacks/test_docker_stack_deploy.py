@@ -13,12 +13,12 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.convert import Stack, convert_project
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.load import load_project
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import differences
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE, read_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import all_options, service_spec
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack, convert_project
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.load import load_project
 
 TESTS = Path(__file__).resolve().parents[2]
 FILES = sorted((TESTS / "integration" / "stacks").glob("*.yml"))

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.convert import Stack
-from ansible_collections.meshwork.swarm.plugins.module_utils._compose.plan import module_runs, plan_entries
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert import Stack
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import module_runs, plan_entries
 
 SHOP = Stack(
     "shop",

@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads what a host has before it joins a swarm. Docker can be missing."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import socket
+import time
+from collections.abc import Mapping
+from typing import Any
+
+from .._core.commands import Command
+from .._core.errors import CommandFailed
+from .._evidence.read_host import read_disk
+from .._host.model import FEATURES
+from .._host.read_features import check_features
+from .._kernel import host_network
+from .._system.host import Host
+
+FOLDERS = ("/var/lib/docker", "/var/lib", "/")
+
+
+def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:
+    """The facts for the checks. `machine` is a digest of the machine ID. Raises SwarmError without root."""
+    host = Host(timeout=30.0)
+    features = check_features(host, [each for each in FEATURES if params["encrypted"] or not each.encrypted])
+    reference = params.get("reference_clock")
+    return {
+        # the role engine installs missing programs
+        "features": {name: error.message for name, error in features.items() if error and not error.program},
+        "engine": _engine_version(host),
+        "firewalld": _runs_firewalld(host),
+        "machine": hashlib.sha256((host.read("/etc/machine-id") or "").strip().encode()).hexdigest()[:12],
+        "hostname": socket.gethostname(),
+        "clock_offset": None if reference is None else round(time.time() - float(reference), 1),
+        "disk": read_disk(next(folder for folder in FOLDERS if os.path.isdir(folder))),
+        "addresses": {
+            "routes": [{"subnet": subnet, "interface": interface} for subnet, interface in host_network.routes()],
+            "addresses": host_network.addresses(),
+            "nameservers": host_network.nameservers(),
+            "mtus": host_network.mtus(),
+            "networks": [],
+        },
+    }
+
+
+def _runs_firewalld(host: Host) -> bool:
+    try:
+        return host.run(Command(("systemctl", "is-active", "--quiet", "firewalld"))).status == 0
+    except CommandFailed:
+        return False
+
+
+def _engine_version(host: Host) -> str:
+    """The version of the installed Engine, such as 28.5.2. Empty without one."""
+    if not host.has("dockerd"):
+        return ""
+    try:
+        words = host.output(Command(("dockerd", "--version"))).split()
+    except CommandFailed:
+        return ""
+    return words[2].rstrip(",") if len(words) > 2 else ""

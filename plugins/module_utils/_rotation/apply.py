@@ -1,0 +1,132 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The common part of the modules `secrets` and `configs`."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from .._core.errors import OutOfSequence
+from .._core.item import Item, parse_items
+from .._core.plan import Call, Plan, Step
+from .._core.table import argument_spec, check_api, dig, show
+from .._engine import client
+from .._membership.apply_manager import ManagerWork, apply_call
+from .._secrets.digest import SALT_BYTES
+from .._secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content
+from .._secrets.use import IN_PROGRESS, with_successors
+from .._services.convergence import unfinished
+from .._services.read import ServiceList
+from .plan import UPDATED, Contents, Move, RequestedContents, plan_contents
+
+
+def contents_options(family: Family) -> dict[str, Any]:
+    """The argument spec of the module `secrets` or `configs`."""
+    digest: dict[str, Any] = {"digest": {"type": "bool", "default": True}} if family is SECRET else {}
+    suboptions = {**client.named_item(), **content_options(), **digest, **argument_spec(family.table)}
+    return {
+        **client.argument_spec(),
+        **client.wait_option(),
+        family.plural: {"type": "list", "elements": "dict", "required": True, "options": suboptions, "no_log": False},
+        "exclusive": {"type": "bool", "default": False},
+        "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
+        "services_updated_later": {"type": "list", "elements": "str", "default": []},
+    }
+
+
+class ContentsWork(ManagerWork[Contents]):
+    """The secrets or configs that the options describe."""
+
+    def __init__(self, module: Any, family: Family) -> None:
+        self.family = family
+        entries = module.params[family.plural]
+        items = parse_items(family.table, entries, family.plural)
+        contents = {}
+        for item, entry in zip(items, entries):
+            check_content(item)
+            content = content_of(family, item, entry) if item.state == "present" else None
+            if content is not None:
+                contents[item.name] = content
+        self._forced = frozenset(entry["name"] for entry in entries if entry["force"])
+        self.requested = RequestedContents(
+            items,
+            contents,
+            secrets.token_bytes(SALT_BYTES),
+            without_digest=frozenset(entry["name"] for entry in entries if entry.get("digest") is False),
+            exclusive=module.params["exclusive"],
+            updated_earlier=frozenset(module.params["services_updated_earlier"] if module.check_mode else ()),
+            updated_later=frozenset(module.params["services_updated_later"]),
+        )
+        self.listed: ServiceList | None = None
+        self._ids: dict[str, str] = {}
+        super().__init__(module, family.plural)
+        for item in items:
+            check_api(family.table, item.values, self.engine.api, item.where)
+
+    def read(self) -> Contents:
+        if not self.on_manager():
+            return Contents()
+        self.listed = ServiceList(self.engine)
+        found = self.engine.get(self.family.path) or ()
+        self._ids = {}
+        return Contents(tuple(read_content(self.family, document) for document in found), tuple(self.listed.documents))
+
+    def plan(self, found: Contents) -> Plan[Contents]:
+        if self._forced:
+            current = generations(found.items)
+            newer_than = {name: generation(current[name][-1]) if name in current else 0 for name in self._forced}
+            self.requested, self._forced = replace(self.requested, newer_than=newer_than), frozenset()
+        return self.with_assumption(plan_contents(self.family, self.requested, found))
+
+    def apply(self, step: Step) -> None:
+        """Apply a step. Raises EngineError."""
+        apply_call(self.engine, replace(step, call=self._update(step.call)) if isinstance(step.call, Move) else step)
+
+    def _update(self, move: Move) -> Call:
+        """The update of a service, based on its last read version. The Engine refuses it if another client has changed the service since.
+
+        The IDs of new objects are read once for all services.
+        """
+        if not set(move.successors.values()) <= set(self._ids):
+            self._ids = {str(each["Spec"]["Name"]): str(each["ID"]) for each in self.engine.get(self.family.path) or ()}
+        service = self.listed.by_id.get(move.id) if self.listed else None
+        if service is None or not set(move.successors.values()) <= set(self._ids):
+            raise OutOfSequence(str(move), 404, f"service {move.service} or its new {self.family.noun} no longer exists")
+        successors = {old: (self._ids[name], name) for old, name in move.successors.items()}
+        body = with_successors(service["Spec"], self.family.noun, successors)
+        return Call("POST", f"/services/{move.id}/update", {"version": service["Version"]["Index"]}, body)
+
+    def settled(self, awaited: str, found: Contents) -> bool:
+        return not self._remaining(awaited, found)
+
+    def wait_status(self, awaited: str, found: Contents) -> str:
+        return "; ".join(self._remaining(awaited, found))
+
+    def _remaining(self, awaited: str, found: Contents) -> list[str]:
+        """The services that a step still waits for. Raises NotReady if Docker has stopped the update of one of them."""
+        condition, _colon, services = awaited.partition(":")
+        names = services.split()
+        if condition == UPDATED:
+            return unfinished(self.listed.progress(names)) if self.listed else []
+        busy = [each["Spec"]["Name"] for each in found.services if dig(each, ("UpdateStatus", "State")) in IN_PROGRESS]
+        return [f"service {name}: the update has not ended" for name in names if name in busy]
+
+    def show(self, state: Contents) -> Mapping[str, Any]:
+        return {name: self._shown(objects) for name, objects in generations(state.items).items()}
+
+    def _shown(self, objects: list[Item]) -> dict[str, Any]:
+        old = {"old_objects": [each.name for each in objects[:-1]]} if len(objects) > 1 else {}
+        return {**show(self.family.table, objects[-1].values), "object": objects[-1].name, **old}
+
+    def results(self, state: Contents) -> Mapping[str, Any]:
+        return self.final_results(state)
+
+    def final_results(self, found: Contents) -> Mapping[str, Any]:
+        current = generations(found.items)
+        requested = [item.name for item in self.requested.items if item.name in current]
+        return {self.family.plural: [{"name": name, **self._shown(current[name])} for name in requested]}

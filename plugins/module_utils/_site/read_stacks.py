@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads which objects of a stack are no longer in its files."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
+
+from .._core.item import STACK_LABEL
+from .._core.table import Json
+from .._engine.client import Engine
+from .._secrets.model import NAME_LABEL
+
+
+def read_unlisted(engine: Engine, module: str, stacks: Collection[str], keep: Collection[str]) -> Json:
+    """The options of a module that remove the objects of these stacks, except for those whose name is in `keep`.
+
+    The services of the stacks change before their other objects are removed, and then no longer use them.
+    """
+    names = dict(_objects(engine, module, stacks))
+    if module == "services":
+        return {module: [{"name": name, "state": "absent", "stack": names[name]} for name in sorted(names) if name not in keep]}
+    entries = [{"name": name, "state": "absent"} for name in sorted(names) if name not in keep]
+    return {module: entries, "services_updated_earlier": sorted(name for name, _stack in _objects(engine, "services", stacks))}
+
+
+def _objects(engine: Engine, kind: str, stacks: Collection[str]) -> Iterator[tuple[str, str]]:
+    """The names of the networks, services, secrets or configs of these stacks, each with its stack. None if there is no swarm yet."""
+    if not (engine.get("/info").get("Swarm") or {}).get("ControlAvailable"):
+        return
+    for document in engine.get(f"/{kind}") or ():
+        spec: Mapping[str, Any] = document if kind == "networks" else document["Spec"]
+        labels = spec.get("Labels") or {}
+        if labels.get(STACK_LABEL) in stacks:
+            yield str(labels.get(NAME_LABEL) or spec["Name"]), str(labels[STACK_LABEL])

@@ -1,0 +1,236 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of a service for the module `services`, from its options in a Compose project.
+
+Docker replaces the tasks of a service if the order in a list differs. So all lists have the order of `docker stack deploy`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
+
+from ...module_utils._core.item import STACK_LABEL
+from ...module_utils._core.values import capabilities
+from ...module_utils._services.model import JOBS, PREDEFINED
+from .model import Json, Project
+from .names import defined_volume, object_name
+
+IMAGE_LABEL = "com.docker.stack.image"
+SAME = {
+    "entrypoint": "command",
+    "command": "args",
+    "hostname": "hostname",
+    "user": "user",
+    "group_add": "groups",
+    "working_dir": "working_dir",
+    "tty": "tty",
+    "stdin_open": "stdin",
+    "init": "init",
+    "read_only": "read_only",
+    "isolation": "isolation",
+    "stop_signal": "stop_signal",
+    "stop_grace_period": "stop_grace_period",
+    "extra_hosts": "hosts",
+    "sysctls": "sysctls",
+    "oom_score_adj": "oom_score_adj",
+    "logging": "logging",
+}
+"""Options of a Compose file whose value is also that of an option of the module."""
+DNS = {"dns": "nameservers", "dns_search": "search", "dns_opt": "options"}
+RESTART = {"always": "any", "unless-stopped": "any", "on-failure": "on-failure"}
+SECURITY: Mapping[str, Json] = {
+    "no-new-privileges": {"no_new_privileges": True},
+    "no-new-privileges:true": {"no_new_privileges": True},
+    "no-new-privileges:false": {"no_new_privileges": False},
+    "seccomp:unconfined": {"seccomp": {"mode": "unconfined"}},
+    "apparmor:unconfined": {"apparmor": "disabled"},
+    "label:disable": {"selinux": {"disable": True}},
+}
+TMPFS_NUMBERS = ("size", "mode")
+
+
+def service_options(name: str, project: Project, completes: bool = False, ignored: Collection[str] = ()) -> Json:
+    """The options of a service. If others wait until it `completes`, it is a job. The user wants to deploy it without `ignored` options."""
+    service = project.services[name]
+    deploy: Mapping[str, Any] = service.get("deploy") or {}
+    image = image_name(name, project)
+    found: Json = {
+        "name": f"{project.name}_{name}",
+        "exact": True,
+        "image": image,
+        "labels": {**deploy.get("labels", {}), STACK_LABEL: project.name, IMAGE_LABEL: image},
+        "container_labels": {**service.get("labels", {}), STACK_LABEL: project.name},
+        **{option: service[written] for written, option in SAME.items() if service.get(written) is not None},
+        "env": service.get("environment", {}),
+        "mounts": [*_mounts(service, project), *_tmpfs(service)],
+        "networks": _networks(name, service, project),
+        "publish": list({str(each): each for each in map(_port, service.get("ports") or ())}.values()),
+        **_references(service, project),
+        **_privileges({**service, "security_opt": ()} if "security_opt" in ignored else service),
+        **_mode(service, deploy, completes),
+        "dns": {option: list(filter(None, service[written])) for written, option in DNS.items() if any(service.get(written, ()))},
+        "healthcheck": _healthcheck(service.get("healthcheck") or {}),
+        "ulimits": [{"name": limit, **each} for limit, each in sorted(service.get("ulimits", {}).items())],
+        "placement": _placement(service, deploy.get("placement") or {}),
+        **_resources(service, deploy.get("resources") or {}),
+    }
+    return {option: value for option, value in found.items() if value not in ("", [], {})}
+
+
+def image_name(name: str, project: Project) -> str:
+    """The image of a service. An image without a name gets the name that `docker compose build` gives to it."""
+    return str(project.services[name].get("image") or f"{project.name}-{name}")
+
+
+def _mode(service: Mapping[str, Any], deploy: Mapping[str, Any], completes: bool) -> Json:
+    """The mode, the number of tasks, and how Docker updates and restarts them."""
+    mode = deploy.get("mode") or ("replicated-job" if completes else "replicated")
+    replicas = deploy.get("replicas", service.get("scale"))
+    found: Json = {"mode": mode, "endpoint_mode": deploy.get("endpoint_mode", "vip")}
+    if replicas is not None and mode == "replicated-job":
+        found.update(total_completions=replicas, max_concurrent=replicas)
+    elif replicas is not None and (mode == "replicated" or "replicas" in deploy):
+        found["replicas"] = replicas
+    restart = deploy.get("restart_policy") or ({} if mode in JOBS else _restart(str(service.get("restart", ""))))
+    if restart:
+        found["restart_policy"] = restart
+    rolling = {} if mode in JOBS else {option: deploy[option] for option in ("update_config", "rollback_config") if deploy.get(option)}
+    return {**found, **rolling}
+
+
+def _restart(policy: str) -> Json:
+    """The restart policy of `restart`. Docker Swarm restarts tasks in any case, also with `restart: no`."""
+    condition, _colon, attempts = policy.partition(":")
+    found: Json = {"condition": RESTART[condition]} if condition in RESTART else {}
+    return {**found, "max_attempts": int(attempts)} if found and attempts.isdigit() else found
+
+
+def _networks(name: str, service: Mapping[str, Any], project: Project) -> list[Json]:
+    """The networks of a service. On each network, the other services find it by its name."""
+    if service.get("network_mode") in PREDEFINED and not service.get("networks"):
+        return [{"name": service["network_mode"]}]
+    found = []
+    for network, options in (service.get("networks") or {}).items():
+        target = object_name(project, "networks", network)
+        aliases = [*(options or {}).get("aliases", ())] + ([] if target in PREDEFINED else [name])
+        driver_opts = {"driver_opts": options["driver_opts"]} if (options or {}).get("driver_opts") else {}
+        found.append({"name": target, **({"aliases": aliases} if aliases else {}), **driver_opts})
+    return sorted(found, key=lambda each: str(each["name"]))
+
+
+def _port(port: Mapping[str, Any]) -> Json:
+    found = {"target_port": str(port["target"]), "protocol": port["protocol"], "mode": port["mode"]}
+    return {**found, "published_port": port["published"]} if port.get("published") else found
+
+
+def _references(service: Mapping[str, Any], project: Project) -> Json:
+    """The secrets and configs that a service uses as files, and its credential spec."""
+    found: Json = {}
+    for section in ("secrets", "configs"):
+        entries = [
+            {
+                "source": object_name(project, section, each["source"]),
+                "target": each.get("target") or each["source"],
+                "uid": each.get("uid", "0"),
+                "gid": each.get("gid", "0"),
+                "mode": each.get("mode", 0o444),
+            }
+            for each in service.get(section) or ()
+        ]
+        found[section] = sorted(entries, key=lambda each: str(each["source"]))
+    for scheme, value in (service.get("credential_spec") or {}).items():
+        found["credential_spec"] = f"{scheme}://{object_name(project, 'configs', value) if scheme == 'config' else value}"
+    return found
+
+
+def _healthcheck(healthcheck: Mapping[str, Any]) -> Json:
+    if healthcheck.get("disable") or healthcheck.get("test") == ["NONE"]:
+        return {"disable": True}
+    return {option: value for option, value in healthcheck.items() if option != "disable" and not option.startswith("x-")}
+
+
+def _privileges(service: Mapping[str, Any]) -> Json:
+    """The capabilities and the security options. A capability that is added is not dropped."""
+    add, drop = ({*capabilities(service.get(option) or ())} for option in ("cap_add", "cap_drop"))
+    found: Json = {"cap_add": sorted({"ALL"} & add or add), "cap_drop": sorted(({"ALL"} & drop or drop) - add)}
+    for option in service.get("security_opt") or ():
+        found.update(security_option(option) or {})
+    return found
+
+
+def security_option(written: str) -> Json | None:
+    """The option of the module for an entry of `security_opt`; None if a swarm does not support it."""
+    return SECURITY.get(written.replace("=", ":"))
+
+
+def _placement(service: Mapping[str, Any], placement: Mapping[str, Any]) -> Json:
+    found = {option: placement[option] for option in ("constraints", "preferences") if placement.get(option)}
+    if placement.get("max_replicas_per_node"):
+        found["replicas_max_per_node"] = placement["max_replicas_per_node"]
+    system, _slash, architecture = str(service.get("platform", "")).partition("/")
+    if architecture:
+        found["platforms"] = [{"os": system, "architecture": architecture.partition("/")[0]}]
+    return found
+
+
+def _resources(service: Mapping[str, Any], resources: Mapping[str, Any]) -> Json:
+    """The limits and reservations, from `deploy` or from the older options of the service."""
+    older = {
+        "limits": {"cpus": service.get("cpus"), "memory": service.get("mem_limit"), "pids": service.get("pids_limit")},
+        "reservations": {"memory": service.get("mem_reservation")},
+    }
+    found = {}
+    for section, names in (("limits", ("cpus", "memory", "pids")), ("reservations", ("cpus", "memory"))):
+        given = {**older[section], **(resources.get(section) or {})}
+        found[section] = {name: given[name] for name in names if given.get(name) is not None}
+    generic = [each.get("discrete_resource_spec") for each in (resources.get("reservations") or {}).get("generic_resources") or ()]
+    if generic:
+        found["reservations"]["generic_resources"] = {each["kind"]: each["value"] for each in generic if each}
+    return found
+
+
+def _mounts(service: Mapping[str, Any], project: Project) -> Iterator[Json]:
+    for volume in service.get("volumes") or ():
+        kind = volume["type"]
+        if kind == "image":
+            continue
+        found: Json = {"type": kind, "target": volume["target"], "read_only": volume.get("read_only", False)}
+        if volume.get("source"):
+            found["source"] = object_name(project, "volumes", volume["source"]) if defined_volume(volume) else volume["source"]
+        if kind == "volume" and volume.get("source"):
+            found["volume_options"] = _volume(volume, project)
+        bind: Mapping[str, Any] = volume.get("bind") or {}
+        # `docker stack deploy` also writes these options if they have their default values
+        if kind == "bind" and bind.keys() - {"selinux"}:
+            propagation = {"propagation": bind["propagation"]} if bind.get("propagation") else {}
+            found["bind_options"] = {**propagation, "non_recursive": bind.get("recursive") == "disabled"}
+        if kind == "tmpfs" and volume.get("tmpfs"):
+            found["tmpfs_options"] = {name: volume["tmpfs"][name] for name in TMPFS_NUMBERS if name in volume["tmpfs"]}
+        yield found
+
+
+def _volume(mount: Mapping[str, Any], project: Project) -> Json:
+    """How a node creates the volume of a mount if it does not exist there."""
+    volume = project.volumes.get(mount["source"]) or {}
+    options: Mapping[str, Any] = mount.get("volume") or {}
+    found: Json = {"no_copy": options.get("nocopy", False)}
+    if options.get("subpath"):
+        found["subpath"] = options["subpath"]
+    if volume.get("external"):
+        return found
+    found["labels"] = {**volume.get("labels", {}), **options.get("labels", {}), STACK_LABEL: project.name}
+    return {**found, **{option: volume[option] for option in ("driver", "driver_opts") if volume.get(option)}}
+
+
+def _tmpfs(service: Mapping[str, Any]) -> Iterator[Json]:
+    """The mounts of the option `tmpfs`: a path, and options of mount(8) after a colon."""
+    for written in service.get("tmpfs") or ():
+        target, _colon, words = written.partition(":")
+        given = [word for word in words.split(",") if word]
+        numbers = dict(word.split("=", 1) for word in given if word.partition("=")[0] in TMPFS_NUMBERS and "=" in word)
+        others = [word for word in given if word.partition("=")[0] not in TMPFS_NUMBERS]
+        options = {**numbers, **({"options": others} if others else {})}
+        yield {"type": "tmpfs", "target": target, **({"tmpfs_options": options} if options else {})}

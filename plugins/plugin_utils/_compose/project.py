@@ -1,0 +1,214 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The project of several Compose files: its name, its active services, and the networks, volumes, configs and secrets that they use."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from graphlib import CycleError, TopologicalSorter
+
+from ...module_utils._core.errors import OptionErrors
+from .document import name_in
+from .env_file import parse_raw_file
+from .interpolate import substitute
+from .merge_files import Files, Texts
+from .model import Json, Place, Project
+from .names import defined_volume
+
+NAME = "COMPOSE_PROJECT_NAME"
+DEFAULT = "default"
+"""The network of services without networks."""
+SECTIONS = {"networks": "network", "volumes": "volume", "configs": "config", "secrets": "secret"}
+SOURCES = ("content", "environment", "file")
+"""The options with the content of a config or secret."""
+
+
+def build_project(
+    texts: Texts, paths: Sequence[str], environment: Mapping[str, str], profiles: Collection[str], name: str, warnings: list[str]
+) -> Project:
+    """The project of these files. Adds to `warnings`. Raises InvalidFile, or InvalidOptions for several mistakes."""
+    files = _with_defaults(Files(texts, posixpath.dirname(os.path.abspath(paths[0])), environment, warnings), paths, name)
+    merged = files.load(paths)
+    place = files.place(", ".join(paths))
+    if not merged.get("services"):
+        raise place.error("the file has no services. Add them under `services`.")
+    active = {
+        service: options
+        for service, options in merged["services"].items()
+        if not options.get("profiles") or "*" in profiles or set(options["profiles"]) & set(profiles)
+    }
+    if not active:
+        names = sorted({profile for options in merged["services"].values() for profile in options["profiles"]})
+        raise place.error(f"all services have inactive profiles. Set `profiles` to one or more of {', '.join(names)}.")
+    errors = OptionErrors()
+    services = {}
+    for service, options in active.items():
+        with errors.collect():
+            services[service] = _complete_service(options, active, files, place.option("services").option(service))
+    with errors.collect():
+        _check_order(services, place)
+    sections = {}
+    for section in SECTIONS:
+        with errors.collect():
+            used = _check_references(section, merged.get(section, {}), services, place)
+            sections[section] = _complete_objects(section, merged.get(section, {}), used, place)
+    errors.check()
+    return Project(files.variables[NAME], services, **sections, warnings=tuple(files.warnings))
+
+
+def _with_defaults(files: Files, paths: Sequence[str], name: str) -> Files:
+    """The same files with the variables of `.env` and with the name of the project, which the files can use as a variable."""
+    dotenv = f"{files.folder}/.env"
+    variables = {**files.read_variables(dotenv, files.place(dotenv), {}, required=False), **files.variables}
+    names = [name_in(node) for path in paths for node in files.texts.nodes(path, files.place(path))]
+    try:
+        in_file = substitute(next(filter(None, reversed(names)), ""), variables, lambda _unset: None)
+    except ValueError as error:
+        raise files.place(paths[-1]).option("name").error(str(error)) from None
+    variables[NAME] = name or variables.get(NAME) or _valid_name(in_file) or _valid_name(posixpath.basename(files.folder))
+    return replace(files, variables=variables)
+
+
+def _valid_name(name: str) -> str:
+    """The name of a project as Docker Compose makes it of any text."""
+    return re.sub("[^a-z0-9_-]", "", name.lower()).lstrip("_-")
+
+
+def _complete_service(options: Json, services: Mapping[str, Json], files: Files, place: Place) -> Json:
+    """The options of a service with the content of its env files, its implicit network and its implicit dependencies."""
+    service = {name: each for name, each in options.items() if name not in ("env_file", "label_file", "profiles")}
+    if not any(service.get(option) for option in ("image", "build", "provider")):
+        raise place.error("the service has no image. Add the option image.")
+    environment = {**_read_env_files(options, files, place.option("env_file")), **options.get("environment", {})}
+    labels: dict[str, str] = {}
+    for file in options.get("label_file", ()):
+        labels.update(files.read_variables(file, place.option("label_file"), labels))
+    labels.update(options.get("labels", {}))
+    service.update({name: each for name, each in {"environment": environment, "labels": labels}.items() if each})
+    if "network_mode" in service and service.get("networks"):
+        place.warn("the options network_mode and networks exclude each other. Remove one of them.")
+    elif "network_mode" not in service and "provider" not in service:
+        service["networks"] = service.get("networks") or {DEFAULT: {}}
+    dependencies = dict(_dependencies(service, services, place.option("depends_on")))
+    service.pop("depends_on", None)
+    return {**service, "depends_on": dependencies} if dependencies else service
+
+
+def _read_env_files(options: Json, files: Files, place: Place) -> dict[str, str]:
+    found: dict[str, str] = {}
+    for entry in options.get("env_file", ()):
+        required = entry.get("required", True)
+        if entry.get("format") == "raw":
+            found.update(parse_raw_file(files.texts.text(entry["path"], place, required), files.variables))
+        else:
+            found.update(files.read_variables(entry["path"], place, found, required))
+    return found
+
+
+def _dependencies(service: Json, services: Mapping[str, Json], place: Place) -> Iterator[tuple[str, Json]]:
+    """The services that must run first: those of `depends_on`, and those whose links, volumes or namespaces the service uses."""
+    shared = [str(service.get(option, "")) for option in ("network_mode", "ipc", "pid", "uts", "cgroup")]
+    started = {"condition": "service_started", "required": True}
+    names = [each.partition(":")[2] for each in shared if each.startswith("service:")]
+    names += [each.partition(":")[0] for each in (*service.get("links", ()), *service.get("volumes_from", ()))]
+    yield from ((name, started) for name in names if name in services)
+    for name, given in service.get("depends_on", {}).items():
+        dependency = {**started, **given}
+        if name in services:
+            yield name, dependency
+        elif dependency["required"] and dependency["condition"] != "service_started":
+            raise place.option(name).error(f"service {name} does not exist or has an inactive profile. Add it, or set `required: false`.")
+        else:
+            place.option(name).warn(f"service {name} does not exist or has an inactive profile. The dependency is ignored.")
+
+
+def _check_order(services: Mapping[str, Json], place: Place) -> None:
+    try:
+        TopologicalSorter({name: options.get("depends_on", {}) for name, options in services.items()}).prepare()
+    except CycleError as error:
+        cycle = " > ".join(reversed(error.args[1]))
+        raise place.option("services").error(f"these services wait for each other: {cycle}. Remove one of the dependencies.") from None
+
+
+def _references(section: str, service: Json) -> Iterator[tuple[str, str]]:
+    """The networks, volumes, configs or secrets that a service uses, with the option that refers to them.
+
+    The number of an entry is not known here, since entries with the same target are merged.
+    """
+    if section == "networks":
+        yield from ((f"networks.{name}", name) for name in service.get("networks", ()))
+        return
+    yield from ((section, each["source"]) for each in service.get(section, ()) if section != "volumes" or defined_volume(each))
+    if section == "configs" and "config" in service.get("credential_spec", {}):
+        yield "credential_spec.config", service["credential_spec"]["config"]
+
+
+def _check_references(section: str, defined: Mapping[str, Json], services: Mapping[str, Json], place: Place) -> set[str]:
+    """The names of the networks, volumes, configs or secrets that services use. Raises InvalidOption if one is not defined."""
+    errors = OptionErrors()
+    used = set()
+    for service, options in services.items():
+        for option, name in _references(section, options):
+            used.add(name)
+            if name not in defined and (section, name) != ("networks", DEFAULT):
+                with errors.collect():
+                    raise place.option("services").option(service).option(option).error(_undefined(section, name))
+    errors.check()
+    return used
+
+
+def _complete_objects(section: str, defined: Mapping[str, Json], used: Collection[str], place: Place) -> dict[str, Json]:
+    """The networks, volumes, configs or secrets of the project, without those that are neither valid nor used."""
+    if section == "networks" and DEFAULT in used:
+        defined = {DEFAULT: {}, **defined}
+    errors = OptionErrors()
+    found = {}
+    for name, options in defined.items():
+        there = place.option(section).option(name)
+        problem = _missing_content(options) if section in ("configs", "secrets") else ""
+        with errors.collect():
+            if options.get("external"):
+                found[name] = _external(section, name, options, there)
+            elif problem and name in used:
+                raise there.error(problem)
+            elif problem:
+                there.warn(f"{problem} No service uses this {SECTIONS[section]}, and it is ignored.")
+            else:
+                found[name] = {option: each for option, each in options.items() if option != "external"}
+    errors.check()
+    return found
+
+
+def _undefined(section: str, name: str) -> str:
+    if section == "volumes" and "/" in name:
+        return f"{name} is not a volume. Begin the path of a folder with `./`."
+    return f"{SECTIONS[section]} {name} is not defined. Add it under `{section}`."
+
+
+def _external(section: str, name: str, options: Json, place: Place) -> Json:
+    """The name of an object that exists already."""
+    extensions = {option: each for option, each in options.items() if option.startswith("x-")}
+    allowed = {"name": options.get("name", name), "external": True, **extensions}
+    ignored = ", ".join(option for option in options if option not in allowed)
+    if ignored and section == "volumes":
+        # a node without the volume creates one with the local driver
+        raise place.error(f"an external volume cannot have {ignored}. Remove these options, or remove `external`.")
+    if ignored:
+        place.warn(f"{ignored}: ignored, because the {SECTIONS[section]} is external.")
+    return allowed
+
+
+def _missing_content(options: Json) -> str:
+    """What is wrong with the content of a config or secret. Variables with a value are already replaced."""
+    given = [option for option in SOURCES if option in options]
+    if len(given) > 1:
+        return f"{' and '.join(given)} exclude each other. Remove one of them."
+    if not given and "driver" not in options:
+        return "the content is missing. Set file, environment or content."
+    return f"the variable {options['environment']} is not set. Set it." if "environment" in options else ""

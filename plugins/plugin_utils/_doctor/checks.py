@@ -1,0 +1,96 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the causes of problems in the evidence of all hosts. A pure function."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any
+
+from ...module_utils._evidence.cluster import Cluster, read_cluster
+from . import (
+    checks_balancers,
+    checks_containers,
+    checks_encryption,
+    checks_gwbridge,
+    checks_hosts,
+    checks_networks,
+    checks_nodes,
+    checks_overlay,
+    checks_paths,
+    checks_routes,
+    checks_services,
+)
+from .cases import Case, fold
+from .model import Finding
+
+Check = Callable[[Cluster], Iterator[Case]]
+CAUSES: tuple[Check, ...] = (
+    checks_nodes.check_quorum,
+    checks_nodes.check_engines,
+    checks_routes.check_host_interfaces,
+    checks_nodes.check_members,
+    checks_nodes.check_membership,
+    checks_containers.check_shaping,
+    checks_hosts.check_ports,
+    checks_routes.check_duplicate_addresses,
+    checks_routes.check_duplicate_macs,
+    checks_routes.check_advertised_addresses,
+    checks_routes.check_routes,
+    checks_routes.check_default_routes,
+    checks_routes.check_rules,
+    checks_routes.check_filters,
+    checks_networks.check_allocation,
+    checks_networks.check_names,
+    checks_networks.check_duplicate_names,
+    checks_networks.check_node_local_networks,
+    checks_networks.check_addresses,
+    checks_networks.check_mtu,
+    checks_gwbridge.check_gwbridge,
+    checks_gwbridge.check_bridge_ports,
+    checks_hosts.check_parameters,
+    checks_overlay.check_stale_interfaces,
+    checks_overlay.check_interfaces,
+    checks_hosts.check_docker_rules,
+    checks_encryption.check_tunnels,
+)
+"""What nothing else on the hosts explains. A check can explain the findings of those after it."""
+STATES: tuple[Check, ...] = (
+    checks_balancers.check_balancers,
+    checks_balancers.check_dns,
+    checks_containers.check_containers,
+    checks_overlay.check_forwarding,
+)
+"""What is also wrong if the nodes do not learn of each other."""
+CONSEQUENCES: tuple[Check, ...] = (
+    checks_nodes.check_isolation,
+    checks_nodes.check_nodes,
+    checks_nodes.check_hostnames,
+    checks_nodes.check_gossip_keys,
+    checks_services.check_listeners,
+    checks_services.check_services,
+    checks_services.check_programs,
+)
+BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
+BETWEEN_CONTAINERS: tuple[Check, ...] = (checks_paths.check_pings,)
+
+
+def diagnose(evidence: Mapping[str, Mapping[str, Any]]) -> tuple[Finding, ...]:
+    """The findings, with the most important ones first. `evidence` has the evidence of each host by its name in the inventory."""
+    return tuple(case.finding for case in find_causes(read_cluster(evidence)))
+
+
+def find_causes(cluster: Cluster) -> tuple[Case, ...]:
+    """The findings with what they can explain."""
+
+    def run(checks: tuple[Check, ...]) -> list[Case]:
+        return [case for check in checks for case in check(cluster)]
+
+    causes, states, underlay, overlay = run(CAUSES), run(STATES), run(BETWEEN_HOSTS), run(BETWEEN_CONTAINERS)
+    # what no state of a host explains was lost between the hosts
+    unexplained = [case for case in (*fold([*causes, *underlay]), *fold([*causes, *states, *overlay])) if not case.finding.id]
+    lost = checks_paths.losses(cluster, unexplained)
+    found = fold([*causes, *lost, *states, *run(CONSEQUENCES), *underlay, *overlay])
+    return tuple(case for case in found if case.finding.id)

@@ -1,0 +1,272 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks of the load balancer that each node has for each overlay network: virtual IPs, firewall marks, IPVS and DNS records."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, Document, Host, addresses_of
+from ...module_utils._membership.addresses import overlap
+from ...module_utils._secrets.use import IN_PROGRESS
+from .cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
+from .checks_containers import link_to, missing_routes
+from .model import Arguments, Finding, Repair
+from .repairs import RESTART, RESTART_FIX, link_up, parameter, repair, rule_removal, text
+
+PARAMETERS: Mapping[str, tuple[str, str, str]] = {
+    "ip_forward": ("1", "F28", "virtual IPs and published ports do not answer on this node"),
+    "vs/conntrack": ("1", "F29", "connections to virtual IPs fail, since the kernel does not translate the addresses of replies"),
+    "vs/expire_nodest_conn": ("1", "F29", "clients send to stopped tasks after an update"),
+    "vs/expire_quiescent_template": ("1", "F29", "clients send to stopped tasks after an update"),
+    "vs/conn_reuse_mode": ("0", "F29", "new connections to virtual IPs can wait for a second"),
+}
+"""Parameters with their value (moby, libnetwork/osl/sandbox_linux.go and service_linux.go), with the ID and the impact."""
+STARTING_SECONDS = 120.0
+"""For about a minute after its start, an Engine can know services that it has not added (seen with Engine 26.1)."""
+Deviation = tuple[str, tuple[Arguments, ...]]
+"""What is wrong, and the commands that correct it."""
+Running = Mapping[tuple[str, str], bool]
+"""The service and the address of each running task. False during an update: the task can have stopped since the manager was read."""
+
+
+def check_balancers(cluster: Cluster) -> Iterator[Case]:
+    """The load balancers of all hosts."""
+    updating = {service["name"] for service in cluster.services if service["updating"] in IN_PROGRESS}
+    running = {
+        (task["service"], address): task["service"] not in updating
+        for task in cluster.tasks
+        if task["state"] == task["wanted"] == "running"
+        for address in task["addresses"].values()
+    }
+    ingress = any(network["ingress"] for network in cluster.networks)
+    for host in cluster.active:
+        if not _has_sandbox(host) and (ingress or any(each["ingress"] for each in host.networks.values())):
+            yield _without_sandbox(host)
+        for name, network in host.overlay_networks:
+            found = host.balancer(network)
+            if found is None:
+                if not network["ingress"] and any(not each["name"] for each in network["endpoints"].values()):
+                    yield _case(host, name, "F114", "its network namespace is missing", "the namespace exists", RESTART)
+                continue
+            namespace, state = found
+            yield from _parameters(host, name, namespace, state)
+            yield from _denied(host, name, namespace, state)
+            yield from _interfaces(host, name, network, namespace, state)
+            if network["ingress"]:
+                yield from _connection(host, name, network, namespace, state)
+            if _has_unbound_service(network, state):
+                yield from _unbound(host, name)
+            elif state.get("ipvs") is not None or state.get("marks"):
+                yield from _services(host, name, network, namespace, state, running)
+
+
+def check_dns(cluster: Cluster) -> Iterator[Case]:
+    """Addresses that only the DNS server of an Engine still has. Without a live manager, new tasks would look the same."""
+    used = {address for task in cluster.tasks if task["wanted"] != "shutdown" for address in task["addresses"].values()}
+    for host in cluster.active if cluster.live else ():
+        known = {address for network in host.networks.values() for each in network["services"].values() for address in each["tasks"]}
+        stale = [
+            f"tasks.{record['service']} on network {record['network']} returns {address}"
+            for record in host.evidence.get("dns") or ()
+            for address in record["addresses"]
+            if address not in used and address not in known
+        ]
+        if stale:
+            finding = Finding(
+                id="F49",
+                host=host.name,
+                subject="DNS server of the Engine",
+                seen=f"{'; '.join(stale)}, where no task runs",
+                expected="it returns only the addresses of running tasks",
+                cause="the Engine missed the end of a task",
+                impact="containers on this node that connect to tasks directly, such as proxies, fail for a part of their connections",
+                fix=RESTART_FIX,
+                repair=RESTART,
+            )
+            yield Case(finding, BALANCER, frozenset((host.name,)))
+
+
+def _has_unbound_service(network: Document, state: Document) -> bool:
+    """Whether the Engine has no firewall mark for a service. It then fails to list the services, or reports the mark 0 for IPVS."""
+    services = network["services"].values() if state.get("ipvs") is not None else ()
+    return bool(network.get("services_unknown")) or any(each["vip"] and each["tasks"] and not each["mark"] for each in services)
+
+
+def _unbound(host: Host, network: str) -> Iterator[Case]:
+    if (host.evidence["units"].get("docker", {}).get("uptime") or STARTING_SECONDS) >= STARTING_SECONDS:
+        seen, cause = "the Engine knows a service, but has not added it", "it missed a message of another node"
+        yield _case(host, network, "F49", seen, "it has each service on the network", RESTART, cause=cause)
+
+
+def _has_sandbox(host: Host) -> bool:
+    """Whether the ingress sandbox exists and is connected to docker_gwbridge and to the ingress network."""
+    sandbox = host.namespaces.get("ingress_sbox")
+    return sandbox is not None and sum(bool(link["addresses"]) for link in sandbox["links"].values()) > 1
+
+
+def _case(host: Host, network: str, identity: str, seen: str, expected: str, found: Repair | None, **texts: str) -> Case:
+    finding = Finding(
+        id=identity,
+        host=host.name,
+        subject=f"load balancer of network {network}",
+        seen=seen,
+        expected=expected,
+        cause=texts.get("cause", "another program changed it, or the Engine lost it"),
+        impact=texts.get("impact", f"services on network {network} do not answer at their virtual IPs for containers on this node"),
+        fix=text(found, RESTART_FIX),
+        repair=found or RESTART,
+    )
+    return Case(finding, BALANCER, frozenset((host.name,)), frozenset((network,)), frozenset((BALANCER, PATH, SIZE, PORT)))
+
+
+def _without_sandbox(host: Host) -> Case:
+    finding = Finding(
+        id="F54",
+        host=host.name,
+        subject="ingress sandbox",
+        seen="the namespace ingress_sbox is missing",
+        expected="each node has it, for the routing mesh",
+        cause="dockerd could not create it, for example after a power failure or while the swarm had no ingress network",
+        impact="ports that services publish do not answer on this node",
+        fix="Run the playbook site, or restart Docker on this node",
+        repair=RESTART,
+    )
+    return Case(finding, BALANCER, frozenset((host.name,)), causes=frozenset((BALANCER, PATH, SIZE, PORT, INTERFACE)))
+
+
+def _parameters(host: Host, network: str, namespace: str, state: Document) -> Iterator[Case]:
+    found: Mapping[str, str] = state.get("parameters") or {}
+    for name, (value, identity, impact) in PARAMETERS.items():
+        # Docker sets the parameters of IPVS together with the first service in the namespace
+        unused = name.startswith("vs/") and not state.get("ipvs")
+        if found.get(name, value) != value and not unused:
+            key = f"net/ipv4/{name}"
+            change = parameter(key, value, found[name], namespace)
+            cause = "namespaces inherit it from the host, or another program changed it" if name == "ip_forward" else "it was changed"
+            yield _case(
+                host,
+                network,
+                identity,
+                f"{key.replace('/', '.')} is {found[name]} in {namespace}",
+                value,
+                change,
+                cause=cause,
+                impact=impact,
+            )
+
+
+def _denied(host: Host, network: str, namespace: str, state: Document) -> Iterator[Case]:
+    """Rules that drop packets. Docker creates none in this namespace."""
+    for rule in state.get("denied") or ():
+        change = rule_removal(rule, namespace)
+        yield _case(host, network, "F63", f"a rule in {namespace} drops packets: {rule}", "no such rule", change, cause="it was added")
+
+
+def _interfaces(host: Host, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
+    """Interfaces that are missing or down, or that have lost the address of the load balancer or its route."""
+    for name, link in state["links"].items():
+        if not link["up"]:
+            seen = f"interface {name} in {namespace} is down"
+            yield _case(host, network, "F105", seen, "it is up", link_up(name, namespace))
+            continue
+        for subnet in missing_routes(state, name):
+            change = repair(("ip", "route", "add", subnet, "dev", name), namespace=namespace)
+            yield _case(host, network, "F49", f"{namespace} has no route to {subnet}", "it has one", change)
+    for address, mac in (state.get("neighbors") or {}).items():
+        seen, link = f"a permanent neighbor entry in {namespace} sends packets for {address} to {mac}", link_to(state, address)
+        change = repair(("ip", "neighbor", "del", address, "dev", link), namespace=namespace)
+        yield _case(host, network, "F49", seen, "the kernel finds the MAC addresses itself", change)
+    for address, endpoint in settings["endpoints"].items():
+        name = next((name for name, link in state["links"].items() if link["mac"] == endpoint["mac"]), "")
+        if not name and not endpoint["name"]:
+            yield _case(host, network, "F114", f"its interface is missing in {namespace}", "it has one", RESTART)
+        if name and not endpoint["name"] and address not in addresses_of(state["links"][name]):
+            prefix = next((each for each in settings["subnets"] if overlap(f"{address}/32", each)), "/24").rpartition("/")[2]
+            change = repair(("ip", "address", "add", f"{address}/{prefix}", "dev", name), namespace=namespace)
+            yield _case(host, network, "F49", f"its address {address} is missing in {namespace}", "it has it", change)
+
+
+def _connection(host: Host, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
+    """The connection of the ingress sandbox to docker_gwbridge on the host."""
+    impact = "ports that services publish do not answer on this node"
+    gateway = next((each for each in addresses_of(host.links.get(GWBRIDGE, {})) if ":" not in each), "")
+    if gateway and DEFAULT_ROUTE not in state["routes"]:
+        change = repair(("ip", "route", "add", "default", "via", gateway), namespace=namespace)
+        yield _case(host, network, "F49", f"{namespace} has no default route", "one through docker_gwbridge", change, impact=impact)
+    overlay = set(settings["endpoints"])
+    legs = [link for link in state["links"].values() if not overlay.intersection(addresses_of(link))]
+    bridge = host.links.get(GWBRIDGE)
+    for leg in legs:
+        other = next(((name, link) for name, link in host.links.items() if link["kind"] == "veth" and link["index"] == leg["peer"]), None)
+        if other is None or bridge is None:
+            continue
+        name, link = other
+        if link["master"] != bridge["index"]:
+            change = repair(("ip", "link", "set", "dev", name, "master", GWBRIDGE))
+        elif not link["up"]:
+            change = link_up(name)
+        else:
+            continue
+        seen = f"interface {name} of the ingress sandbox is {'down' if not link['up'] else 'not in docker_gwbridge'}"
+        yield _case(host, network, "F105", seen, "it is up and in docker_gwbridge", change, impact=impact)
+
+
+def _services(host: Host, network: str, settings: Document, namespace: str, state: Document, running: Running) -> Iterator[Case]:
+    """Compare the kernel with the services that the Engine of this host knows."""
+    deviations = [each for name, service in settings["services"].items() for each in _service(name, service, settings, state, running)]
+    if state.get("marks") is not None and any(service["vip"] and service["tasks"] for service in settings["services"].values()):
+        deviations += _translation(settings, state)
+    if not deviations:
+        return
+    commands = tuple(dict.fromkeys(command for _seen, each in deviations for command in each))
+    change = None if settings["direct_routing"] else repair(*commands, namespace=namespace)
+    seen = "; ".join(dict.fromkeys(what for what, _commands in deviations))
+    cause = "the rules or IPVS services were deleted, or the Engine missed an update of the service"
+    yield _case(host, network, "F49", seen, "IPVS sends connections to the running tasks only", change, cause=cause)
+
+
+def _service(name: str, service: Document, settings: Document, state: Mapping[str, Any], running: Running) -> Iterator[Deviation]:
+    vip, mark, tasks = service["vip"], str(service["mark"]), service["tasks"]
+    if not vip or not tasks:
+        return
+    link = next((name for name, each in state["links"].items() if set(settings["endpoints"]).intersection(addresses_of(each))), "eth0")
+    if not any(vip in addresses_of(each) for each in state["links"].values()):
+        yield f"virtual IP {vip} of {name} is missing", (("ip", "address", "add", f"{vip}/32", "dev", link),)
+    if state.get("marks") is not None and state["marks"].get(vip) != service["mark"]:
+        rule = ("iptables", "-t", "mangle", "-A", "INPUT", "-d", f"{vip}/32", "-j", "MARK", "--set-mark", mark)
+        yield f"no rule marks packets to {name}", (rule,)
+    if state.get("ipvs") is None:
+        return
+    backends = state["ipvs"].get(mark)
+    if backends is None:
+        commands = (("ipvsadm", "-A", "-f", mark, "-s", "rr"), *(("ipvsadm", "-a", "-f", mark, "-r", each, "-m") for each in tasks))
+        yield f"IPVS has no service for {name}", commands
+        return
+    for address in sorted(set(tasks) - set(backends)):
+        yield f"IPVS sends nothing to task {address} of {name}", (("ipvsadm", "-a", "-f", mark, "-r", address, "-m"),)
+    for address in sorted(each for each in tasks if running.get((name, each)) and backends.get(each) == 0):
+        commands = (("ipvsadm", "-d", "-f", mark, "-r", address), ("ipvsadm", "-a", "-f", mark, "-r", address, "-m"))
+        yield f"IPVS sends nothing to task {address} of {name}, since its weight is 0", commands
+    # if the Engine has lost the record of a running task (F46), the kernel is right
+    for address in sorted(each for each, weight in backends.items() if weight and each not in tasks and (name, each) not in running):
+        yield f"IPVS sends connections of {name} to {address}, where no task runs", (("ipvsadm", "-d", "-f", mark, "-r", address),)
+
+
+def _translation(settings: Document, state: Document) -> Iterator[Deviation]:
+    """The rules for the published ports, and the one that sends the replies of tasks through the load balancer."""
+    for name, service in settings["services"].items() if settings["ingress"] else ():
+        for port in service["ports"]:
+            number = port.rpartition(" ")[2]
+            marked = {key.partition("/")[0]: mark for key, mark in state["ports"].items()}
+            if service["tasks"] and marked.get(number) != service["mark"]:
+                mark = ("iptables", "-t", "mangle", "-A", "PREROUTING", "-p", "tcp", "--dport", number, "-j", "MARK", "--set-mark")
+                yield f"no rule marks packets to port {number} of {name}", ((*mark, str(service["mark"])),)
+    own = next((address for address, each in settings["endpoints"].items() if not each["name"]), "")
+    for subnet in settings["subnets"]:
+        if own and overlap(f"{own}/32", subnet) and not settings["direct_routing"] and subnet not in state["translated"]:
+            rule = ("iptables", "-t", "nat", "-A", "POSTROUTING", "-d", subnet, "-m", "ipvs", "--ipvs", "-j", "SNAT", "--to-source", own)
+            yield f"no rule translates the source address of packets to {subnet}", (rule,)

@@ -1,0 +1,104 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks of encrypted networks: the IPsec states and policies that each node must have for each other one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Host
+from .cases import PATH, SIZE, TUNNEL, Case
+from .model import Finding, Repair
+from .repairs import RESTART, RESTART_FIX, repair, text
+
+
+def check_tunnels(cluster: Cluster) -> Iterator[Case]:
+    """Compare the outgoing state of each node with the incoming ones of the other node.
+
+    The SPI is a hash of the addresses and the key (moby, libnetwork/drivers/overlay/encryption.go), so no key is needed for this. During a
+    rotation, each node accepts the previous, the current and the next key.
+    """
+    unanswered: list[tuple[Host, Host, frozenset[str], int]] = []
+    for host in cluster.active:
+        ipsec = host.kernel.get("ipsec")
+        partners = _partners(cluster, host)
+        if not partners or ipsec is None:
+            continue
+        states = {(state["to"], state["spi"]) for state in ipsec["states"] if state["from"] == host.vtep}
+        policies = {policy["to"]: policy["spi"] for policy in ipsec["policies"]}
+        missing = {other: names for other, names in partners.items() if (other.vtep, policies.get(other.vtep)) not in states}
+        if missing:
+            yield _missing(host, missing, everything=not ipsec["policies"] or not ipsec["states"])
+        unanswered += [(host, other, names, policies[other.vtep]) for other, names in partners.items() if other not in missing]
+    # a node without any state lacks the incoming ones, too
+    for host, other, names, spi in unanswered:
+        accepted = {state["spi"] for state in (other.kernel.get("ipsec") or {}).get("states") or () if state["from"] == host.vtep}
+        if spi not in accepted:
+            yield _not_accepted(host, other, names, bool(accepted))
+
+
+def _partners(cluster: Cluster, host: Host) -> dict[Host, frozenset[str]]:
+    """The other hosts with endpoints on the same encrypted networks, and the names of these networks."""
+    found: dict[Host, frozenset[str]] = {}
+    settled = host.now - SETTLED_SECONDS
+    for name, network in host.overlay_networks:
+        since = cluster.overlays[network["id"]].since if network["encrypted"] else {}
+        if since.get(host.name, settled) >= settled:
+            continue
+        for other in {each for each, created in since.items() if created < settled} - {host.name}:
+            partner = cluster.by_name[other]
+            found[partner] = found.get(partner, frozenset()) | {name}
+    return found
+
+
+def _replace_containers(host: Host, networks: Iterable[str]) -> Repair:
+    """Remove one container on each of the networks. The swarm starts a new one.
+
+    When a container joins an encrypted network, dockerd writes the IPsec states and policies for all other nodes on the network (moby,
+    libnetwork/drivers/overlay/encryption.go: checkEncryption; tested with Engine 26.1).
+    """
+    # Only tasks of global services ("agent.NODE.TASK") start again on the same node. Others could lose their local volumes.
+    containers = [each for each in host.evidence["containers"] if each["task"] and not each["name"].split(".")[1].isdigit()]
+    chosen = [next((each["id"] for each in containers if network in each["networks"]), "") for network in sorted(networks)]
+    found = repair(*(("docker", "rm", "-f", each) for each in dict.fromkeys(chosen))) if all(chosen) else None
+    return found or RESTART
+
+
+def _missing(host: Host, missing: dict[Host, frozenset[str]], everything: bool) -> Case:
+    names = frozenset(name for networks in missing.values() for name in networks)
+    others = sorted(other.name for other in missing)
+    change = _replace_containers(host, names)
+    finding = Finding(
+        id="F73" if everything else "F71",
+        host=host.name,
+        subject=f"IPsec for network {', '.join(sorted(names))}",
+        seen=f"the kernel has no IPsec state or policy for packets to {', '.join(others)}",
+        expected="one policy and one outgoing state for each node on the network",
+        cause="another program removed them, such as `ip xfrm state flush` or an IPsec service" if everything else "dockerd lost them",
+        impact="packets leave this node unencrypted, and the other nodes drop them",
+        fix=text(change, RESTART_FIX),
+        repair=change,
+    )
+    scopes = tuple(frozenset((host.name, other)) for other in others)
+    return Case(finding, TUNNEL, frozenset((host.name,)), names, frozenset((PATH, SIZE, TUNNEL)), scopes)
+
+
+def _not_accepted(host: Host, other: Host, names: frozenset[str], has_states: bool) -> Case:
+    versions = {each.engine.get("version") for each in (host, other)}
+    change = _replace_containers(other, names)
+    finding = Finding(
+        id="F72" if not has_states else "F50" if len(versions) > 1 else "F47",
+        host=other.name,
+        subject=f"IPsec for network {', '.join(sorted(names))}",
+        seen=f"the kernel has no IPsec state for packets from {host.name}" + (" with its current key" if has_states else ""),
+        expected="three incoming states for each node on the network: the previous, the current and the next key",
+        cause=f"the nodes run different versions of Docker ({', '.join(sorted(map(str, versions)))})"
+        if has_states and len(versions) > 1
+        else "another program removed them, or this node missed the rotation of the keys",
+        impact=f"this node drops all packets of the network from {host.name}",
+        fix=text(change, RESTART_FIX),
+        repair=change,
+    )
+    return Case(finding, TUNNEL, frozenset((host.name, other.name)), names, frozenset((PATH, SIZE)))

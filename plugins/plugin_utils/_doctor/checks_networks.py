@@ -1,0 +1,230 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks of the networks of the swarm against each other and against the addresses and MTUs of all hosts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Document, Host
+from ...module_utils._membership.addresses import overlap
+from ...module_utils._networks.address_plan import collect_host_addresses
+from ...module_utils._networks.model import container_mtu, underlay_mtu
+from ...module_utils._networks.pools import DefaultPools
+from .cases import BALANCER, ESP, NETWORK, PATH, PORT, SIZE, TASKS, Case
+from .model import Finding
+
+SWARM = "swarm"
+RECREATE = "Recreate it with another subnet: set `subnets` and `replace: rolling` in swarm_networks"
+
+
+def _case(finding: Finding, network: str, *causes: str, hosts: Sequence[str] = ()) -> Case:
+    return Case(finding, NETWORK, frozenset(hosts), frozenset((network,)), frozenset(causes))
+
+
+def check_allocation(cluster: Cluster) -> Iterator[Case]:
+    """Networks without a subnet or VNI, and those without free addresses. The API does not report why (moby/moby#34493)."""
+    now = max((host.now for host in cluster.active), default=0.0)
+    overlays = [network for network in cluster.networks if network["driver"] in ("", "overlay")]
+    for network in overlays:
+        name = network["name"]
+        if (not network["subnets"] or not network["vnis"]) and now - network["created"] > SETTLED_SECONDS:
+            identity, cause, fix = _allocation_fault(network, overlays, cluster)
+            seen, expected = "the swarm has not allocated a subnet or VNI", "it does so within seconds"
+            impact = f"tasks on network {name} do not start"
+            yield _case(Finding(identity, SWARM, f"network {name}", seen, expected, cause, impact, fix), name, TASKS, NETWORK)
+    waiting = {task["service"] for task in cluster.tasks if task["wanted"] == "running" and task["state"] in ("new", "pending")}
+    rejected = {task["service"] for task in cluster.tasks if "exhausted" in task["error"] or "available IP" in task["error"]}
+    for network in overlays:
+        users = [service["name"] for service in cluster.services if network["name"] in service["networks"] or network["ingress"]]
+        stuck = sorted((waiting | rejected).intersection(users))
+        if network["subnets"] and network["capacity"]["free"] == 0 and stuck:
+            finding = Finding(
+                id="F19",
+                host=SWARM,
+                subject=f"network {network['name']}",
+                seen=f"all {network['capacity']['size']} addresses of {', '.join(network['subnets'])} are in use",
+                expected="free addresses for new tasks",
+                cause="each service with a virtual IP, each task and each node on the network uses one address",
+                impact=f"tasks of {', '.join(stuck)} do not start",
+                fix="Recreate the network with a larger subnet: set `subnets` and `replace: rolling` in swarm_networks, or run fewer tasks",
+            )
+            yield _case(finding, network["name"], TASKS)
+
+
+def _allocation_fault(network: Document, others: Sequence[Document], cluster: Cluster) -> tuple[str, str, str]:
+    """The ID, the cause and the fix."""
+    for other in others:
+        if other["id"] == network["id"]:
+            continue
+        if any(overlap(one, two) for one in network["subnets"] for two in other["subnets"]):
+            return "F16", f"its subnet overlaps the one of network {other['name']}", "Remove it, and create it with another subnet"
+        if set(network["vnis"]).intersection(other["vnis"]):
+            return "F16", f"its VNI is in use by network {other['name']}", "Remove it, and create it without a VNI or with another one"
+    pools = DefaultPools(tuple(cluster.swarm["pools"]), cluster.swarm["subnet_size"])
+    if pools.size and not pools.free([subnet for other in others for subnet in other["subnets"]]):
+        return (
+            "F18",
+            f"the default address pools ({pools}) are full",
+            "Remove unused networks, or create it with a subnet outside of the pools",
+        )
+    return (
+        "F17",
+        "its subnet conflicts with another one",
+        f"Search the log of the leader for `Failed allocation for network {network['id']}`",
+    )
+
+
+def check_addresses(cluster: Cluster) -> Iterator[Case]:
+    """Overlay networks whose subnet a host uses, too. Docker does not check this for networks of the swarm."""
+    hosts = [
+        {"inventory_hostname": host.name, "live_manager_info": {"addresses": host.evidence["addresses"], "membership": host.membership}}
+        for host in cluster.active
+        if host.evidence.get("addresses")
+    ]
+    used = collect_host_addresses(hosts)["used_subnets"]
+    for network in cluster.networks:
+        found = [each for each in used if any(overlap(own, each["subnet"]) for own in network["subnets"])]
+        if network["driver"] != "overlay" or not found:
+            continue
+        users = "; ".join(f"{each['subnet']} ({each['used_by']})" for each in found)
+        bridge = any(each["used_by"].startswith("network ") for each in found)
+        finding = Finding(
+            id="F16" if bridge else "F15",
+            host=SWARM,
+            subject=f"network {network['name']}",
+            seen=f"its subnet {', '.join(network['subnets'])} overlaps {users}",
+            expected="the subnets of overlay networks are free on each host",
+            cause="Docker does not compare overlay networks with the addresses and routes of the hosts",
+            impact="tasks are rejected on these hosts (Pool overlaps)"
+            if bridge
+            else "containers on the network do not reach these addresses",
+            fix=RECREATE,
+        )
+        yield _case(finding, network["name"], TASKS, PATH, SIZE, BALANCER, PORT)
+
+
+def check_names(cluster: Cluster) -> Iterator[Case]:
+    """Duplicate networks, a missing ingress network, and IPv6 without a subnet."""
+    for name, count in Counter(network["name"] for network in cluster.networks).items():
+        if count > 1:
+            ids = ", ".join(network["id"][:12] for network in cluster.networks if network["name"] == name)
+            seen, impact = f"{count} networks have this name ({ids})", "services can use different networks, and do not reach each other"
+            fix = "Remove the unused one by its ID: `docker network rm ID`"
+            yield _case(Finding("F82", SWARM, f"network {name}", seen, "one network", "it was created twice", impact, fix), name, TASKS)
+    for network in cluster.networks:
+        if network["ipv6"] and not any(":" in subnet for subnet in network["subnets"]):
+            seen, cause = "IPv6 is on, but the network has no IPv6 subnet", "the swarm does not allocate IPv6 subnets automatically"
+            fix = "Recreate the network with an IPv6 subnet, or without IPv6"
+            finding = Finding("F75", SWARM, f"network {network['name']}", seen, "a subnet", cause, "containers have no IPv6 address", fix)
+            yield _case(finding, network["name"], TASKS)
+    yield from _ingress(cluster)
+
+
+def _ingress(cluster: Cluster) -> Iterator[Case]:
+    publishing = [service["name"] for service in cluster.services if any(port["mode"] == "ingress" for port in service["ports"])]
+    ingress = [network["name"] for network in cluster.networks if network["ingress"]]
+    if cluster.networks and len(ingress) != 1:
+        finding = Finding(
+            id="F54" if ingress else "F52",
+            host=SWARM,
+            subject="ingress network",
+            seen=f"the swarm has {len(ingress) or 'no'} ingress network{'s' if ingress else ''}",
+            expected="one",
+            cause="it was removed, or its replacement was interrupted",
+            impact=f"the published ports of {', '.join(publishing)} do not answer" if publishing else "services cannot publish ports",
+            fix="Run the playbook site with `--tags ingress`",
+        )
+        yield Case(finding, NETWORK, causes=frozenset((TASKS, BALANCER, PORT, PATH, SIZE, "rules")))
+
+
+def check_mtu(cluster: Cluster) -> Iterator[Case]:
+    """Networks whose packets are too large for the interfaces between the nodes."""
+    known = {host.name: host.links[host.interface]["mtu"] for host in cluster.active if host.interface}
+    if not known:
+        return
+    usual = Counter(known.values()).most_common(1)[0][0]
+    listed = [(network["name"], network) for network in cluster.networks if network["driver"] == "overlay"]
+    used = [each for host in cluster.active for each in host.overlay_networks]
+    needed = {name: underlay_mtu(network["mtu"], network["encrypted"]) for name, network in [*used, *listed] if network["mtu"]}
+    # a network that is too large for all hosts is its own problem
+    largest = max((size for size in needed.values() if size <= usual), default=0)
+    for host in cluster.active:
+        mtu = known.get(host.name, largest)
+        if mtu < largest:
+            yield _smaller_card(host, mtu, usual, largest)
+    for name in sorted(name for name, size in needed.items() if size > usual):
+        yield _larger_network(cluster, name, usual, needed[name])
+
+
+def _smaller_card(host: Host, mtu: int, usual: int, needed: int) -> Case:
+    finding = Finding(
+        id="F07",
+        host=host.name,
+        subject=f"interface {host.interface}",
+        seen=f"its MTU is {mtu}, but overlay networks send packets of up to {needed} bytes",
+        expected=f"{usual}, as on the other nodes",
+        cause="the interface of this host has another MTU",
+        impact="large packets to and from this node are lost, so that connections hang",
+        fix=f"Set the MTU of {host.interface} to {usual}, if its network supports that. Otherwise set a smaller `mtu` for the networks",
+    )
+    return Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((SIZE, PATH, ESP)))
+
+
+def _larger_network(cluster: Cluster, name: str, usual: int, needed: int) -> Case:
+    encrypted = name in cluster.encrypted
+    fits = container_mtu(usual, encrypted)
+    finding = Finding(
+        id="F07",
+        host=SWARM,
+        subject=f"network {name}",
+        seen=f"it sends packets of up to {needed} bytes, but the MTU between the nodes is {usual}",
+        expected=f"an MTU of {fits} or less",
+        cause="Docker assumes an MTU of 1500 between the nodes",
+        impact=f"large packets on network {name} are fragmented or lost, so that connections hang",
+        fix=f"Set `mtu: {fits}` and `replace: rolling` for this network in swarm_networks",
+    )
+    return _case(finding, name, SIZE)
+
+
+def check_node_local_networks(cluster: Cluster) -> Iterator[Case]:
+    """Networks such as macvlan: each node assigns addresses from its own config-only network, so the ranges must differ."""
+    for network in cluster.networks:
+        if not network["config_from"]:
+            continue
+        ranges = [
+            (host.name, own) for host in cluster.active for own in (host.networks.get(network["config_from"]) or {"ranges": ()})["ranges"]
+        ]
+        for index, (one, first) in enumerate(ranges):
+            others = [other for other, second in ranges[index + 1 :] if other != one and overlap(first, second)]
+            if others:
+                finding = Finding(
+                    id="F81",
+                    host=SWARM,
+                    subject=f"network {network['name']}",
+                    seen=f"{one} and {', '.join(others)} assign addresses from the same range ({first})",
+                    expected="each node has its own ip_range",
+                    cause="the nodes do not know which addresses the others have assigned",
+                    impact="containers on different nodes get the same address",
+                    fix="Set a different `ip_range` for each host in swarm_local_networks",
+                )
+                yield _case(finding, network["name"], TASKS)
+                break
+
+
+def check_duplicate_names(cluster: Cluster) -> Iterator[Case]:
+    """Local networks with the name of another network."""
+    for host in cluster.active:
+        for key in host.networks:
+            name, _space, identity = key.partition(" (")
+            if identity:
+                fix = f"Run `docker network rm {identity.rstrip(')')}` on this host, if no container uses it"
+                seen, cause = (
+                    f"the host has another network with this name ({identity.rstrip(')')})",
+                    "a local network was created with the same name",
+                )
+                impact = "containers can be connected to the wrong network"
+                yield _case(Finding("F82", host.name, f"network {name}", seen, "one network", cause, impact, fix), name, TASKS)

@@ -1,0 +1,221 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks of each overlay network on each host: its VXLAN interface, its bridge, and the entries for the endpoints of other nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from ...module_utils._evidence.cluster import Cluster, Document, Endpoint, Host
+from ...module_utils._membership.addresses import overlap
+from .cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
+from .model import Finding
+from .repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, rule_removal, text
+
+BRIDGE, VXLAN = "br0", "vxlan0"
+SHOWN = 3
+
+
+def check_stale_interfaces(cluster: Cluster) -> Iterator[Case]:
+    """VXLAN interfaces on the host itself. dockerd creates each one there, and moves it to the namespace of its network at once."""
+    for host in cluster.hosts:
+        in_use = {link["vni"] for state in host.namespaces.values() for link in state["links"].values() if link["kind"] == "vxlan"}
+        for name, link in host.links.items():
+            if link["kind"] != "vxlan" or link["up"] or link["master"] or not name.startswith("vx-"):
+                continue
+            network = next((each["name"] for each in cluster.networks if link["vni"] in each["vnis"]), "")
+            found = repair(("ip", "link", "delete", name))
+            finding = Finding(
+                id="F36",
+                host=host.name,
+                subject=f"interface {name}",
+                seen=f"a VXLAN interface with VNI {link['vni']} is on the host itself",
+                expected="VXLAN interfaces are in the namespaces of their networks",
+                cause="dockerd was interrupted while it created the interface",
+                impact=f"tasks on network {network or 'with this VNI'} cannot start here: error creating vxlan interface: file exists",
+                fix=text(found, f"Delete the interface {name}"),
+                repair=found,
+            )
+            yield Case(
+                finding, INTERFACE, frozenset((host.name,)), frozenset((network,)) - {""}, frozenset((TASKS,)), minor=link["vni"] in in_use
+            )
+
+
+def check_interfaces(cluster: Cluster) -> Iterator[Case]:
+    """The interfaces in the namespace of each overlay network."""
+    for host in cluster.active:
+        for name, network in host.overlay_networks:
+            found = host.network_namespace(network)
+            if found is None:
+                yield _missing(host, name, "the network namespace of the network is missing")
+                continue
+            namespace, state = found
+            links = state["links"]
+            vxlans = {link: each for link, each in links.items() if each["kind"] == "vxlan"}
+            missing = [vni for vni in _needed_vnis(network) if vni not in {each["vni"] for each in vxlans.values()}]
+            if missing or BRIDGE not in links:
+                what = f"the VXLAN interface with VNI {missing[0]}" if missing else f"the bridge {BRIDGE}"
+                yield _missing(host, name, f"{what} is missing in namespace {namespace}")
+                continue
+            wrong = next((link for link, each in vxlans.items() if cluster.swarm and each["port"] != cluster.data_path_port), "")
+            if wrong:
+                ports = f"{vxlans[wrong]['port']}, not to {cluster.data_path_port}"
+                yield _missing(host, name, f"{wrong} in namespace {namespace} sends to port {ports}")
+            yield from _states(host, name, namespace, links)
+            yield from _denied(host, name, namespace, state)
+            yield from _sizes(host, name, network, namespace, links)
+
+
+def _needed_vnis(network: Document) -> set[int]:
+    """The VNIs of the subnets with endpoints on this host. Each subnet has its own VXLAN interface."""
+    if len(network["subnets"]) == 1:
+        return set(network["vnis"])
+    return {
+        vni
+        for subnet, vni in zip(network["subnets"], network["vnis"])
+        if any(overlap(f"{address}/32", subnet) for address in network["endpoints"])
+    }
+
+
+def _network_case(host: Host, network: str, finding: Finding, *causes: str) -> Case:
+    return Case(finding, INTERFACE, frozenset((host.name,)), frozenset((network,)), frozenset((*causes, PATH, SIZE)))
+
+
+def _missing(host: Host, network: str, seen: str) -> Case:
+    finding = Finding(
+        id="F105",
+        host=host.name,
+        subject=f"network {network}",
+        seen=seen,
+        expected="dockerd keeps it as long as the host has a container on the network",
+        cause="another program or user removed it",
+        impact=f"containers on this host reach no other node over network {network}",
+        fix=RESTART_FIX,
+        repair=RESTART,
+    )
+    return _network_case(host, network, finding, FORWARDING, INTERFACE, BALANCER)
+
+
+def _states(host: Host, network: str, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
+    """Interfaces that are down or blocked, or not a port of the bridge."""
+    # dockerd creates a bridge for each subnet
+    bridges = {link["index"] for link in links.values() if link["kind"] == "bridge"}
+    for name, link in links.items():
+        down, detached = not link["up"], link["kind"] in ("vxlan", "veth") and link["master"] not in bridges
+        blocked = not down and not detached and link["carrier"] and link.get("blocked", False)
+        if not down and not detached and not blocked:
+            continue
+        attach = (("ip", "link", "set", "dev", name, "master", BRIDGE),)
+        found = link_up(name, namespace) if down else repair(*attach, namespace=namespace) if len(bridges) == 1 else RESTART
+        state = "down" if down else f"not in the bridge {BRIDGE}"
+        if blocked:
+            found, state = repair(("bridge", "link", "set", "dev", name, "state", "3"), namespace=namespace), "blocked in the bridge"
+        finding = Finding(
+            id="F105",
+            host=host.name,
+            subject=f"network {network}",
+            seen=f"interface {name} in namespace {namespace} is {state}",
+            expected=f"it is up and in the bridge {BRIDGE}",
+            cause="another program changed the interface, such as systemd-networkd or NetworkManager",
+            impact=_link_impact(network, link),
+            fix=text(found, RESTART_FIX),
+            repair=found,
+        )
+        # the kernel removes the neighbors of an interface that is down
+        yield _network_case(host, network, finding, *((FORWARDING,) if down else ()))
+
+
+def _denied(host: Host, network: str, namespace: str, state: Document) -> Iterator[Case]:
+    """Rules that drop packets in the namespace of the network. Docker creates none there."""
+    for rule in state.get("denied") or ():
+        found = rule_removal(rule, namespace)
+        finding = Finding(
+            id="F63",
+            host=host.name,
+            subject=f"network {network}",
+            seen=f"a rule in namespace {namespace} drops packets: {rule}",
+            expected="no such rule",
+            cause="another program or user added it",
+            impact=f"containers on this host do not reach all others over network {network}",
+            fix=text(found, f"Remove the rule: {rule}"),
+            repair=found,
+        )
+        yield _network_case(host, network, finding)
+
+
+def _link_impact(network: str, link: Document) -> str:
+    if link["kind"] == "veth":
+        return f"one container or the load balancer of this host is not connected to network {network}"
+    return f"containers on this host reach no other node over network {network}"
+
+
+def _sizes(host: Host, network: str, settings: Document, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
+    for name, link in links.items():
+        if settings["mtu"] and link["mtu"] < settings["mtu"]:
+            found = link_mtu(name, settings["mtu"], link["mtu"], namespace)
+            finding = Finding(
+                id="F07",
+                host=host.name,
+                subject=f"network {network}",
+                seen=f"the MTU of {name} in namespace {namespace} is {link['mtu']}",
+                expected=str(settings["mtu"]),
+                cause="another program changed the MTU",
+                impact=f"large packets on network {network} are lost",
+                fix=text(found, RESTART_FIX),
+                repair=found,
+            )
+            yield _network_case(host, network, finding)
+
+
+def check_forwarding(cluster: Cluster) -> Iterator[Case]:
+    """The neighbors and forwarding entries (FDB) for the endpoints on other hosts. dockerd writes them when it learns of an endpoint."""
+    vteps = {host.name: host.vtep for host in cluster.hosts}
+    for host in cluster.active:
+        for name, network in host.overlay_networks:
+            found = host.network_namespace(network)
+            if found is None:
+                continue
+            namespace, state = found
+            wrong: dict[str, list[Endpoint]] = {}
+            for endpoint in cluster.overlays[network["id"]].unknown(host, state["neighbors"], state["forwarding"]):
+                wrong.setdefault(endpoint.host, []).append(endpoint)
+            for other, endpoints in wrong.items():
+                yield _forwarding(host, name, namespace, state, other, vteps[other], endpoints)
+
+
+def _forwarding(host: Host, network: str, namespace: str, state: Document, other: str, vtep: str, endpoints: list[Endpoint]) -> Case:
+    vxlan = next((name for name, link in state["links"].items() if link["kind"] == "vxlan"), VXLAN)
+    commands = []
+    for each in endpoints:
+        commands.append(("ip", "neighbor", "replace", each.address, "lladdr", each.mac, "dev", vxlan, "nud", "permanent"))
+        commands.append(("bridge", "fdb", "replace", each.mac, "dev", vxlan, "dst", vtep, "self", "permanent"))
+    found = repair(*commands, namespace=namespace)
+    names = _names(each.container or f"the load balancer of {other}" for each in endpoints)
+    sent = sorted({state["forwarding"][each.mac] for each in endpoints if state["forwarding"].get(each.mac, vtep) != vtep})
+    seen = f"packets to them go to {', '.join(sent)}" if sent else "the kernel has no neighbor or forwarding entry (FDB) for them"
+    finding = Finding(
+        id="F106",
+        host=host.name,
+        subject=f"network {network}, {names} on {other}",
+        seen=seen,
+        expected=f"packets go to VTEP {vtep}",
+        cause="the Engine lost them, or another program deleted or changed them",
+        impact=f"containers on this host do not reach {names} over network {network}",
+        fix=text(found, RESTART_FIX),
+        repair=found or RESTART,
+    )
+    return Case(finding, FORWARDING, frozenset((host.name, other)), frozenset((network,)), frozenset((PATH, SIZE)))
+
+
+def short_name(name: str) -> str:
+    """The name of a container without the ID of its task: "web.1"."""
+    return name if " " in name else ".".join(name.split(".")[:2])
+
+
+def _names(names: Iterable[str]) -> str:
+    """The first names, and the number of the others."""
+    short = [short_name(name) for name in names]
+    return ", ".join(short[:SHOWN]) + (f" and {len(short) - SHOWN} more" if len(short) > SHOWN else "")

@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Findings as text for a terminal."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...module_utils._evidence.cluster import read_cluster
+from .._preflight.checks import Result
+from .model import Finding
+
+WIDTH = 120
+Line = tuple[str, str]
+"""A line and its color ("" for none)."""
+ANY_HOST = ("swarm", "")
+MAX_HOSTS = 3
+
+
+def render(findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], details: bool = False) -> list[Line]:
+    """The report. `details` also lists what each finding explains."""
+    lines: list[Line] = []
+    for finding in findings:
+        lines += [("", ""), *_finding(finding, details)]
+    return [*lines, ("", ""), (summary(findings, evidence), "red" if findings else "green")]
+
+
+def summary(findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]]) -> str:
+    """The last line of the report."""
+    cluster = read_cluster(evidence)
+    if not findings:
+        parts = [(len(cluster.hosts), "host"), (len(cluster.networks), "network"), (len(cluster.services), "service")]
+        return f"No problems found: {', '.join(_count(number, name) for number, name in parts)}."
+    hosts = {finding.host for finding in findings if finding.host not in ANY_HOST}
+    where = f" on {', '.join(sorted(hosts))}" if 0 < len(hosts) <= MAX_HOSTS else ""
+    return f"{_count(len(findings), 'problem')} found{where}."
+
+
+def _count(number: int, name: str) -> str:
+    return f"{number} {name}{'' if number == 1 else 's'}"
+
+
+def _finding(finding: Finding, details: bool) -> list[Line]:
+    seen = f"{finding.seen}. Expected: {finding.expected}" if finding.expected else finding.seen
+    rows = [("found", seen), ("cause", finding.cause), ("impact", finding.impact), ("fix", finding.fix)]
+    if finding.explains and details:
+        rows += [("explains", text) for text in finding.explains]
+    elif finding.explains:
+        rows.append(("explains", f"{_count(len(finding.explains), 'other observation')} (-v lists them)"))
+    lines = [(f"{finding.id} {finding.host}: {finding.subject}", "red")]
+    for name, text in rows:
+        lines += [(line, "") for line in _wrapped(name, text)]
+    return lines
+
+
+def _wrapped(name: str, text: str) -> list[str]:
+    """Commands stay on one line, so that users can copy them."""
+    begin, indent = f"  {name:<9}", " " * 11
+    sentence, colon, commands = text.partition("Run on this host: ")
+    if colon:
+        before = textwrap.wrap(f"{sentence}Run on this host:", WIDTH, initial_indent=begin, subsequent_indent=indent)
+        return [*before, *(f"{indent}{command}" for command in commands.split("; "))]
+    return textwrap.wrap(text, WIDTH, initial_indent=begin, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
+
+
+PREFLIGHT_COLORS = {"ok": "green", "warning": "purple", "ignored": "purple", "error": "red"}
+
+
+def render_preflight(results: Sequence[Result]) -> list[Line]:
+    """The table of all checks. Each problem has its own lines, with the fix."""
+    width = max(len(result.name) for result in results)
+    lines: list[Line] = [("", ""), (f"{'check':<{width}}  {'result':<7}  details", "")]
+    for result in results:
+        begin, indent = f"{result.name:<{width}}  {result.state:<7}  ", " " * (width + 11)
+        color = PREFLIGHT_COLORS[result.state]
+        if not result.problems:
+            lines.append((begin + result.passed, color))
+        for number, problem in enumerate(result.problems):
+            text, first = f"{problem.text}. {problem.fix}.", indent if number else begin
+            wrapped = textwrap.wrap(text, WIDTH, initial_indent=first, subsequent_indent=indent, break_on_hyphens=False)
+            lines += [(line, color) for line in wrapped]
+    return [*lines, ("", ""), (preflight_summary(results), "")]
+
+
+def preflight_summary(results: Sequence[Result]) -> str:
+    """The last line of the table."""
+    errors, warnings = ([result.name for result in results if result.state == state] for state in ("error", "warning"))
+    if errors:
+        ignore = f'-e \'{{"preflight_ignore": ["{errors[0]}"]}}\''
+        return f"{_count(len(errors), 'check')} failed: {', '.join(errors)}. Nothing was changed. To ignore a check, use {ignore}."
+    return f"All checks passed, with warnings: {', '.join(warnings)}." if warnings else "All checks passed."

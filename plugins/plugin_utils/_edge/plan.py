@@ -1,0 +1,245 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The configuration of a reverse proxy for the swarm: which host names lead to which service, and on which nodes it answers."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from .model import HTTP, PREFIX, TCP, Route, read_routes
+
+Shown = Mapping[str, Any]
+_NAME = re.compile(r"[A-Za-z0-9._-]+")
+"""Names and IDs become part of the configuration of HAProxy, and nodes report their own hostnames."""
+
+
+@dataclass(frozen=True)
+class Node:
+    """A node that can answer: ready, and not drained."""
+
+    id: str
+    hostname: str
+    address: str
+
+
+@dataclass(frozen=True)
+class Backend:
+    """A route with its published port, and the nodes on which this port answers."""
+
+    route: Route
+    published: int
+    nodes: tuple[Node, ...]
+
+    @property
+    def name(self) -> str:
+        """The name of the backend in HAProxy. It is unique, since names of services have no colon."""
+        return ":".join(filter(None, ("service", self.route.service, self.route.name)))
+
+
+def plan_edge(
+    nodes: Sequence[Shown],
+    services: Sequence[Shown],
+    tasks: Sequence[Shown],
+    addresses: Mapping[str, str],
+    reserved_ports: Mapping[int, str],
+    on_node: bool = False,
+    node_id: str = "",
+    used_ports: Mapping[int, str] | None = None,
+) -> dict[str, Any]:
+    """The backends, the HTTP rules in the order of their priority, the TCP listeners, and the problems. With problems, the rest is empty.
+
+    Takes nodes, services and tasks from `cluster_info`. `addresses` has other addresses of nodes, by hostname. `reserved_ports` has the
+    ports that the proxy itself needs, with their variables. `on_node` is set if the proxy runs on a node of the swarm, where it cannot use
+    published ports; `node_id` is the ID of this node, if known. `used_ports` has the ports of other programs on the host.
+    """
+    problems = _invalid_names(nodes, services, addresses)
+    if problems:
+        return _routes(problems, ())
+    pool = _pool(nodes, addresses)
+    taken, problems = _ports_in_use(services, tasks, reserved_ports, on_node, node_id, used_ports or {})
+    backends: list[Backend] = []
+    for service in services:
+        try:
+            backends += [_backend(route, service, pool, tasks) for route in read_routes(service["name"], service.get("labels") or {})]
+        except SwarmError as error:
+            problems.append(str(error))
+    problems += _conflicts(backends, taken)
+    return _routes(problems, () if problems else backends)
+
+
+def _routes(problems: list[str], backends: Sequence[Backend]) -> dict[str, Any]:
+    return {
+        "problems": problems,
+        "backends": [_shown(backend) for backend in backends],
+        "rules": _rules(backends),
+        "listeners": [{"port": each.route.listen, "backend": each.name} for each in backends if each.route.mode == TCP],
+    }
+
+
+def _ports_in_use(
+    services: Sequence[Shown],
+    tasks: Sequence[Shown],
+    reserved_ports: Mapping[int, str],
+    on_node: bool,
+    node_id: str,
+    used_ports: Mapping[int, str],
+) -> tuple[dict[int, str], list[str]]:
+    """The ports that routes cannot use, with their users, and problems for `reserved_ports` that others use."""
+    published: Mapping[int, str] = {}
+    problems: list[str] = []
+    if on_node:
+        with_tasks = {str(task["service"]) for task in tasks if node_id and task["node_id"] == node_id}
+        problems += _published_reserved_ports(services, reserved_ports, with_tasks)
+        published = _published(services, with_tasks if node_id else None)
+    programs = {port: program for port, program in used_ports.items() if port not in published}
+    problems += [
+        f"{reserved_ports[port]}: port {port} is already in use by {program} on this host. Stop {program}, or set another port."
+        for port, program in programs.items()
+        if port in reserved_ports
+    ]
+    return {**{port: f"{program} on this host" for port, program in programs.items()}, **published, **reserved_ports}, problems
+
+
+def _invalid_names(nodes: Sequence[Shown], services: Sequence[Shown], addresses: Mapping[str, str]) -> list[str]:
+    """Problems for IDs, addresses and names that Docker never uses, since they could contain other lines of the configuration."""
+    problems = [f"node {node['id']!r}: this is not a valid ID of a Docker node." for node in nodes if not _NAME.fullmatch(str(node["id"]))]
+    problems += [
+        f"node {node['hostname']!r}: {node['address']!r} is not an IP address. Set the address of the node in edge_addresses."
+        for node in _available(nodes)
+        if not (addresses.get(node["hostname"]) or _is_address(node["address"]))
+    ]
+    invalid = [each["name"] for each in services if not _NAME.fullmatch(str(each["name"]))]
+    return problems + [f"service {name!r}: this is not a valid name of a Docker service." for name in invalid]
+
+
+def _is_address(text: Any) -> bool:
+    try:
+        ipaddress.ip_address(str(text))
+    except ValueError:
+        return False
+    return "%" not in str(text)
+
+
+def _available(nodes: Sequence[Shown]) -> list[Shown]:
+    """A new leader lists a node as unknown until it has registered there."""
+    return [node for node in nodes if node["state"] in ("ready", "unknown") and node["availability"] != "drain"]
+
+
+def _pool(nodes: Sequence[Shown], addresses: Mapping[str, str]) -> tuple[Node, ...]:
+    found = [Node(node["id"], _name(node), addresses.get(node["hostname"]) or node["address"]) for node in _available(nodes)]
+    return tuple(sorted(found, key=lambda node: (node.hostname, node.id)))
+
+
+def _name(node: Shown) -> str:
+    """The hostname, or the ID if the hostname has characters that HAProxy could misread."""
+    return str(node["hostname"] if _NAME.fullmatch(node["hostname"]) else node["id"])
+
+
+def _published_reserved_ports(services: Sequence[Shown], reserved_ports: Mapping[int, str], with_tasks: Collection[str]) -> list[str]:
+    """Problems for ports that the proxy itself needs, but that a service publishes on this node: through the mesh, or with a task here."""
+    return [
+        f"{reserved_ports[port['published_port']]}: port {port['published_port']} is already published by service {service['name']} on "
+        "this node. Use another port for one of them, or run HAProxy on a host outside of the swarm."
+        for service in services
+        for port in service["ports"]
+        if port["protocol"] == "tcp" and port.get("published_port") in reserved_ports
+        if port["mode"] == "ingress" or service["name"] in with_tasks
+    ]
+
+
+def _published(services: Sequence[Shown], with_tasks: Collection[str] | None) -> dict[int, str]:
+    """The published TCP ports on this node, with their services. `with_tasks` has the services with a task here, None if unknown."""
+    return {
+        port["published_port"]: f"service {service['name']} on this node"
+        for service in services
+        for port in service["ports"]
+        if port["protocol"] == "tcp" and port.get("published_port")
+        if port["mode"] == "ingress" or with_tasks is None or service["name"] in with_tasks
+    }
+
+
+def _backend(route: Route, service: Shown, pool: tuple[Node, ...], tasks: Sequence[Shown]) -> Backend:
+    ports = [port for port in service["ports"] if port["protocol"] == "tcp" and route.port in (0, port["target_port"])]
+    if not ports:
+        wanted = f"container port {route.port}" if route.port else "a TCP port"
+        raise SwarmError(f"{route.where}: the service does not publish {wanted}. Add it to `publish`.")
+    if len(ports) > 1:
+        numbers = ", ".join(str(port["target_port"]) for port in ports)
+        raise SwarmError(f"{route.where}: the service publishes several TCP ports ({numbers}). Select one with the label {PREFIX}port.")
+    port = ports[0]
+    if not port.get("published_port"):
+        reason = f"each task publishes port {port['target_port']} on a random port"
+        raise SwarmError(f"{route.where}: {reason}. Set `published_port` in `publish`.")
+    if port["mode"] == "host":
+        with_tasks = {task["node_id"] for task in tasks if task["service"] == service["name"]}
+        pool = tuple(node for node in pool if node.id in with_tasks)
+    return Backend(route, int(port["published_port"]), pool)
+
+
+def _conflicts(backends: Sequence[Backend], taken: Mapping[int, str]) -> list[str]:
+    """Problems for two routes with the same host name and path or the same port, and for ports that are already in use."""
+    problems: list[str] = []
+    owner: dict[Any, str] = {}
+    for backend in backends:
+        route = backend.route
+        for key, text in _claims(route):
+            first = owner.setdefault(key, route.where)
+            if first != route.where:
+                problems.append(f"{route.where}: {text} already leads to {first}. Change the labels of one of them.")
+        if route.mode == TCP and route.listen in taken:
+            problems.append(f"{route.where}: port {route.listen} is already in use by {taken[route.listen]}. Set another {PREFIX}listen.")
+    return problems
+
+
+def _claims(route: Route) -> Iterable[tuple[Any, str]]:
+    """What only one route can have, as a key and as text: a port, or a host name with a path."""
+    if route.mode == TCP:
+        yield route.listen, f"port {route.listen}"
+        return
+    for host, path in _pairs(route):
+        yield (host, path), f"{host or 'any host name, path '}{path or '/'}"
+
+
+def _pairs(route: Route) -> list[tuple[str, str]]:
+    return [(host, path) for host in route.hosts or ("",) for path in route.paths or ("",)]
+
+
+def _rules(backends: Sequence[Backend]) -> list[dict[str, str]]:
+    """Exact host names come before wildcards, and those before rules for any name; then the longer name and path come first."""
+    rules = [(host, path, each.name) for each in backends if each.route.mode == HTTP for host, path in _pairs(each.route)]
+
+    def order(rule: tuple[str, str, str]) -> tuple[Any, ...]:
+        host, path, name = rule
+        kind = 2 if not host else 1 if host.startswith("*") else 0
+        return kind, -len(host) if kind == 1 else 0, host, -len(path), path, name
+
+    return [{"host": host, "path": path, "backend": name} for host, path, name in sorted(rules, key=order)]
+
+
+def _shown(backend: Backend) -> dict[str, Any]:
+    route = backend.route
+    return {
+        "name": backend.name,
+        "mode": route.mode,
+        "check": route.check,
+        "check_host": next((host for host in route.hosts if not host.startswith("*")), ""),
+        "proxy_protocol": route.proxy_protocol,
+        "servers": [{"name": node.hostname, "address": node.address, "port": backend.published} for node in _unique_names(backend.nodes)],
+    }
+
+
+def _unique_names(nodes: Sequence[Node]) -> list[Node]:
+    """The nodes with unique names, as HAProxy needs them. Two nodes can have the same hostname."""
+    seen: set[str] = set()
+    unique = []
+    for node in nodes:
+        unique.append(replace(node, hostname=f"{node.hostname}-{node.id}") if node.hostname in seen else node)
+        seen.add(node.hostname)
+    return unique

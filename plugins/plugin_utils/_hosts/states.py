@@ -1,0 +1,430 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Problems that only a comparison shows: of all hosts of a play with each other, and with the nodes that the swarm lists."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Any
+
+from ...module_utils._membership.addresses import READDRESS, address_differences, host_part
+from ...module_utils._membership.certificate import BACKDATED, Certificate
+from ...module_utils._membership.model import Addresses, Interfaces, Membership, read_addresses, read_interfaces, read_shown_membership
+from ...module_utils._membership.problems import (
+    KEEP_CLUSTER,
+    LEADERLESS,
+    LEAVE,
+    LOCKED,
+    QUORUM_LOST,
+    RECOVER,
+    START_MANAGERS,
+    Finding,
+    leaderless,
+    own_problem,
+)
+from ...module_utils._membership.quorum import majority
+
+IN_ANOTHER_SWARM = "in_another_swarm"
+MANAGERS_UNREACHABLE = "managers_unreachable"
+REMOVED = "removed"
+CLONED_IDENTITY = "cloned_identity"
+ISOLATED = "isolated"
+CLOCK_SKEWED = "clock_skewed"
+DOWN_DUPLICATE = "down_duplicate"
+ADDRESS_DIFFERS = "address_differs"
+ADDRESS_UNREACHABLE = "address_unreachable"
+ADDRESS_GONE = "address_gone"
+IGNORABLE = (CLOCK_SKEWED, ADDRESS_DIFFERS, ADDRESS_UNREACHABLE, ADDRESS_GONE)
+"""States that can be correct, for example if a router translates the addresses."""
+
+CLOCK_WARNING = 60.0
+"""Seconds of difference for a warning. With NTP, clocks differ by milliseconds, and reading a clock over SSH takes a few seconds."""
+CLOCK_LIMIT = BACKDATED
+"""Seconds of difference for an error. A new certificate is valid from one hour before its creation. On a host that is further behind, it is
+not valid yet. On a host that is further ahead, a certificate with the shortest lifetime, one hour, has already expired."""
+
+_ON_EVERY_HOST = ("lo", "docker0", "docker_gwbridge")
+"""Interfaces that exist on every host. Packets to their addresses never leave the host."""
+
+
+@dataclass(frozen=True)
+class Host:
+    """One host, from the result of meshwork.swarm.cluster_info.
+
+    `requested` are the addresses in the inventory. `manager` is true for hosts in the managers' group. `interfaces` are empty if they were
+    not gathered, because the inventory has no interface names.
+    """
+
+    name: str
+    membership: Membership
+    clock_offset: float | None = None
+    address_here: bool | None = None
+    interface: str = ""
+    manager_addr: str = ""
+    manager_addr_here: bool | None = None
+    interfaces: Interfaces = field(default_factory=dict)
+    requested: Addresses = field(default_factory=Addresses)
+    manager: bool = False
+
+    @property
+    def member(self) -> bool:
+        """Whether the host is in a swarm, or is joining one."""
+        return self.membership.state != "inactive"
+
+    @property
+    def swarm(self) -> str:
+        """The ID of its swarm; empty if it is not known."""
+        certificate = self.membership.certificate
+        return self.membership.cluster_id or (certificate.swarm_id if certificate else "")
+
+
+@dataclass(frozen=True)
+class Cluster:
+    """All hosts of a play, the name of the live manager that the play uses (empty without one), and the nodes that it lists.
+
+    `unlock_key` is true if the user has set one. `addresses` are those of all hosts in the inventory, including hosts that do not answer.
+    """
+
+    hosts: tuple[Host, ...]
+    manager: str = ""
+    nodes: tuple[Mapping[str, Any], ...] = ()
+    unlock_key: bool = False
+    addresses: frozenset[str] = frozenset()
+
+    @cached_property
+    def sources(self) -> Mapping[str, str]:
+        """The address from which the managers see the connections of each node, by its ID."""
+        return {str(node["id"]): str(node["address"]) for node in self.nodes}
+
+    @cached_property
+    def advertisers(self) -> Mapping[str, Sequence[Host]]:
+        """The members by their advertised address."""
+        found: dict[str, list[Host]] = {}
+        for host in self.hosts:
+            if host.member:
+                found.setdefault(host.membership.node_addr, []).append(host)
+        return found
+
+    @cached_property
+    def ids(self) -> frozenset[str]:
+        """The IDs of the nodes in the swarm."""
+        return frozenset(str(node["id"]) for node in self.nodes)
+
+    @property
+    def live_manager(self) -> Host | None:
+        return next((host for host in self.hosts if host.name == self.manager), None)
+
+    @cached_property
+    def reference(self) -> Host | None:
+        """The host whose clock the others are compared with: a manager, or a host with the usual time if most clocks differ from it."""
+        manager = self.live_manager or next((host for host in self.hosts if host.manager), None)
+        clocks = sorted((host.clock_offset, host.name) for host in self.hosts if host.clock_offset is not None)
+        if manager is None or manager.clock_offset is None:
+            return manager
+        own = manager.clock_offset
+        if 2 * sum(abs(offset - own) >= CLOCK_WARNING for offset, _name in clocks) <= len(clocks):
+            return manager
+        name = clocks[len(clocks) // 2][1]
+        return next(host for host in self.hosts if host.name == name)
+
+    @property
+    def swarm(self) -> str:
+        """The ID of the swarm in which the hosts should be: the one of the live manager, otherwise the one with most hosts."""
+        if self.live_manager:
+            return self.live_manager.swarm
+        counts = Counter(host.swarm for host in self.hosts if host.member and host.swarm)
+        return max(counts, key=lambda swarm: counts[swarm], default="")
+
+
+def read_host(document: Mapping[str, Any]) -> Host:
+    """A host from its `name`, `manager`, the requested addresses, and the result of meshwork.swarm.cluster_info (`info`).
+
+    Raises KeyError or TypeError if a value is missing.
+    """
+    info: Mapping[str, Any] = document["info"]
+    facts: Mapping[str, Any] = info["host"]
+    certificate = Certificate(**facts["certificate"]) if facts["certificate"] else None
+    return Host(
+        name=str(document["name"]),
+        membership=read_shown_membership(info["membership"], facts["clock"], certificate),
+        clock_offset=facts["clock_offset"],
+        address_here=facts["address_here"],
+        interface=str(facts["address_interface"]),
+        manager_addr=str(facts["manager_addr"]),
+        manager_addr_here=facts["manager_addr_here"],
+        interfaces=read_interfaces(info.get("interfaces")),
+        requested=read_addresses(document),
+        manager=bool(document["manager"]),
+    )
+
+
+def findings(cluster: Cluster, ignored: Sequence[str] = ()) -> tuple[Finding, ...]:
+    """All problems of the hosts. Those with an `ignored` state are warnings."""
+    # if two hosts are the same node, the address in the list of nodes changes between the two
+    cloned = {host.name for hosts in _hosts_with_same_id(cluster).values() for host in hosts}
+    unique = [host for host in cluster.hosts if host.name not in cloned]
+    found = (
+        *_manager_of_other_swarm(cluster),
+        *_managers_without_leader(cluster),
+        *_own_problems(cluster),
+        *_members_of_other_swarms(cluster),
+        *_cloned_hosts(cluster),
+        *_wrong_clocks(cluster),
+        *(finding for host in unique for finding in _wrong_addresses(host, cluster)),
+        *_duplicate_nodes(cluster),
+    )
+    return tuple(replace(finding, warning=finding.warning or finding.state in ignored) for finding in found)
+
+
+def hosts_of_other_swarms(cluster: Cluster) -> tuple[Finding, ...]:
+    """Only the problems of hosts that are not in the swarm of the others."""
+    return (*_manager_of_other_swarm(cluster), *_members_of_other_swarms(cluster))
+
+
+def unlockable(cluster: Cluster) -> tuple[str, ...]:
+    """The locked managers with a known unlock key: from a live manager of the same swarm, otherwise from the user."""
+    live = cluster.live_manager
+    locked = [host for host in cluster.hosts if host.membership.state == "locked"]
+    if live is None:
+        return tuple(host.name for host in locked) if cluster.unlock_key else ()
+    return tuple(host.name for host in locked if not host.swarm or host.swarm == live.swarm)
+
+
+def _manager_of_other_swarm(cluster: Cluster) -> Iterator[Finding]:
+    live = cluster.live_manager
+    if live and not any(host.manager and host.membership.node_id in cluster.ids for host in cluster.hosts):
+        reason = f"this host manages a swarm, but no host of the managers' group is in this swarm (node {live.membership.node_id})"
+        fix = f"If this is your swarm, add {live.name} to the managers' group. Otherwise {LEAVE}, then run again"
+        yield Finding(IN_ANOTHER_SWARM, live.name, reason, fix)
+
+
+def _leaderless_hosts(cluster: Cluster) -> list[Host]:
+    """The managers whose Engines run, but reach no leader."""
+    return [host for host in cluster.hosts if host.membership.state == "active" and leaderless(host.membership)]
+
+
+def _managers_without_leader(cluster: Cluster) -> Iterator[Finding]:
+    """One problem for each swarm, not for each manager. None if its locked managers can be unlocked, which may restore the majority."""
+    swarms: dict[str, list[Host]] = {}
+    for host in _leaderless_hosts(cluster):
+        if cluster.live_manager and host.membership.node_id in cluster.ids:
+            reason = f"this manager is isolated: it reaches no leader, but {cluster.live_manager.name} does"
+            fix = f"Let it reach {', '.join(address for _id, address in host.membership.managers)} over TCP"
+            yield Finding(ISOLATED, host.name, reason, fix, warning=True)
+            continue
+        swarms.setdefault(host.swarm or host.name, []).append(host)
+    for swarm, hosts in swarms.items():
+        locked = [host.name for host in cluster.hosts if host.membership.state == "locked" and host.swarm == swarm]
+        if not locked or not set(locked) <= set(unlockable(cluster)):
+            yield _leaderless_swarm(hosts, locked)
+
+
+def _leaderless_swarm(hosts: Sequence[Host], locked: Sequence[str]) -> Finding:
+    """The problem of a swarm without a leader. `hosts` are its managers that answer, `locked` those that are locked."""
+    managers = max((host.membership for host in hosts), key=lambda each: len(each.managers)).managers
+    answering = {host.membership.node_addr for host in hosts}
+    answering |= {host_part(address) for host in hosts for address in host.membership.answering or ()}
+    missing = [address for _id, address in managers if host_part(address) not in answering]
+    count, needed = len(managers) - len(missing), majority(len(managers))
+    if count >= needed:
+        reason = f"the swarm has no leader, although {count} of {len(managers)} managers answer, and a majority is {needed}"
+        return Finding(LEADERLESS, hosts[0].name, reason, f"{KEEP_CLUSTER}. Then run again")
+    reason = (
+        f"the swarm has lost its majority, so it has no leader: {count} of {len(managers)} managers answer "
+        f"({', '.join(host.name for host in hosts)}), and a majority is {needed}. These do not answer: {', '.join(missing)}"
+    )
+    unlock = f"Unlock {', '.join(locked)}. " if locked else ""
+    return Finding(QUORUM_LOST, hosts[0].name, reason, f"{unlock}{START_MANAGERS}, then run again. {RECOVER}")
+
+
+def _own_problems(cluster: Cluster) -> Iterator[Finding]:
+    """The problems that the Engines of the hosts report, without those that other functions here report or that the role fixes."""
+    unlocking = unlockable(cluster)
+    for host in cluster.hosts:
+        own = own_problem(host.membership, host.name, -_clock_difference(host, cluster))
+        if own is None or host in _leaderless_hosts(cluster) or (own.state == LOCKED and host.name in unlocking):
+            continue
+        if own.state == LOCKED and cluster.live_manager:
+            # it belongs to another swarm, which _members_of_other_swarms reports
+            continue
+        if own.state == LOCKED:
+            yield replace(own, fix="Set swarm_unlock_key, since no live manager can return the unlock key. Then run again")
+        else:
+            yield own
+
+
+def _members_of_other_swarms(cluster: Cluster) -> Iterator[Finding]:
+    """Hosts in a swarm that are not in the list of nodes, or for which there is no such list."""
+    live, swarm, ids = cluster.live_manager, cluster.swarm, cluster.ids
+    # without a live manager, the managers of the same swarm have a problem of their own, which is the cause
+    managers_reported = not live and any(host.membership.role == "manager" and host.swarm == swarm for host in cluster.hosts)
+    for host in cluster.hosts:
+        if not host.member or host is live:
+            continue
+        if swarm and host.swarm and host.swarm != swarm:
+            yield _in_another_swarm(host, f"the swarm of {live.name}" if live else "the swarm of most hosts in this run")
+        elif host.membership.node_id in ids or own_problem(host.membership) or managers_reported:
+            continue
+        elif not live:
+            yield _managers_unreachable(host, cluster.addresses)
+        elif host.swarm:
+            yield removed(host)
+        else:
+            yield _in_another_swarm(host, f"the swarm of {live.name}")
+
+
+def removed(host: Host) -> Finding:
+    """The problem of a host whose node is not in the list of nodes."""
+    reason = f"this host was removed from the swarm (node {host.membership.node_id}), but still has its old state"
+    return Finding(REMOVED, host.name, reason, f"{LEAVE}, then run again. The host joins as a new node")
+
+
+def _in_another_swarm(host: Host, expected: str) -> Finding:
+    reason = f"this host is in another swarm ({_node_and_managers(host)}), not in {expected}"
+    return Finding(IN_ANOTHER_SWARM, host.name, reason, f"Check its ansible_host, or {LEAVE}, then run again")
+
+
+def _managers_unreachable(host: Host, addresses: frozenset[str]) -> Finding:
+    """The host can be a healthy worker whose managers are down. So the first fix is not to leave the swarm."""
+    managers = [host_part(address) for _id, address in host.membership.managers]
+    if addresses and managers and not addresses.intersection(managers):
+        reason = f"this host is in a swarm whose managers are not in the inventory ({_node_and_managers(host)})"
+        fix = f"Check its ansible_host, add these managers to the inventory, or {LEAVE}, then run again"
+        return Finding(IN_ANOTHER_SWARM, host.name, reason, fix)
+    reason = f"this host is in a swarm, but none of its managers answered as a live manager ({_node_and_managers(host)})"
+    fix = f"Start them, and check the managers in the inventory. Only if this swarm is lost for good, {LEAVE}, then run again"
+    return Finding(MANAGERS_UNREACHABLE, host.name, reason, fix)
+
+
+def _node_and_managers(host: Host) -> str:
+    managers = ", ".join(address for _id, address in host.membership.managers) or "unknown"
+    return f"node {host.membership.node_id}, managers {managers}"
+
+
+def _hosts_with_same_id(cluster: Cluster) -> dict[str, list[Host]]:
+    """The hosts by node ID, for IDs that more than one host has."""
+    owners: dict[str, list[Host]] = {}
+    for host in cluster.hosts:
+        if host.member and host.membership.node_id:
+            owners.setdefault(host.membership.node_id, []).append(host)
+    return {node_id: hosts for node_id, hosts in owners.items() if len(hosts) > 1}
+
+
+def _cloned_hosts(cluster: Cluster) -> Iterator[Finding]:
+    for node_id, hosts in _hosts_with_same_id(cluster).items():
+        reason = (
+            f"these hosts are the same node ({node_id}), because one is a copy of the other's disk or of its /var/lib/docker/swarm. The "
+            "swarm sees only one node, at changing addresses"
+        )
+        fix = f"On each copy, {LEAVE}, then run again. The copy joins as a new node. Do not change the original"
+        yield Finding(CLONED_IDENTITY, ", ".join(host.name for host in hosts), reason, fix)
+
+
+def _clock_difference(host: Host, cluster: Cluster) -> float:
+    """How many seconds the clock of a host is ahead of the reference."""
+    reference = cluster.reference
+    if host.clock_offset is None or reference is None or reference.clock_offset is None:
+        return 0.0
+    return host.clock_offset - reference.clock_offset
+
+
+def _wrong_clocks(cluster: Cluster) -> Iterator[Finding]:
+    reference = cluster.reference
+    for host in cluster.hosts:
+        difference = _clock_difference(host, cluster)
+        if reference is None or abs(difference) < CLOCK_WARNING:
+            continue
+        direction = "ahead of" if difference > 0 else "behind"
+        reason = f"the clock of this host is {_duration(abs(difference))} {direction} the clock of {reference.name}"
+        limit = (
+            "With a difference of more than one hour, the host cannot join or renew its certificate"
+            if abs(difference) >= CLOCK_LIMIT
+            else "Certificates tolerate a difference of one hour"
+        )
+        fix = f"Set the wrong clock (`chronyc makestep` or `timedatectl set-ntp true`). {limit}"
+        yield Finding(CLOCK_SKEWED, host.name, reason, fix, warning=abs(difference) < CLOCK_LIMIT)
+
+
+def _duration(seconds: float) -> str:
+    for unit, name in ((86400.0, "days"), (3600.0, "h"), (60.0, "min")):
+        if seconds >= 2 * unit:
+            return f"{seconds / unit:.1f} {name}"
+    return f"{seconds:.0f} s"
+
+
+def _wrong_addresses(host: Host, cluster: Cluster) -> Iterator[Finding]:
+    """Compares the advertised address of a node with the interfaces of its host, the inventory and the other hosts."""
+    address = host.membership.node_addr
+    if host.membership.state != "active" or not address:
+        return
+    source = cluster.sources.get(host.membership.node_id, "")
+    seen = f". The managers see connections from {source}" if source not in ("", address) else ""
+    if host.address_here is False:
+        reason = f"this node advertises {address}, but its host no longer has this address{seen}"
+        yield Finding(
+            ADDRESS_GONE,
+            host.name,
+            reason,
+            "Add the address to the host again. Or set its new address in the inventory, and run the playbook readdress",
+        )
+        return
+    if host.manager_addr_here is False:
+        yield _restored_elsewhere(host)
+    others = [other.name for other in cluster.advertisers.get(address, ()) if other is not host]
+    if host.interface in _ON_EVERY_HOST or others:
+        cause = f"{', '.join(others)} advertises it, too" if others else f"every host has its own {host.interface}"
+        reason = f"this node advertises {address}, but other nodes cannot reach it there, because {cause}{seen}"
+        yield Finding(
+            ADDRESS_UNREACHABLE,
+            host.name,
+            reason,
+            f"Correct its swarm_address ({host.requested.advertise_addr}), then run the playbook readdress",
+        )
+        return
+    differences = address_differences(host.requested, host.membership, host.interfaces)
+    if differences:
+        reason = f"the addresses of this node differ from the inventory: {', '.join(str(each) for each in differences)}"
+        yield Finding(ADDRESS_DIFFERS, host.name, reason, READDRESS)
+
+
+def _restored_elsewhere(host: Host) -> Finding:
+    """A manager whose state was restored from another machine: Raft still has the address of that machine (docker/for-linux#523)."""
+    reason = (
+        f"the swarm lists this manager at {host.manager_addr}, but its host does not have this address. A new manager could not reach it, "
+        "and the swarm would lose its majority"
+    )
+    command = f"ip address add {host_part(host.manager_addr)} dev {host.interface or 'eth0'}"
+    fix = f'Add this address temporarily (`{command}`), then follow "Restored at another address" in docs/backup-and-recovery.md'
+    return Finding(ADDRESS_GONE, host.name, reason, fix)
+
+
+def _duplicate_nodes(cluster: Cluster) -> Iterator[Finding]:
+    """Old nodes of hosts that left without being removed, and joined again."""
+    current = {host.membership.node_id for host in cluster.hosts if host.member}
+    for node in cluster.nodes:
+        if node["state"] != "down" or node["id"] in current:
+            continue
+        new = next((other for other in cluster.nodes if other["hostname"] == node["hostname"] and other["state"] == "ready"), None)
+        if new is None:
+            yield from _old_manager(node, cluster)
+            continue
+        name = next((host.name for host in cluster.hosts if host.membership.node_id == new["id"]), str(new["hostname"]))
+        manager = " and still counts for the majority of the managers" if node["role"] == "manager" else ""
+        reason = f"this host has two nodes in the swarm: {new['id']} is ready, and {node['id']} is down{manager}"
+        fix = f"Remove the old node with the playbook remove_node (removal_node={node['id']})"
+        yield Finding(DOWN_DUPLICATE, name, reason, fix, warning=True)
+
+
+def _old_manager(node: Mapping[str, Any], cluster: Cluster) -> Iterator[Finding]:
+    """The old node of a manager that was installed again, before its host joins. After a forced new cluster, old managers do not count."""
+    for host in cluster.hosts:
+        same = node["hostname"] == host.membership.hostname or node["address"] == host.requested.advertise_addr
+        if same and not host.member and node.get("reachability"):
+            reason = f"this host joins as a new node, but its old node {node['id']} still counts for the majority of the managers"
+            fix = f"Remove the old node first with the playbook remove_node (removal_node={node['id']})"
+            yield Finding(DOWN_DUPLICATE, host.name, reason, fix, warning=True)

@@ -1,0 +1,314 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The plan that moves nodes to other addresses: one node after the other, workers first, the leader last.
+
+A node cannot change its addresses. Its host must leave the swarm, and join again as a new node. Before that, a label on the old node stores
+its role, availability and addresses. The old node stays in the swarm until the new one has all of them. So after an interruption, the next
+run finds the label and continues.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from ...module_utils._core.plan import Problem
+from ...module_utils._membership.addresses import (
+    AddressDifference,
+    address_differences,
+    address_problems,
+    host_part,
+    resolved,
+    with_port,
+    without_interface_names,
+)
+from ...module_utils._membership.model import Addresses, Interfaces, Membership, read_addresses, read_interfaces, read_shown_membership
+from ...module_utils._membership.problems import LEAVE
+from ...module_utils._membership.quorum import arithmetic, majority
+
+RECORD = "io.meshwork.swarm.readdress"
+"""The label on a node that is being moved. Its value is a Record."""
+NONE = "-"
+FEWEST_MANAGERS = 3
+SWARM = "swarm"
+CONTINUED = "continues an interrupted run"
+
+Node = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Member:
+    """A host of the inventory: its membership, its interfaces, and its requested addresses."""
+
+    host: str
+    membership: Membership
+    interfaces: Interfaces
+    requested: Addresses
+
+
+@dataclass(frozen=True)
+class Record:
+    """What the new node gets from the old one. `host` is its name in the inventory.
+
+    `listen_addr` and `data_path_addr` are empty if they were the same as the advertise address.
+    """
+
+    host: str
+    role: str
+    availability: str
+    listen_addr: str = ""
+    data_path_addr: str = ""
+
+    def __str__(self) -> str:
+        return " ".join(value or NONE for value in vars(self).values())
+
+
+def read_record(node: Node) -> Record | None:
+    """The record in the label of a node; None without this label."""
+    words = str(node["labels"].get(RECORD) or "").split()
+    return Record(*("" if word == NONE else word for word in words)) if words else None
+
+
+@dataclass(frozen=True)
+class Move:
+    """The remaining work for one host. `leaves` and `joins` are false for a part that an interrupted run has completed.
+
+    `node_id` is the current node of the host, and empty if it has left. `old_ids` are the nodes to remove at the end.
+    `exact` is true if all other labels are removed. `renames` is true if the host gets another advertise address.
+    `manager` is the host that manages the swarm during the move, and `remote_addr` its address for the join.
+    """
+
+    host: str
+    node_id: str
+    record: Record
+    labels: Mapping[str, str]
+    old_ids: tuple[str, ...]
+    leaves: bool
+    joins: bool
+    exact: bool
+    renames: bool
+    addresses: Addresses
+    description: str
+    impact: str
+    rank: tuple[bool, bool, bool] = (False, False, False)
+    manager: str = ""
+    remote_addr: str = ""
+
+
+@dataclass(frozen=True)
+class Moves:
+    """The moves in their order, or the problems that prevent them."""
+
+    moves: tuple[Move, ...] = ()
+    problems: tuple[Problem, ...] = ()
+
+
+def plan_readdress(members: Sequence[Member], nodes: Sequence[Node], encrypted: Sequence[str] = ()) -> Moves:
+    """The moves of all hosts whose addresses differ, and of those whose move was interrupted.
+
+    `nodes` are the nodes of the swarm as cluster_info returns them, and empty without a live manager. `encrypted` are the names of networks
+    that must stay encrypted. Hosts that are in no swarm, and whose move has not started, are ignored.
+    """
+    if not nodes:
+        fix = "Add the managers to the run, and check `docker info` on them"
+        return Moves(problems=(Problem(SWARM, "no live manager is in this run", fix),))
+    by_id = {str(node["id"]): node for node in nodes}
+    problems = _duplicate_addresses(members)
+    moves: list[Move] = []
+    for member in members:
+        problem = _member_problem(member, by_id)
+        if problem:
+            problems.append(problem)
+            continue
+        move = _move(member, by_id)
+        if move is not None:
+            moves.append(move)
+            problems += _join_problems(member, move, encrypted)
+    moves.sort(key=lambda move: move.rank)
+    if moves and not problems:
+        problems = _quorum_problems(moves, nodes) or _unreachable_managers(moves, nodes)
+    if moves and not problems:
+        moves, problems = _with_managers(moves, members)
+    return Moves(() if problems else tuple(moves), tuple(problems))
+
+
+def _duplicate_addresses(members: Sequence[Member]) -> list[Problem]:
+    problems: list[Problem] = []
+    owners: dict[str, str] = {}
+    for member in members:
+        address = resolved(member.requested.advertise_addr or "", member.interfaces)
+        if address and address in owners:
+            reason = f"{owners[address]} has the same address {address} in the inventory"
+            problems.append(Problem(member.host, reason, "Give each host its own address"))
+        owners[address] = member.host
+    return problems
+
+
+def _member_problem(member: Member, by_id: Mapping[str, Node]) -> Problem | None:
+    """A problem if the host is in an error state or in another swarm."""
+    membership = member.membership
+    if membership.state not in ("active", "inactive"):
+        reason = f"the state of this host in the swarm is {membership.state}" + (f": {membership.error}" if membership.error else "")
+        return Problem(member.host, reason, f"Repair the node, or {LEAVE}, then run again")
+    if membership.state == "active" and membership.node_id not in by_id:
+        reason = f"this host is in another swarm, or was removed from this one (node {membership.node_id})"
+        return Problem(member.host, reason, f"{LEAVE}, then run again")
+    return None
+
+
+def _move(member: Member, by_id: Mapping[str, Node]) -> Move | None:
+    """The remaining work for a host; None if its addresses are correct and no move was interrupted."""
+    membership = member.membership
+    own = by_id[membership.node_id] if membership.state == "active" else None
+    records = [(node, record) for node in by_id.values() for record in [read_record(node)] if record and record.host == member.host]
+    differences = address_differences(member.requested, membership, member.interfaces) if own else ()
+    if not records and not differences:
+        return None
+    recorded = [node for node, _record in records]
+    original = recorded[0] if recorded else own or {}
+    record = records[0][1] if records else _record(member, original)
+    leaves = bool(own and differences)
+    demoted = "; meanwhile, it is not a manager" if record.role == "manager" else ""
+    return Move(
+        member.host,
+        str(own["id"]) if own else "",
+        record,
+        {name: value for name, value in original["labels"].items() if name != RECORD},
+        tuple(str(node["id"]) for node in ([own] if own and leaves else []) + [node for node in recorded if node is not own]),
+        leaves,
+        leaves or own is None,
+        own in recorded,
+        any(difference.option == "advertise_addr" for difference in differences),
+        _join_addresses(member, record),
+        _describe(member, record, differences, own is None),
+        f"its tasks move to other nodes{demoted}" if leaves else "",
+        (not recorded, record.role == "manager", bool(own and own["leader"])),
+    )
+
+
+def _record(member: Member, node: Node) -> Record:
+    found = member.membership
+    listen = "" if host_part(found.listen_addr) == found.node_addr else found.listen_addr
+    data_path = "" if found.data_path_addr == found.node_addr else found.data_path_addr
+    return Record(member.host, str(node["role"]), str(node["availability"]), listen, data_path)
+
+
+def _join_addresses(member: Member, record: Record) -> Addresses:
+    """The addresses for the join: the requested ones, and the old ones for options that are not set."""
+    requested = member.requested
+    addresses = Addresses(
+        requested.advertise_addr or member.membership.node_addr or None,
+        requested.listen_addr or record.listen_addr or None,
+        requested.data_path_addr or record.data_path_addr or None,
+    )
+    return without_interface_names(addresses, member.interfaces)
+
+
+def _describe(member: Member, record: Record, differences: Sequence[AddressDifference], has_left: bool) -> str:
+    node = f"{member.host} ({record.role}, {record.availability})"
+    if differences:
+        return f"{node}: " + ", ".join(f"{each.option} from {each.found} to {each.requested}" for each in differences)
+    if has_left:
+        address = resolved(member.requested.advertise_addr or "", member.interfaces)
+        return f"{node}: join again at {address} ({CONTINUED})"
+    return f"{node}: restore the role, availability and labels ({CONTINUED})"
+
+
+def _join_problems(member: Member, move: Move, encrypted: Sequence[str]) -> list[Problem]:
+    """Everything that would prevent a host from joining again. It must be known before the host leaves."""
+    if not move.joins:
+        return []
+    return [
+        *address_problems(move.addresses, member.interfaces, member.membership.engine_version, member.host),
+        *_unencrypted_networks(move, encrypted),
+    ]
+
+
+def _unencrypted_networks(move: Move, encrypted: Sequence[str]) -> list[Problem]:
+    """Docker negotiates IPsec for the advertise address, even if the data path has another one (moby/moby#41421)."""
+    data_path = host_part(move.addresses.data_path_addr or "")
+    if not encrypted or data_path in ("", host_part(move.addresses.advertise_addr or "")):
+        return []
+    reason = f"with the separate address {data_path} for container traffic, Docker would not encrypt these networks: {', '.join(encrypted)}"
+    fix = "Use the advertise address for container traffic, recreate the networks without encryption, or set readdress_allow_unencrypted"
+    return [Problem(move.host, reason, fix)]
+
+
+def _with_managers(moves: Sequence[Move], members: Sequence[Member]) -> tuple[list[Move], list[Problem]]:
+    """The moves, each with another host that is a live manager at that time: one that does not move, or is not moving at the moment."""
+    live = [member for member in members if member.membership.live_manager]
+    moved: dict[str, Move] = {}
+    result: list[Move] = []
+    for move in moves:
+        other = next((member for member in live if member.host != move.host), None)
+        if other is None:
+            fix = "Add the other managers to the run, or start them"
+            return list(moves), [Problem(move.host, "no other live manager is in this run", fix)]
+        address = moved[other.host].addresses.advertise_addr if other.host in moved else other.membership.node_addr
+        result.append(replace(move, manager=other.host, remote_addr=with_port(str(address), {})))
+        moved[move.host] = move
+    return result, []
+
+
+def _quorum_problems(moves: Sequence[Move], nodes: Sequence[Node]) -> list[Problem]:
+    """A manager is demoted before it moves. The others must have a majority without it, and tolerate the loss of one more.
+
+    A manager that an interrupted run has demoted moves first, and is a manager again before the next one moves.
+    """
+    managers = [node for node in nodes if node["role"] == "manager"]
+    leaving = [move for move in moves if move.leaves and move.node_id in {node["id"] for node in managers}]
+    returning = sum(1 for move in moves if move.record.role == "manager" and move.node_id not in {node["id"] for node in managers})
+    count = len(managers) + returning
+    reachable = sum(1 for node in managers if node["reachability"] == "reachable") + returning
+    if not leaving:
+        return []
+    if count < FEWEST_MANAGERS:
+        reason = f"a manager can move only if the swarm has at least {FEWEST_MANAGERS} managers, and it has {count}"
+        fix = "Add hosts to the group swarm_managers, run the playbook site, move the nodes, and remove the hosts from the group again"
+        return [Problem(leaving[0].host, reason, fix)]
+    if reachable - 1 < majority(count - 1):
+        reason = f"the swarm would lose the majority while this manager moves: {arithmetic(count - 1, reachable - 1)}"
+        return [Problem(leaving[0].host, reason, "Start the other managers first")]
+    return []
+
+
+def _unreachable_managers(moves: Sequence[Move], nodes: Sequence[Node]) -> list[Problem]:
+    """A problem if managers get other addresses while a node is down: it would look for them at the old addresses."""
+    moving = {old for move in moves for old in move.old_ids}
+    down = [node for node in nodes if node["state"] != "ready" and node["id"] not in moving]
+    if not down or not any(move.renames and move.record.role == "manager" for move in moves):
+        return []
+    names = ", ".join(f"{node['hostname']} ({node['id']})" for node in down)
+    reason = f"the managers get other addresses, and these nodes are down and would not find them: {names}"
+    return [Problem(SWARM, reason, "Start these nodes, or remove them with the playbook remove_node, then run again")]
+
+
+def read_members(hosts: Sequence[Mapping[str, Any]]) -> list[Member]:
+    """The members from the results of cluster_info on each host, together with the requested addresses."""
+    return [
+        Member(str(host["host"]), read_shown_membership(host["membership"]), read_interfaces(host.get("interfaces")), read_addresses(host))
+        for host in hosts
+    ]
+
+
+def show_moves(plan: Moves) -> dict[str, Any]:
+    """The plan as the result of the filter: for the role, and as lines for the user."""
+    lines = [f"{number}. {move.description}" + (f" ({move.impact})" if move.impact else "") for number, move in enumerate(plan.moves, 1)]
+    return {
+        "moves": [
+            {
+                **{name: value for name, value in vars(move).items() if name not in ("rank", "renames")},
+                "role": move.record.role,
+                "availability": move.record.availability,
+                "record": str(move.record),
+                "old_ids": list(move.old_ids),
+                "addresses": vars(move.addresses),
+            }
+            for move in plan.moves
+        ],
+        "problems": [str(problem) for problem in plan.problems],
+        "summary": [str(problem) for problem in plan.problems] or lines or ["all nodes have the addresses in the inventory"],
+    }

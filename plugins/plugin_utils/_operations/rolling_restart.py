@@ -1,0 +1,190 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The order in which the Engines of a swarm are restarted: one node at a time, workers first, the leader last, never below the majority.
+
+A restart of the Engine stops the tasks of its node, since Docker does not support live-restore in swarm mode. So the role drains the node
+first. It saves the availability of the node on its host before that, so that the next run can complete an interrupted restart.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from ...module_utils._core.plan import Problem
+from ...module_utils._membership.quorum import arithmetic, majority
+
+Node = Mapping[str, Any]
+DRAINED = "drained"
+
+
+@dataclass(frozen=True)
+class Host:
+    """A host of the play: the state of its membership, and its node.
+
+    `reason` says why its Engine must be restarted, "" if it need not. `saved` is the availability that an interrupted run has saved, "" if
+    there is none. It is `outdated` if the host has left the swarm since then, or is another node now.
+    """
+
+    name: str
+    state: str
+    node_id: str
+    live_manager: bool
+    reason: str = ""
+    saved: str = ""
+    outdated: bool = False
+
+
+@dataclass(frozen=True)
+class Restart:
+    """The remaining work for one node. `manager` is the host that changes the node in the swarm.
+
+    With `drain`, the node is drained before the restart. Without `restart`, only its `availability` is restored.
+    """
+
+    host: str
+    node_id: str
+    manager: str
+    drain: bool
+    restart: bool
+    availability: str
+    description: str
+    impact: str
+    reason: str
+    rank: tuple[bool, bool, bool]
+
+
+@dataclass(frozen=True)
+class Restarts:
+    """The restarts in their order, or the problems that prevent them. `outdated` are the hosts with an outdated saved availability."""
+
+    restarts: tuple[Restart, ...] = ()
+    problems: tuple[Problem, ...] = ()
+    outdated: tuple[Host, ...] = ()
+
+
+def read_hosts(shown: Sequence[Mapping[str, Any]]) -> list[Host]:
+    """The hosts from the input of the filter `restart_plan`. Raises KeyError if a value is missing."""
+    return [
+        Host(
+            str(host["host"]),
+            str(host["membership"]["state"]),
+            str(host["membership"]["node_id"]),
+            bool(host["membership"]["live_manager"]),
+            str(host.get("reason") or ""),
+            str(host.get("saved_availability") or ""),
+            _outdated(host),
+        )
+        for host in shown
+    ]
+
+
+def _outdated(host: Mapping[str, Any]) -> bool:
+    """A locked manager does not know its ID. It is still the same node, since it has the state of the swarm."""
+    current, saved = str(host["membership"]["node_id"]), str(host.get("saved_node_id") or "")
+    return bool(host.get("saved_availability")) and (not host.get("member", True) or bool(current and saved and current != saved))
+
+
+def plan_restarts(
+    hosts: Sequence[Host], nodes: Sequence[Node], method: str = DRAINED, allow_interruption: bool = False, managers: Sequence[str] = ()
+) -> Restarts:
+    """The restarts of all hosts in the swarm. `nodes` are the nodes from cluster_info, [] without a live manager.
+
+    `managers` are live managers that can drain nodes, in addition to the hosts.
+    """
+    outdated = tuple(host for host in hosts if host.outdated)
+    hosts = [replace(host, saved="") if host.outdated else host for host in hosts]
+    waiting = [host for host in hosts if (host.reason or host.saved) and host.state != "inactive"]
+    if not waiting:
+        return Restarts(outdated=outdated)
+    by_id = {str(node["id"]): node for node in nodes}
+    problems = [problem for host in waiting for problem in _not_manageable(host, by_id)]
+    if problems:
+        return Restarts(problems=tuple(problems))
+    live = list(dict.fromkeys([*(host.name for host in hosts if host.live_manager), *managers]))
+    restarts = [_restart(host, by_id, method, live) for host in waiting]
+    problems = [] if allow_interruption else _majority_lost(restarts, nodes)
+    if problems:
+        return Restarts(problems=tuple(problems))
+    return Restarts(tuple(sorted(restarts, key=lambda restart: restart.rank)), outdated=outdated)
+
+
+def _not_manageable(host: Host, by_id: Mapping[str, Node]) -> list[Problem]:
+    """A problem if no manager can drain the node, or see that it is back."""
+    work = "its Engine must be restarted" if host.reason else f"an interrupted run must restore its availability ({host.saved})"
+    yourself = ", or set engine_restart: never and restart Docker yourself" if host.reason else ""
+    # an interrupted run can have left a manager locked; a live manager has the key that unlocks it after the restart
+    if host.state != "active" and not (host.state == "locked" and host.node_id in by_id):
+        reason = f"{work}, but its state in the swarm is {host.state}"
+        return [Problem(host.name, reason, f"make it an active node of the swarm first{yourself}")]
+    if not by_id:
+        return [Problem(host.name, f"{work}, but the inventory has no live manager", f"start the managers first{yourself}")]
+    if host.node_id not in by_id:
+        fix = "it is in another swarm, or was removed from this one. Make it leave its swarm (meshwork.swarm.membership, state: left)"
+        return [Problem(host.name, f"the managers do not list its node {host.node_id}", fix)]
+    return []
+
+
+def _restart(host: Host, by_id: Mapping[str, Node], method: str, live: Sequence[str]) -> Restart:
+    node = by_id[host.node_id]
+    others = [other for other in by_id.values() if other["id"] != host.node_id]
+    has_room = any(other["state"] == "ready" and other["availability"] == "active" for other in others)
+    restart = bool(host.reason)
+    drain = restart and method == DRAINED and has_room
+    availability = host.saved or str(node["availability"])
+    work = f"restore the availability {availability} after an interrupted run"
+    if restart:
+        alone = method == DRAINED and not has_room
+        work = f"restart the Engine for {host.reason}" + (" without draining, since no other node accepts tasks" if alone else "")
+    return Restart(
+        host=host.name,
+        node_id=host.node_id,
+        manager=next((name for name in live if name != host.name), host.name),
+        drain=drain and node["availability"] != "drain",
+        restart=restart,
+        availability=availability,
+        description=f"{host.name} ({node['role']}, {availability}): {work}",
+        impact=("its tasks move to other nodes" if drain else "its tasks stop and start again") if restart else "",
+        reason=host.reason,
+        rank=(not host.saved, node["role"] == "manager", bool(node["leader"])),
+    )
+
+
+def _majority_lost(restarts: Sequence[Restart], nodes: Sequence[Node]) -> list[Problem]:
+    """A problem if the swarm would have no majority while one of these managers restarts."""
+    managers = {str(node["id"]): node for node in nodes if node["role"] == "manager"}
+    reachable = sum(1 for node in managers.values() if node["reachability"] == "reachable")
+    for restart in restarts:
+        node = managers.get(restart.node_id)
+        if not restart.restart or node is None or node["reachability"] != "reachable" or reachable - 1 >= majority(len(managers)):
+            continue
+        lost = f"the swarm would lose its majority: {arithmetic(len(managers), reachable - 1)}"
+        if len(managers) == 1:
+            lost = "the swarm would have no manager"
+        reason = f"its Engine must be restarted for {restart.reason}, and during the restart {lost}"
+        fix = "run at least three managers and start all of them, or set engine_allow_interruption: true"
+        return [Problem(restart.host, reason, fix)]
+    return []
+
+
+def running_services(services: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:
+    """The stable services, as entries for the module services, which then waits for them and changes nothing."""
+    return [{"name": str(service["name"])} for service in services if service["stable"]]
+
+
+def show_restarts(plan: Restarts) -> dict[str, Any]:
+    """The plan as the filter `restart_plan` returns it."""
+    steps = [restart.description + (f" ({restart.impact})" if restart.impact else "") for restart in plan.restarts]
+    lines = [f"{number}. {step}" for number, step in enumerate(steps, 1)]
+    lines += [
+        f"{host.name}: discard the saved availability {host.saved}, which belongs to an earlier node of this host" for host in plan.outdated
+    ]
+    return {
+        "restarts": [{name: value for name, value in vars(restart).items() if name != "rank"} for restart in plan.restarts],
+        "problems": [str(problem) for problem in plan.problems],
+        "outdated": [host.name for host in plan.outdated],
+        "summary": [str(problem) for problem in plan.problems] or lines or ["No Engine in the swarm needs a restart."],
+    }

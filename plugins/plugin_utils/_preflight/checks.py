@@ -1,0 +1,345 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The checks before a swarm is created or gets new hosts. Each has a name, with which users can ignore it."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._host.model import FEATURES
+from ...module_utils._membership.addresses import overlap
+from ...module_utils._networks.address_plan import collect_host_addresses
+from ...module_utils._networks.model import DEFAULT_MTU, container_mtu, underlay_mtu
+from ...module_utils._preflight.peers import DENIED, Peer, expected
+
+Document = Mapping[str, Any]
+CLOCK_WARNING, CLOCK_ERROR = 60.0, 3600.0
+FREE_PERCENT = 10.0
+MAX_MANAGERS = 7
+SHOWN = 4
+Version = tuple[int, ...]
+
+
+@dataclass(frozen=True)
+class Problem:
+    """What a check found. A `warning` does not stop the run."""
+
+    text: str
+    fix: str
+    warning: bool = False
+
+
+@dataclass(frozen=True)
+class Result:
+    """One row of the table."""
+
+    name: str
+    problems: tuple[Problem, ...]
+    passed: str
+    ignored: bool = False
+
+    @property
+    def state(self) -> str:
+        if not self.problems:
+            return "ok"
+        return "ignored" if self.ignored else "warning" if all(problem.warning for problem in self.problems) else "error"
+
+
+@dataclass(frozen=True)
+class Preflight:
+    """What the checks compare.
+
+    `facts` has the requirements, the sent and the arrived packets of each host by name. `networks` are the entries of swarm_networks and
+    swarm_ingress, `pools` the default address pools.
+    """
+
+    peers: tuple[Peer, ...]
+    facts: Mapping[str, Document]
+    data_path_port: int = 4789
+    networks: Sequence[Document] = field(default_factory=tuple)
+    pools: Sequence[str] = ()
+
+    @property
+    def encrypted(self) -> bool:
+        return any(network.get("encrypted") for network in self.networks)
+
+
+def port_reachable(preflight: Preflight) -> Iterator[Problem]:
+    """Packets that a host sent, and the other one did not receive.
+
+    On a node with encrypted networks, the role firewall lets only the kernel send to the data-path port. This is no problem.
+    """
+    lost: dict[tuple[str, str], list[str]] = {}
+    data_path = f"{preflight.data_path_port}/udp"
+    for sender in preflight.peers:
+        for receiver in preflight.peers:
+            if sender is receiver or not {sender.name, receiver.name} <= preflight.facts.keys():
+                continue
+            arrived, sent = preflight.facts[receiver.name]["arrived"], preflight.facts[sender.name]["sent"].get(receiver.name, {})
+            for port, (source, _address) in expected(sender, receiver, preflight.data_path_port, preflight.encrypted).items():
+                if port not in arrived.get(source, {}) and (port != data_path or sent.get(port) != DENIED):
+                    lost.setdefault((sender.name, receiver.name), []).append(port)
+    # as few hosts as possible: the one with most lost connections first
+    while lost:
+        counts = Counter(host for pair in lost for host in pair)
+        worst = max(counts, key=lambda host: (counts[host], host))
+        pairs = {pair: ports for pair, ports in lost.items() if worst in pair}
+        lost = {pair: ports for pair, ports in lost.items() if worst not in pair}
+        others = sorted({host for pair in pairs for host in pair} - {worst})
+        ports = sorted({port for each in pairs.values() for port in each})
+        errors = {preflight.facts[pair[0]]["sent"].get(pair[1], {}).get(port) for pair in pairs for port in ports}
+        reason = next((f" ({error})" for error in sorted(map(str, errors)) if "firewall" in error or "route" in error), "")
+        text = f"{', '.join(ports)} between {worst} and {_names(others, len(preflight.peers) - 1, 'other hosts')}: packets are lost{reason}"
+        yield Problem(text, "Open these ports in both directions, in each firewall and security group between the hosts")
+
+
+def _names(names: Sequence[str], everyone: int, what: str = "hosts") -> str:
+    """The first names, and the number of the others. If there are no others than these, "all hosts"."""
+    if len(names) == everyone and len(names) > 1:
+        return f"all {what}"
+    return ", ".join(names[:SHOWN]) + (f" and {len(names) - SHOWN} more" if len(names) > SHOWN else "")
+
+
+def path_mtu(preflight: Preflight) -> Iterator[Problem]:
+    """Whether the packets of the networks fit between the hosts. Networks without an MTU assume 1500 bytes."""
+    sizes: dict[tuple[str, str], int] = {}
+    networks = preflight.networks or ({"name": "ingress"},)
+    largest = max(underlay_mtu(int(each["mtu"]), bool(each.get("encrypted"))) if each.get("mtu") else DEFAULT_MTU for each in networks)
+    for sender in preflight.peers:
+        for receiver in preflight.peers:
+            sent = preflight.facts.get(sender.name, {}).get("sent", {}).get(receiver.name, {}).get("mtu")
+            arrived = preflight.facts.get(receiver.name, {}).get("arrived", {}).get(sender.data_path, {})
+            size = arrived.get(f"{preflight.data_path_port}/udp")
+            # The large packet is lost if something between the hosts has a smaller MTU. That is fine if no network sends such packets.
+            if sent and size and (size == sent or sent <= largest):
+                sizes[sender.name, receiver.name] = size if size == sent else 0
+    if not sizes:
+        return
+    pair, smallest = min(sizes.items(), key=lambda each: each[1])
+    if not smallest:
+        text = f"large packets from {pair[0]} to {pair[1]} are lost, although the interface of {pair[0]} can send them"
+        yield Problem(text, "Set the same MTU on the hosts and on all networks between them")
+        return
+    for network in preflight.networks or ({"name": "ingress"},):
+        encrypted = bool(network.get("encrypted"))
+        needed = underlay_mtu(int(network["mtu"]), encrypted) if network.get("mtu") else DEFAULT_MTU
+        if needed > smallest:
+            text = f"network {network['name']} sends packets of {needed} bytes, but {pair[0]} can send only {smallest} bytes to {pair[1]}"
+            yield Problem(text, f"Set `mtu: {container_mtu(smallest, encrypted)}` for this network")
+
+
+def subnet_overlap(preflight: Preflight) -> Iterator[Problem]:
+    """Subnets of networks that hosts use."""
+    hosts = [
+        {"inventory_hostname": name, "live_manager_info": {"addresses": facts["addresses"]}} for name, facts in preflight.facts.items()
+    ]
+    used = collect_host_addresses(hosts)["used_subnets"]
+    subnets = [
+        (f"network {network['name']}", entry["subnet"] if isinstance(entry, Mapping) else entry)
+        for network in preflight.networks
+        for entry in network.get("subnets") or ()
+    ]
+    for name, subnet in [*subnets, *(("default_addr_pool", pool) for pool in preflight.pools)]:
+        for each in used:
+            if overlap(str(subnet), each["subnet"]):
+                text = f"{name}: {subnet} overlaps {each['subnet']} ({each['used_by']})"
+                yield Problem(text, "Use a subnet that is free on every host", warning=name == "default_addr_pool")
+
+
+def clock_skew(preflight: Preflight) -> Iterator[Problem]:
+    """Clocks that differ from the one of most hosts."""
+    offsets = {name: float(facts["clock_offset"]) for name, facts in preflight.facts.items() if facts["clock_offset"] is not None}
+    usual = sorted(offsets.values())[len(offsets) // 2] if offsets else 0.0
+    for name, offset in offsets.items():
+        if abs(offset - usual) > CLOCK_WARNING:
+            direction = "ahead of" if offset > usual else "behind"
+            text = f"the clock of {name} is {abs(offset - usual):.0f} s {direction} the others"
+            yield Problem(text, "Run `timedatectl set-ntp true` on this host", warning=abs(offset - usual) < CLOCK_ERROR)
+
+
+def _kernel(*names: str) -> Callable[[Preflight], Iterator[Problem]]:
+    """A check of kernel features, by their names in _host/model.py."""
+
+    def check(preflight: Preflight) -> Iterator[Problem]:
+        for feature in FEATURES:
+            hosts = [host for host, facts in preflight.facts.items() if feature.name in names and feature.name in facts["features"]]
+            if hosts:
+                text = f"{_names(hosts, len(preflight.facts))}: the kernel does not support {feature.description} ({feature.option})"
+                yield Problem(text, "Run the playbook site, which names the missing package")
+
+    return check
+
+
+def engine_versions(preflight: Preflight) -> Iterator[Problem]:
+    """Engines that are too old, or that do not work together."""
+    versions = _versions(preflight)
+    for name, version in versions.items():
+        if version < (20, 10):
+            yield Problem(f"{name} has Docker {_text(version)}", "Upgrade it to 20.10 or newer")
+    changed = [name for name, version in versions.items() if _has_other_spi(version)]
+    if preflight.encrypted and 0 < len(changed) < len(versions):
+        text = f"{', '.join(changed)}: encrypted networks do not work between this version of Docker and the others (moby/moby#51798)"
+        yield Problem(text, "Upgrade these hosts to Docker 29.2.1 or newer")
+    majors = {version[0] for version in versions.values()}
+    if len(majors) > 1:
+        text = f"the hosts have different versions of Docker: {', '.join(sorted({_text(version) for version in versions.values()}))}"
+        yield Problem(text, "Upgrade the older ones", warning=True)
+
+
+def _has_other_spi(version: Version) -> bool:
+    return (29, 0, 0) <= version <= (29, 2, 0) or (25, 0, 13) <= version <= (25, 0, 14)
+
+
+@dataclass(frozen=True)
+class Vulnerability:
+    """A known vulnerability, with the first affected and the first fixed version of each branch."""
+
+    id: str
+    affected: tuple[tuple[Version, Version], ...]
+    impact: str
+    only_encrypted: bool = False
+    only_firewalld: bool = False
+
+
+VULNERABILITIES = (
+    Vulnerability(
+        "CVE-2023-28840",
+        (((1,), (20, 10, 24)), ((23, 0, 0), (23, 0, 3))),
+        "packets of encrypted networks can be sent and accepted unencrypted",
+        only_encrypted=True,
+    ),
+    Vulnerability(
+        "CVE-2025-54388",
+        (((28, 2, 0), (28, 3, 3)),),
+        "a reload of firewalld opens ports that were published on 127.0.0.1",
+        only_firewalld=True,
+    ),
+    Vulnerability(
+        "CVE-2025-54410",
+        (((1,), (25, 0, 13)), ((26, 0, 0), (28, 0, 0))),
+        "a reload of firewalld ends the isolation of networks",
+        only_firewalld=True,
+    ),
+)
+"""Vulnerabilities of Docker's networks. The role firewall protects from CVE-2026-92542."""
+
+
+def engine_vulnerable(preflight: Preflight) -> Iterator[Problem]:
+    """Engines with a known vulnerability of their networks."""
+    versions = _versions(preflight)
+    for each in VULNERABILITIES:
+        hosts = [name for name, version in versions.items() if any(first <= version < fixed for first, fixed in each.affected)]
+        hosts = [name for name in hosts if preflight.facts[name]["firewalld"] or not each.only_firewalld]
+        if hosts and (preflight.encrypted or not each.only_encrypted):
+            text = f"{each.id} on {_names(hosts, len(versions))}: {each.impact}"
+            yield Problem(text, f"Upgrade Docker to {_text(each.affected[-1][1])} or newer", warning=True)
+
+
+def _versions(preflight: Preflight) -> dict[str, Version]:
+    found = {name: re.match(r"(\d+)\.(\d+)\.(\d+)", facts["engine"]) for name, facts in preflight.facts.items()}
+    return {name: tuple(int(part) for part in match.groups()) for name, match in found.items() if match}
+
+
+def _text(version: Version) -> str:
+    return ".".join(map(str, version))
+
+
+def unique_hosts(preflight: Preflight) -> Iterator[Problem]:
+    """Copies of a machine, and hosts with the same name."""
+    for key, what, fix in (
+        ("machine", "machine ID", "On the copies, delete /etc/machine-id, run `systemd-machine-id-setup`, and reboot"),
+        ("hostname", "hostname", "Give each host its own name: the swarm lists nodes by it"),
+    ):
+        owners: dict[str, list[str]] = {}
+        for name, facts in preflight.facts.items():
+            owners.setdefault(facts[key], []).append(name)
+        for names in owners.values():
+            if len(names) > 1:
+                yield Problem(f"{', '.join(names)} have the same {what}", fix, warning=True)
+
+
+def own_addresses(preflight: Preflight) -> Iterator[Problem]:
+    """Addresses that are not on an interface of their host, such as those of a NAT router."""
+    for peer in preflight.peers:
+        own = preflight.facts.get(peer.name, {}).get("addresses", {}).get("addresses") or ()
+        missing = sorted({peer.address, peer.data_path} - set(own))
+        if own and missing:
+            text = f"{peer.name}: no interface has the address {', '.join(missing)}"
+            yield Problem(text, "Set swarm_address to an address of the host. Swarms do not work through NAT")
+
+
+def managers(preflight: Preflight) -> Iterator[Problem]:
+    """The number of managers, of which a majority must run."""
+    count = sum(peer.manager for peer in preflight.peers)
+    if count == 0:
+        yield Problem("no host is a manager", "Add a host to the group swarm_managers")
+    elif count % 2 == 0:
+        yield Problem(
+            f"{count} managers tolerate no more failures than {count - 1}", f"Use {count - 1} or {count + 1} managers", warning=True
+        )
+    elif count > MAX_MANAGERS:
+        yield Problem(f"{count} managers slow down each change of the swarm", "Use 3, 5 or 7 managers", warning=True)
+
+
+def disk_space(preflight: Preflight) -> Iterator[Problem]:
+    """Hosts without space for images."""
+    for name, facts in preflight.facts.items():
+        disk = facts["disk"]
+        if disk and min(disk["free_space"], disk["free_files"]) < FREE_PERCENT:
+            yield Problem(f"{name}: only {disk['free_space']} % of {disk['path']} is free", "Free space for images and logs", warning=True)
+
+
+Check = Callable[[Preflight], Iterator[Problem]]
+CHECKS: Mapping[str, tuple[Check, str]] = {
+    "AddressAssigned": (own_addresses, "each host has its address"),
+    "PortReachable": (port_reachable, "the hosts reach each other on all ports"),
+    "PathMTU": (path_mtu, "the packets of all networks fit between the hosts"),
+    "SubnetOverlap": (subnet_overlap, "no host uses a subnet of the networks"),
+    "ClockSkew": (clock_skew, "the clocks agree"),
+    "KernelVXLAN": (_kernel("veth", "bridge", "vxlan"), "supported on each host"),
+    "KernelIPVS": (_kernel("ipvs", "mark", "ipvs_match", "redirect", "addrtype"), "supported on each host"),
+    "KernelIPsec": (_kernel("esp", "policy_match", "vni_match"), "supported, or not needed"),
+    "EngineVersions": (engine_versions, "the installed versions of Docker work together"),
+    "EngineVulnerable": (engine_vulnerable, "no known vulnerability of the networks"),
+    "HostUnique": (unique_hosts, "each host has its own name and machine ID"),
+    "ManagerCount": (managers, "an odd number of managers"),
+    "DiskSpace": (disk_space, f"at least {FREE_PERCENT:g} % free"),
+}
+"""All checks in the order of the table, with the text for a passed one."""
+
+
+BETWEEN_HOSTS = ("PortReachable", "PathMTU")
+IN_SWARM = "not tested, since all hosts are in the swarm: run the playbook doctor"
+
+
+def run_checks(preflight: Preflight, ignored: Sequence[str] = ()) -> tuple[Result, ...]:
+    """The results of all checks. Those in `ignored` stop no run. Raises SwarmError if no check has one of these names."""
+    unknown = sorted(set(ignored) - CHECKS.keys())
+    if unknown:
+        raise SwarmError(f"preflight_ignore: {', '.join(unknown)} is not the name of a check. Use {', '.join(CHECKS)}.")
+    members = all(peer.member for peer in preflight.peers)
+    return tuple(
+        Result(name, tuple(check(preflight)), IN_SWARM if members and name in BETWEEN_HOSTS else passed, name in ignored)
+        for name, (check, passed) in CHECKS.items()
+    )
+
+
+STOP_THE_SITE = ("AddressAssigned", "PortReachable")
+WARN_THE_SITE = ("PathMTU", "EngineVersions", "EngineVulnerable", "HostUnique", "DiskSpace")
+"""These stop no run of `site`: it can upgrade Docker, and an existing network can have an MTU that is not in the inventory."""
+
+
+def site_messages(results: Sequence[Result]) -> tuple[list[str], list[str]]:
+    """The problems and the warnings for the plan of the site. The plans of the roles report what the other checks find."""
+    found = [(result, f"{result.name}: {each.text}. {each.fix}.") for result in results if not result.ignored for each in result.problems]
+    return (
+        [f"{text} To continue anyway, add {result.name} to preflight_ignore." for result, text in found if result.name in STOP_THE_SITE],
+        [text for result, text in found if result.name in WARN_THE_SITE],
+    )

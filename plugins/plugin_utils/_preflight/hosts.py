@@ -1,0 +1,33 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Runs the preflight checks on the results that the role `preflight` has registered."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ...module_utils._preflight.peers import read_peers
+from .checks import Preflight, Result, run_checks
+
+REGISTERED = ("preflight_host", "preflight_job")
+"""The variables with the result of the module `preflight_host`: the second one if it ran in the background."""
+
+
+def check_hosts(options: Mapping[str, Any], variables: Mapping[str, Any]) -> tuple[Result, ...]:
+    """The results of all checks for the hosts of the play. `options` are those of the module `preflight`. Raises SwarmError."""
+    hosts = {host: variables["hostvars"].raw_get(host) for host in variables["ansible_play_hosts"]}
+    preflight = Preflight(
+        read_peers(options["peers"]),
+        {host: own[name]["facts"] for host, own in hosts.items() for name in REGISTERED if "facts" in own.get(name, ())},
+        int(options.get("data_path_port") or 4789),
+        tuple(filter(_is_overlay, options.get("networks") or ())),
+        tuple(options.get("default_addr_pool") or ()),
+    )
+    return run_checks(preflight, options.get("ignore") or ())
+
+
+def _is_overlay(network: Mapping[str, Any]) -> bool:
+    return network.get("state") != "absent" and (network.get("driver") or "overlay") == "overlay"

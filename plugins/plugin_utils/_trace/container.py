@@ -1,0 +1,85 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The hops in a container: its state, its interface on a network, and the program that listens on the port."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ...module_utils._evidence.cluster import Document, Host, addresses_of
+from .._doctor.cases import INTERFACE
+from .._doctor.checks_overlay import BRIDGE
+from .._doctor.repairs import RESTART_FIX
+from .model import Hop, Steps, ends
+from .names import Container
+
+LOOPBACK = frozenset(("127.0.0.1", "::1"))
+
+
+def attached(container: Container, name: str) -> Steps[None]:
+    """Whether a container runs, and is connected to a network: its interface, and the other end in the bridge of the network."""
+    host, document = container.host, container.document
+    if document["state"] != "running":
+        seen = f"{container.short} is {document['state']}"
+        yield ends(
+            host.name, "container", seen, INTERFACE, f"Run on {host.name}: docker unpause {document['id']}", subject=container.subject
+        )
+    found = host.container_namespace(document)
+    if found is None:
+        return
+    address, links = document["networks"][name], found[1]["links"]
+    link: Document = next((each for each in links.values() if address in addresses_of(each)), {"up": False})
+    if not link["up"]:
+        seen = f"{container.short} has no interface with {address} that is up"
+        yield ends(host.name, "container", seen, INTERFACE, _replace(container), subject=container.subject)
+        return
+    yield from _bridge_port(host, name, link["peer"])
+
+
+def _replace(container: Container) -> str:
+    return f"Run on {container.host.name}: docker rm --force {container.document['id']}. The swarm starts a new task"
+
+
+def _bridge_port(host: Host, name: str, index: int) -> Steps[None]:
+    found = host.network_namespace(host.networks[name])
+    if found is None:
+        yield ends(host.name, "bridge", f"the namespace of network {name} is missing", INTERFACE, RESTART_FIX, network=name)
+        return
+    namespace, state = found
+    bridge: Document = state["links"].get(BRIDGE) or {"up": False, "index": 0}
+    port, link = next(((port, each) for port, each in state["links"].items() if each["index"] == index), ("", bridge))
+    problem = f"{BRIDGE} is missing or down" if not bridge["up"] else f"{port} is down" if not link["up"] else ""
+    if not problem and port and link["master"] != bridge["index"]:
+        problem = f"{port} is not in {BRIDGE}"
+    if problem:
+        yield ends(host.name, "bridge", f"{problem} in {namespace}", INTERFACE, RESTART_FIX, network=name)
+
+
+def arrive(container: Container, port: str, address: str = "", published: str = "") -> Steps[None]:
+    """The program that listens on a port ("8080/tcp"). The routing mesh sends to the `published` port, which a rule translates.
+
+    `address` is the one to which the packet was sent.
+    """
+    host, name = container.host, container.short
+    found = host.container_namespace(container.document)
+    state: Mapping[str, Document] = found[1] if found else {}
+    if published and "redirected" in state and published not in state["redirected"]:
+        seen = f"no rule in {name} forwards port {published} to its port {port}"
+        yield ends(host.name, "container", seen, INTERFACE, _replace(container), subject=container.subject)
+    interface = next((link for link, each in state.get("links", {}).items() if address in addresses_of(each)), "")
+    counter = f"{found[0]}/{interface}/received" if found and interface else ""
+    listening = state.get("listening")
+    if listening is None or not port:
+        ports = f", and listens on {', '.join(listening)}" if listening else ""
+        yield Hop(host.name, "container", f"{name} runs{ports}", counter=counter)
+        return
+    if port not in listening:
+        others = f". It listens on {', '.join(listening)}" if listening else ""
+        fix = f"Let the program in {name} listen on {port}, or use another port"
+        yield ends(host.name, "container", f"no program in {name} listens on {port}{others}", fix=fix)
+    if LOOPBACK.issuperset(listening.get(port) or ("",)):
+        seen, fix = f"{name} listens on {port} only for itself (127.0.0.1)", "Let the program listen on 0.0.0.0"
+        yield ends(host.name, "container", seen, fix=fix)
+    yield Hop(host.name, "container", f"{name} listens on {port}", counter=counter)

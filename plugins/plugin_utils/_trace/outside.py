@@ -1,0 +1,110 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The paths to published ports: from a client, a host, or a container that leaves its networks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...module_utils._evidence.cluster import Cluster, Document, Host
+from .._doctor.cases import TASKS
+from .container import arrive
+from .inside import task_at, to_task
+from .model import Hop, Path, Request, Steps, ends, follow
+from .names import Destination, Source, containers
+from .overlay import listed
+from .ports import enter, leave_container, mesh, reach_host
+
+CONNECTIONS = 4
+"""For each host. The routing mesh sends them to the tasks in turn."""
+
+
+def paths_outside(cluster: Cluster, source: Source, to: Destination) -> Iterator[Path]:
+    """One path for each host and each task behind the published port."""
+    port = _published(cluster, to)
+    if port is None:
+        yield Path(source.label, to.label, (_unpublished(cluster, source, to),))
+        return
+    name = f"{port['published']}/{port['protocol']}"
+    with_task = {each.host.name for each in containers(cluster) if name in each.document["ports"]}
+    if port["mode"] == "host" and not with_task and len(to.hosts) != 1:
+        service = port["service"]
+        seen, fix = f"no host of this run has a task of {service}, which publishes the port in host mode", f"docker service ps {service}"
+        end = ends("swarm", "task", seen, TASKS, f"Run on a manager: {fix}", subject=f"service {service}")
+        yield Path(source.label, to.label, (end,))
+        return
+    for host in to.hosts or cluster.hosts:
+        # in host mode, only hosts with a task have the port
+        if port["mode"] == "ingress" or host.name in with_task or len(to.hosts) == 1:
+            yield from _paths_through(cluster, source, host, port)
+
+
+def _published(cluster: Cluster, to: Destination) -> Document | None:
+    """The published port of a host or of a service, with the name of its service."""
+    found = [{**port, "service": each["name"]} for each in cluster.services for port in each["ports"] if port["published"]]
+    if to.service:
+        ports = (port for port in found if port["service"] == to.service and to.port in (0, port["published"], port["target"]))
+        return next(ports, None)
+    if not to.hosts:
+        return None
+    return next((port for port in found if (port["published"], port["protocol"]) == (to.port, to.protocol)), None)
+
+
+def _unpublished(cluster: Cluster, source: Source, to: Destination) -> Hop:
+    host = source.host.name if source.host else source.label
+    if not cluster.swarm and (to.hosts or to.service):
+        return ends(host, "port", "no live manager is in this run, so the published ports are unknown", fix="Run the trace on all hosts")
+    if to.hosts:
+        ports = sorted({port["published"] for each in cluster.services for port in each["ports"] if port["published"]})
+        seen = f"no service publishes port {to.named_port}. Published ports: {listed(ports) or 'none'}"
+        return ends(host, "port", seen, fix="Set `publish` for the service in swarm_services")
+    what = "a container on one of its networks" if to.service else "a container on the same network"
+    seen = f"only {what} reaches {to.label}, which is not published"
+    return ends(host, "port", seen, fix=f"Set `publish` for {to.service or 'its service'} in swarm_services, or start from a container")
+
+
+def _paths_through(cluster: Cluster, source: Source, host: Host, port: Document) -> Iterator[Path]:
+    start, found = follow(_to_port(source, host, port))
+    request = _request(cluster, source, host, port)
+    if found is None:
+        yield Path(source.label, f"port {port['published']} of {host.name}", start, request)
+        return
+    network, addresses = found
+    name, target = f"{port['published']}/{port['protocol']}", f"{port['target']}/{port['protocol']}"
+    if port["mode"] == "host":
+        for container in containers(cluster):
+            if container.host is host and name in container.document["ports"]:
+                hops, _none = follow(arrive(container, target))
+                yield Path(source.label, str(container), (*start, *hops), request)
+        return
+    origin = next((each for each, endpoint in host.networks[network]["endpoints"].items() if not endpoint["name"]), "")
+    for address in addresses:
+        hops, _none = follow(to_task(cluster, host, network, address, origin, target, published=name))
+        yield Path(source.label, f"{task_at(cluster, network, address) or address}, through {host.name}", (*start, *hops), request)
+
+
+def _request(cluster: Cluster, source: Source, host: Host, port: Document) -> Request | None:
+    """The test connections to a published port. Another host of the swarm sends those of a client. None for UDP."""
+    sender = source.host or next((each for each in cluster.active if each is not host), None)
+    if port["protocol"] != "tcp" or sender is None or not host.address:
+        return None
+    found = sender.container_namespace(source.container.document) if source.container else None
+    label = source.label if source.host else sender.name
+    return Request(sender.name, label, found[0] if found else "", host.address, port["published"], CONNECTIONS, published=True)
+
+
+def _to_port(source: Source, host: Host, port: Document) -> Steps[tuple[str, list[str]]]:
+    """From the source to the published port of a host. Returns the ingress network, and the addresses of the tasks on it."""
+    if source.container:
+        yield from leave_container(source.container)
+    if source.host:
+        yield from reach_host(source.host, host)
+    yield from enter(host, port, from_outside=source.host is not host)
+    if port["mode"] == "ingress":
+        return (yield from mesh(host, port))
+    if not any(f"{port['published']}/{port['protocol']}" in each["ports"] for each in host.evidence["containers"]):
+        seen = f"{port['service']} publishes the port in host mode, and has no task on this host"
+        yield ends(host.name, "port", seen, fix="Use a host with a task, or publish the port in ingress mode")
+    return "", []

@@ -1,0 +1,184 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Combines the results of all hosts to a report."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any
+
+from ...module_utils._probe.model import DNS, ENCRYPTION, HOST_MODE, INGRESS, NODES, OPEN, PING, ROUTING_MESH, TASKS, TESTS, VIP
+
+Result = Mapping[str, Any]
+Row = dict[str, Any]
+# These tests have one row for the whole cluster. The others have one row for each subject.
+ONE_ROW = (NODES, TASKS, DNS)
+MAX_NAMES = 3
+
+
+def report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: Mapping[str, Any]) -> dict[str, Any]:
+    """The report.
+
+    `probed` has the return values of the module probe on each host. `untested` are the hosts on which it did not run. Returns tables (lists
+    of flat mappings) in "nodes", "networks", "services" and "tests", lines of text in "summary", "failed" and "skipped", and all results.
+    "incomplete" is the summary of the tests that failed.
+    """
+    results = _with_causes([{**result, "node": each["node"]["hostname"]} for each in probed for result in each["results"]])
+    tests = _tests(results)
+    return {
+        "nodes": [_node(node, facts["tasks"]) for node in _by(facts["nodes"], "hostname")],
+        "networks": [_network(network) for network in _by(facts["networks"], "name") if network.get("scope") == "swarm"],
+        "services": [_service(service) for service in _by(facts["services"], "name")],
+        "tests": tests,
+        "summary": aligned(tests),
+        "incomplete": aligned([row for row in tests if len(set(row["passed"].split(" of "))) > 1]),
+        "failed": [
+            *(f"{host}: not tested. The host is unreachable, or an earlier task failed on it." for host in untested),
+            *dict.fromkeys(f"{result['test']}: {result['detail']}" for result in results if not result["ok"]),
+        ],
+        "skipped": [f"{result['test']} {result['subject']}: {result['detail']}" for result in results if result["skipped"]],
+        "results": results,
+    }
+
+
+def _with_causes(results: Sequence[Result]) -> list[Result]:
+    """The results, in which the problem of a node's ingress sandbox replaces the messages about the single ports of that node."""
+    causes = {result["to"]: result["detail"] for result in results if result["subject"] == INGRESS and not result["ok"]}
+    return [
+        {**result, "detail": causes[result["to"]]}
+        if result["test"] == ROUTING_MESH and not result["ok"] and result["to"] in causes
+        else result
+        for result in results
+    ]
+
+
+def _by(items: Iterable[Mapping[str, Any]], name: str) -> list[Mapping[str, Any]]:
+    return sorted(items, key=lambda item: str(item[name]))
+
+
+def aligned(rows: Sequence[Mapping[str, Any]]) -> list[str]:
+    """A table as lines of text with aligned columns. The first line has the names of the columns, as in the docker CLI."""
+    if not rows:
+        return []
+    cells = [[name.upper() for name in rows[0]], *([str(value) for value in row.values()] for row in rows)]
+    widths = [max(map(len, column)) for column in zip(*cells)]
+    return ["  ".join(text.ljust(width) for text, width in zip(line, widths)).rstrip() for line in cells]
+
+
+def _tests(results: Iterable[Result]) -> list[Row]:
+    groups: dict[tuple[str, str], list[Result]] = {}
+    for result in results:
+        if not result["skipped"]:
+            groups.setdefault((result["test"], "" if result["test"] in ONE_ROW else result["subject"]), []).append(result)
+    ordered = sorted(groups, key=lambda group: (TESTS.index(group[0]), group[1]))
+    return [_row(test, subject, groups[(test, subject)]) for test, subject in ordered]
+
+
+def _row(test: str, subject: str, results: Sequence[Result]) -> Row:
+    passed = [result for result in results if result["ok"]]
+    details = DETAILS[test](passed) if passed else ""
+    return {"test": test, "subject": subject or "all", "passed": f"{len(passed)} of {len(results)}", "details": details}
+
+
+def _count(hostnames: set[str]) -> str:
+    return "1 node" if len(hostnames) == 1 else f"{len(hostnames)} nodes"
+
+
+def _nodes(hostnames: Iterable[str]) -> str:
+    """The names of up to three nodes, and otherwise their number."""
+    different = sorted(set(hostnames))
+    return ", ".join(different) if len(different) <= MAX_NAMES else _count(set(different))
+
+
+def _sources(results: Sequence[Result]) -> set[str]:
+    return {result["node"] for result in results}
+
+
+def _targets(results: Sequence[Result]) -> set[str]:
+    return {result["to"] for result in results}
+
+
+def _nodes_details(results: Sequence[Result]) -> str:
+    return f"ready: {_nodes(result['subject'] for result in results)}"
+
+
+def _tasks_details(results: Sequence[Result]) -> str:
+    return "services with all their tasks running"
+
+
+def _dns_details(results: Sequence[Result]) -> str:
+    return f"{len({result['subject'] for result in results})} names, from tasks on {_nodes(_sources(results))}"
+
+
+def _vip_details(results: Sequence[Result]) -> str:
+    return f"from tasks on {_nodes(_sources(results))}"
+
+
+def _mesh_details(results: Sequence[Result]) -> str:
+    return f"from {_nodes(_sources(results))} to {_nodes(_targets(results))}"
+
+
+def _host_mode_details(results: Sequence[Result]) -> str:
+    opened = {result["to"] for result in results if result["detail"] == OPEN}
+    closed = _targets(results) - opened
+    return f"open on {_nodes(opened) or 'no node'}" + (f", closed on {_nodes(closed)}" if closed else "")
+
+
+def _ping_details(results: Sequence[Result]) -> str:
+    return f"between {_nodes(_sources(results) | _targets(results))}"
+
+
+def _encryption_details(results: Sequence[Result]) -> str:
+    """Counts only sent packets, so that each packet counts once."""
+    esp = sum(result["packets"].get("esp_sent", 0) for result in results)
+    vxlan = sum(result["packets"].get("vxlan_sent", 0) for result in results)
+    return f"encrypted: {esp} ESP packets, {vxlan} unencrypted" if esp else f"not encrypted: {vxlan} VXLAN packets"
+
+
+DETAILS: Mapping[str, Callable[[Sequence[Result]], str]] = {
+    NODES: _nodes_details,
+    TASKS: _tasks_details,
+    DNS: _dns_details,
+    VIP: _vip_details,
+    ROUTING_MESH: _mesh_details,
+    HOST_MODE: _host_mode_details,
+    PING: _ping_details,
+    ENCRYPTION: _encryption_details,
+}
+
+
+def _node(node: Mapping[str, Any], tasks: Sequence[Mapping[str, Any]]) -> Row:
+    return {
+        "node": node["hostname"],
+        "role": "leader" if node.get("leader") else node.get("role", ""),
+        "address": node.get("address", ""),
+        "state": node.get("state", ""),
+        "tasks": sum(task.get("node_id") == node["id"] for task in tasks),
+    }
+
+
+def _network(network: Mapping[str, Any]) -> Row:
+    return {
+        "network": network["name"],
+        "driver": network.get("driver", ""),
+        "subnet": ", ".join(subnet["subnet"] for subnet in network.get("subnets") or ()),
+        "encrypted": bool(network.get("encrypted")),
+        "mtu": network.get("mtu"),
+        "vni": ", ".join(str(vni) for vni in network.get("vnis") or ()),
+    }
+
+
+def _service(service: Mapping[str, Any]) -> Row:
+    return {
+        "service": service["name"],
+        "tasks": f"{service.get('running', 0)} of {service.get('desired', 0)}",
+        "mode": service.get("mode", ""),
+        "networks": ", ".join(network["name"] for network in service.get("networks") or ()),
+        "ports": ", ".join(_port(port) for port in service.get("ports") or ()),
+    }
+
+
+def _port(port: Mapping[str, Any]) -> str:
+    return f"{port.get('published_port') or '*'}->{port['target_port']}/{port['protocol']} {port['mode']}"
