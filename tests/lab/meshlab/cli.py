@@ -43,6 +43,7 @@ def parser() -> argparse.ArgumentParser:
     up.add_argument("--nics", type=int, choices=range(1, 5), metavar="N", help="number of network cards of each node (default: 1)")
     up.add_argument("--mtu", type=int, metavar="M", help="MTU of the network (default: 1500)")
     up.add_argument("--bare", action="store_true", default=None, help="nodes without Docker; an apt source on each node has the packages")
+    up.add_argument("--engine", type=os.path.abspath, metavar="DIR", help="folder with the programs of another Engine, such as dockerd")
     up.add_argument("--memory", type=int, metavar="M", help="memory of each node in MiB (default: 1500)")
     _timeout(up)
 
@@ -116,7 +117,7 @@ def _node_of(lab: Lab, name: str) -> str:
 
 def _up(args: argparse.Namespace) -> int:
     began = time.monotonic()
-    options = {key: getattr(args, key) for key in ("suites", "bare", "nics", "mtu", "memory") if getattr(args, key) is not None}
+    options = {key: getattr(args, key) for key in vars(Options()) if getattr(args, key) is not None}
     lab = lifecycle.up(args.name, args.nodes, options, args.timeout, _print)
     _print(f"lab {lab.name}: {len(lab.nodes)} nodes running after {time.monotonic() - began:.0f} s, network namespace {lab.netns}")
     return 0

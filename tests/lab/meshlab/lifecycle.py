@@ -11,7 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from . import access, addresses, fault, image, kernels, network, node, state
+from . import access, addresses, engine, fault, image, kernels, network, node, state
 from .errors import LabError
 from .kernels import Kernel
 from .process import Process, start_time
@@ -33,6 +33,8 @@ def up(name: str, nodes: int | None, requested: dict[str, Any], timeout: float, 
     count = nodes or (len(lab.nodes) if lab and lab.nodes else 3)
     if not 1 <= count <= addresses.MAX_NODES:
         raise LabError(f"--nodes {count}: the number is not valid. Use 1 to {addresses.MAX_NODES}.")
+    if options.engine and not lab:
+        engine.check_folder(options.engine)
     require(RUN_PROGRAMS, {state.STATE_ROOT: count * _ROOM_PER_NODE, Path("/dev/shm"): count * _ROOM_PER_NODE})
     kernel = Kernel(Path(lab.kernel)) if lab else kernels.best(report)
     images = lab.images if lab else {suite: str(image.ensure(suite, kernel, bare=options.bare, report=report)) for suite in options.suites}
@@ -43,7 +45,11 @@ def up(name: str, nodes: int | None, requested: dict[str, Any], timeout: float, 
             state.folder(name).mkdir(parents=True)
             lab = Lab(name, options, str(kernel.folder), images)
             lab.save()
+        if options.engine:
+            engine.write_disk(lab)
         _bring_up(lab, count, timeout, report)
+        if options.engine:
+            engine.install(lab, timeout)
     return lab
 
 

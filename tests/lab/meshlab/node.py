@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
-from . import addresses, kernel, network
+from . import addresses, engine, kernel, network
 from .errors import LabError
 from .kernels import Kernel
 from .state import Lab, Node
@@ -34,7 +34,7 @@ def hosts_word(names: Iterable[str]) -> str:
 
 
 def kernel_words(lab: Lab, name: str) -> list[str]:
-    """The kernel arguments for the network cards, the hostname, the machine ID and the addresses of a node."""
+    """The kernel arguments for the network cards, the disk of the Engine, the hostname, the machine ID and the addresses of a node."""
     options = lab.options
     words = [
         f"systemd.hostname={name}",
@@ -44,6 +44,8 @@ def kernel_words(lab: Lab, name: str) -> list[str]:
         f"meshlab.hosts={hosts_word(lab.nodes)}",
         f"meshlab.gateway={addresses.segment(0).gateway}",
     ]
+    if options.engine:
+        words.append(f"ubd1r={engine.disk(lab)}")
     for number, nic in enumerate(addresses.nics(name, options.nics)):
         segment = nic.segment
         words += [

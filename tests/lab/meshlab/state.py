@@ -31,6 +31,7 @@ class Options:
     nics: int = 1
     mtu: int = 1500
     memory: int = 1500
+    engine: str = ""
 
     def suite_of(self, node: str) -> str:
         """The Debian release of ``node``. The nodes use the releases in turn."""
