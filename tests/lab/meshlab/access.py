@@ -36,7 +36,7 @@ Host {every}
     UserKnownHostsFile /dev/null
     LogLevel ERROR
     ControlMaster auto
-    ControlPath {folder}/ssh/%h
+    ControlPath {folder}/ssh/%r@%h
     ControlPersist 600
     ConnectTimeout 20
     ServerAliveInterval 15
@@ -45,7 +45,7 @@ Host {every}
 
 
 def config_text(lab: Lab, key: Path, python: str) -> str:
-    """The content of the ssh_config(5) file: nodes by name and by address, with one shared connection for each node."""
+    """The content of the ssh_config(5) file: nodes by name and by address, with one shared connection for each user and node."""
     blocks = [f"Host {name}\n    HostName {addresses.address(name)}\n" for name in lab.nodes]
     every = " ".join([*lab.nodes, *(addresses.address(name) for name in lab.nodes)])
     proxy = shlex.join([*network.inside(lab.netns), python, "-IS", str(_CONNECT), "%h", "%p"])
@@ -57,7 +57,7 @@ def ansible_args(lab: Lab) -> str:
 
     Without a ControlPath in the arguments, Ansible creates one from host, port and user. But different labs have the same addresses.
     """
-    return f"-F {config_path(lab)} -o ControlPath={lab.folder}/ssh/%h"
+    return f"-F {config_path(lab)} -o ControlPath={lab.folder}/ssh/%r@%h"
 
 
 def write_config(lab: Lab) -> None:
@@ -87,11 +87,10 @@ def become(lab: Lab, node: str, argv: Sequence[str]) -> None:
 
 
 def hang_up(lab: Lab, node: str) -> None:
-    """Close the shared connection to ``node``."""
-    socket = lab.folder / "ssh" / addresses.address(node)
-    if socket.exists():
+    """Close the shared connections to ``node``."""
+    for socket in (lab.folder / "ssh").glob(f"*@{addresses.address(node)}"):
         subprocess.run(
-            ["ssh", "-F", str(config_path(lab)), "-O", "exit", node],
+            ["ssh", "-F", str(config_path(lab)), "-S", str(socket), "-O", "exit", node],
             check=False,
             timeout=10,
             stdin=subprocess.DEVNULL,

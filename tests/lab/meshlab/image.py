@@ -56,7 +56,7 @@ def ensure(suite: str, kernel: Kernel, *, bare: bool, report: Callable[[str], No
     """
     require(RUN_PROGRAMS, {})
     public_key = ssh_key().with_suffix(".pub")
-    recipe = read_recipe(suite, bare=bare, kernel=kernel.folder.name, public_key=public_key.read_text())
+    recipe = read_recipe(suite, bare=bare, kernel=kernel.folder.name, public_key=public_key.read_text(), nf_tables=kernel.built)
     folder = cache_folder() / recipe.name
     with locked(cache_folder() / "build.lock"):
         if not (folder / "disk.img").exists():

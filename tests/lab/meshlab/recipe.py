@@ -23,8 +23,10 @@ ENGINE_PACKAGES = {
     "unstable": ("docker.io", "docker-cli", "python3-docker", "python3-pyroute2"),
 }
 SUITES = tuple(ENGINE_PACKAGES)
+# The firewalls, the reverse proxy of the role edge, and diagnostics. Debian's cloud image has none of them.
+NOT_ON_BARE_NODES = ("iptables", "ipset", "firewalld", "ufw", "haproxy", "conntrack", "ipvsadm", "bind9-dnsutils")
 # Other packages that tests install on bare nodes.
-ALSO_IN_APT_SOURCE = ("python3-venv", "python3-debian", "network-manager")
+ALSO_IN_APT_SOURCE = ("python3-venv", "python3-packaging", "network-manager")
 
 
 @dataclass(frozen=True)
@@ -68,13 +70,14 @@ def base_packages(path: Path) -> tuple[str, ...]:
     return tuple(name for line in lines if not line.startswith("#") for name in line.split())
 
 
-def read_recipe(suite: str, *, bare: bool, kernel: str, public_key: str, folder: Path = RECIPE_FOLDER) -> Recipe:
-    """The recipe of an image. It contains the modules of the kernel with the name ``kernel``."""
-    base, engine = base_packages(folder / "packages"), ENGINE_PACKAGES[suite]
+def read_recipe(suite: str, *, bare: bool, kernel: str, public_key: str, nf_tables: bool = False, folder: Path = RECIPE_FOLDER) -> Recipe:
+    """The recipe of an image. It contains the modules of the kernel with the name ``kernel``, which can have ``nf_tables``."""
+    base, engine = base_packages(folder / "packages"), ENGINE_PACKAGES[suite] + NOT_ON_BARE_NODES
+    nft = ("nftables",) if nf_tables else ()
     return Recipe(
         suite=suite,
         bare=bare,
-        packages=base if bare else base + engine,
+        packages=base + nft if bare else base + engine,
         in_apt_source=engine + ALSO_IN_APT_SOURCE if bare else (),
         kernel=kernel,
         public_key=public_key,

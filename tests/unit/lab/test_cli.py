@@ -73,8 +73,8 @@ def test_ssh_uses_the_namespace_of_the_lab_and_a_shared_connection() -> None:
     text = access.config_text(a_lab(), Path("/cache/ssh/id"), "/usr/bin/python3")
     assert "Host node1 node2 10.97.0.11 10.97.0.12\n" in text
     assert "ProxyCommand nsenter --net=/run/netns/meshlab-main /usr/bin/python3 -IS " in text
-    assert f"ControlPath {state.folder('main')}/ssh/%h\n" in text
-    assert access.ansible_args(a_lab()).endswith(f"ControlPath={state.folder('main')}/ssh/%h")
+    assert f"ControlPath {state.folder('main')}/ssh/%r@%h\n" in text
+    assert access.ansible_args(a_lab()).endswith(f"ControlPath={state.folder('main')}/ssh/%r@%h")
 
 
 def test_kernel_arguments_have_the_network_cards_and_addresses() -> None:

@@ -53,13 +53,18 @@ def test_a_changed_overlay_file_changes_the_key(parts: Path, change: str) -> Non
     assert recipe_of(parts).key != before
 
 
-def test_a_bare_image_has_docker_in_its_apt_source_only(parts: Path) -> None:
+def test_a_bare_image_has_docker_and_the_firewalls_in_its_apt_source_only(parts: Path) -> None:
     full, bare = recipe_of(parts, suite="trixie"), recipe_of(parts, suite="trixie", bare=True)
-    assert full.packages == ("systemd", "udev", "python3", "docker.io", "docker-cli", "python3-docker", "python3-pyroute2")
+    assert {"docker.io", "docker-cli", "python3-docker", "iptables", "ipset", "firewalld", "ufw", "haproxy"} <= set(full.packages)
     assert full.in_apt_source == ()
     assert bare.packages == ("systemd", "udev", "python3")
     assert bare.in_apt_source[: len(full.packages) - 3] == full.packages[3:]
     assert (full.name, bare.name) == (f"trixie-{full.key}", f"trixie-bare-{bare.key}")
+
+
+def test_a_bare_image_has_nft_if_its_kernel_has_nf_tables(parts: Path) -> None:
+    bare = recipe.read_recipe("trixie", bare=True, kernel="7.2", public_key="", nf_tables=True, folder=parts)
+    assert bare.packages == ("systemd", "udev", "python3", "nftables")
 
 
 def test_cache_folder_can_be_set_in_the_environment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
