@@ -21,8 +21,18 @@ action_groups:
     - secrets
     - services
     - stacks
-# The modules that change something. firewall, images and services have action plugins of their own.
 plugin_routing:
+  # old names, see docs/upgrading.md
+  filter:
+    hosts_apart:
+      redirect: meshwork.swarm.hosts_with_separate_data_path
+    local_network_faults:
+      redirect: meshwork.swarm.local_network_problems
+    proof_report:
+      redirect: meshwork.swarm.verify_report
+    surroundings:
+      redirect: meshwork.swarm.host_addresses
+  # The modules that change something. firewall, images and services have action plugins of their own.
   modules:
     attachments:
       action_plugin: meshwork.swarm.run

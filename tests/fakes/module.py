@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from ansible.module_utils import basic
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconcile
+from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconcile, renames
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 
 MODULES = "ansible_collections.meshwork.swarm.plugins.modules."
@@ -60,7 +60,7 @@ class Clock:
 
 
 class Runner:
-    """Runs modules by name. They use `clock`, unless `real_time` is set."""
+    """Runs modules by name. They use `clock`, unless `real_time` is set. Results have only today's names, until `with_old_names`."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, real_time: bool = False) -> None:
         self._monkeypatch = monkeypatch
@@ -70,6 +70,11 @@ class Runner:
             monkeypatch.setattr(reconcile, "monotonic", self.clock)
         monkeypatch.setattr(basic.AnsibleModule, "exit_json", _end(failed=False))
         monkeypatch.setattr(basic.AnsibleModule, "fail_json", _end(failed=True))
+        monkeypatch.setattr(reconcile, "with_old_results", lambda _plugin, result: result)
+
+    def with_old_names(self) -> None:
+        """From now on, return the results as Ansible gets them."""
+        self._monkeypatch.setattr(reconcile, "with_old_results", renames.with_old_results)
 
     def __call__(self, name: str, engine: Any, options: Mapping[str, Any], check: bool = False) -> dict[str, Any]:
         """The return values of the module. `failed` is always set."""
@@ -81,7 +86,7 @@ class Runner:
     def ended(self, name: str, options: Mapping[str, Any], check: bool = False) -> dict[str, Any]:
         """The same without another Engine."""
         module = importlib.import_module(MODULES + name)
-        arguments = {**options, "_ansible_check_mode": check, "_ansible_diff": True}
+        arguments = {**options, "_ansible_check_mode": check, "_ansible_diff": True, "_ansible_module_name": f"meshwork.swarm.{name}"}
         with patch_module_args(arguments), pytest.raises(Ended) as ended:
             module.main()
         result: dict[str, Any] = ended.value.result

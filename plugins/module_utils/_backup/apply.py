@@ -17,6 +17,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from .._core.errors import CommandFailed, SwarmError
+from .._core.formats import versioned
 from .._membership.read import DETACHED
 from .apply_key import KEY_FILE, decrypted, locked, remove_lock
 from .model import Manifest, OnDisk, read_manifest, show_manifest
@@ -45,7 +46,7 @@ def checksum(path: str) -> str:
 def write_archive(path: str, folder: str, manifest: Manifest) -> None:
     """Create the archive of a state folder, readable only by its owner. An incomplete archive has another name. Raises CommandFailed."""
     part = f"{path}.part"
-    described = json.dumps(show_manifest(manifest), indent=1).encode()
+    described = json.dumps(versioned("backup", show_manifest(manifest)), indent=1).encode()
     entry = tarfile.TarInfo(MANIFEST)
     entry.size, entry.mode, entry.mtime = len(described), 0o600, int(time.time())
     try:
@@ -86,7 +87,7 @@ def read_archive(path: str, digest: str, requested: str) -> Manifest:
     try:
         with tarfile.open(path) as archive:
             file = archive.extractfile(MANIFEST)
-            return read_manifest(json.load(file) if file else None)
+            return read_manifest(json.load(file) if file else None, path)
     except (OSError, tarfile.TarError, KeyError, ValueError) as error:
         raise SwarmError(f"{path}: this is not an archive of meshwork.swarm.backup ({error}). Use another file.") from None
 

@@ -7,11 +7,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, fields
 from typing import Any
 
 from .._core.errors import SwarmError
+from .._core.formats import readable
 from .._core.item import Item
+from .._core.renames import MANIFEST, renamed
 from .._membership.model import Membership
 from .._nodes.model import hostname, manager
 
@@ -70,13 +72,17 @@ def show_manifest(manifest: Manifest) -> dict[str, Any]:
     return {**asdict(manifest), "nodes": [asdict(node) for node in manifest.nodes]}
 
 
-def read_manifest(document: Any) -> Manifest:
-    """The manifest from JSON. Raises SwarmError."""
+def read_manifest(document: Any, path: str) -> Manifest:
+    """The manifest from the JSON in the archive at `path`, of this or an earlier release. Raises SwarmError."""
     try:
-        fields: Mapping[str, Any] = {**document, "nodes": tuple(Member(**node) for node in document["nodes"])}
-        return Manifest(**fields)
-    except (TypeError, KeyError, ValueError):
-        raise SwarmError("The manifest of the archive is not valid. Use an archive that meshwork.swarm.backup has created.") from None
+        values = _known(Manifest, renamed(readable("backup", document, path), MANIFEST)[0])
+        return Manifest(**{**values, "nodes": tuple(Member(**_known(Member, node)) for node in values["nodes"])})
+    except (TypeError, KeyError, AttributeError):
+        raise SwarmError(f"{path}: its manifest is not valid. Use an archive that meshwork.swarm.backup has created.") from None
+
+
+def _known(kind: type, document: Mapping[str, Any]) -> dict[str, Any]:
+    return {each.name: document[each.name] for each in fields(kind)}
 
 
 @dataclass(frozen=True)

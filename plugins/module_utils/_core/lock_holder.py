@@ -10,6 +10,8 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, fields
 from typing import Any, Protocol
 
+from .formats import versioned
+
 OPTION = "_run"
 RESERVED_SECONDS = 15.0
 """How long a lock stays reserved for a playbook after a module, so that no other run starts between two tasks."""
@@ -43,8 +45,8 @@ class Holder:
         return cls(**{each.name: str((values or {}).get(each.name) or "") for each in fields(cls)})
 
     def shown(self) -> dict[str, str]:
-        """The values by name."""
-        return asdict(self)
+        """The values by name, to store them. A lock of any version is a lock, so `read` refuses none."""
+        return {name: str(value) for name, value in versioned("lock", asdict(self)).items()}
 
     def refusal(self, what: str) -> str:
         """The error message for another run. A lock that is only reserved has no process."""

@@ -22,6 +22,7 @@ from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLe
 from .plan import Problem, Step
 from .private import hide
 from .progress import Watch
+from .renames import renamed_options, with_old_results
 from .work import Outcome, Reconciliation
 
 State = TypeVar("State")
@@ -43,20 +44,29 @@ LOCK_SECONDS = 60.0
 
 
 class AnsibleModule(basic.AnsibleModule):
-    """Ansible's module class. It hides possible credentials in the journal of the host and in the return values."""
+    """Ansible's module class. It hides possible credentials in the journal and in the return values, and applies the table of renames."""
 
     params: dict[str, Any]
+    _plugin = ""
+
+    def _load_params(self) -> None:
+        """Give old options today's names, before Ansible validates and logs them."""
+        super()._load_params()
+        self._plugin = str(self.params.get("_ansible_module_name", "")).rpartition(".")[2]
+        self.params, warnings = renamed_options(self._plugin, self.params)
+        for warning in warnings:
+            self.warn(warning)
 
     def exit_json(self, **result: Any) -> None:
         """End the module."""
-        super().exit_json(**self._without_credentials(result))
+        super().exit_json(**self._returned(result))
 
     def fail_json(self, msg: str, **result: Any) -> None:
         """End the module with an error. Ansible also calls this for invalid options."""
-        super().fail_json(msg=msg, **self._without_credentials(result))
+        super().fail_json(msg=msg, **self._returned(result))
 
-    def _without_credentials(self, result: Mapping[str, Any]) -> dict[str, Any]:
-        found: dict[str, Any] = hide({"invocation": {"module_args": self.params}, **result})
+    def _returned(self, result: Mapping[str, Any]) -> dict[str, Any]:
+        found: dict[str, Any] = with_old_results(self._plugin, hide({"invocation": {"module_args": self.params}, **result}))
         return found
 
     def _log_invocation(self) -> None:

@@ -58,7 +58,7 @@ class Engine:
             raise _unreachable(host, error) from None
         newest = _version(self._client.api_version)
         self.api = min(newest, TESTED_API)
-        self._services_api = min(newest, SERVICES_API)
+        self.services_api = min(newest, SERVICES_API)
         if self.api < MINIMUM_API:
             raise EngineUnreachable(
                 f"The Engine at {host} only supports API {self._client.api_version}. "
@@ -72,6 +72,10 @@ class Engine:
     def do(self, call: Call) -> Any:
         """Send one call. Returns the JSON of the answer, or None. Raises EngineError, OutOfSequence, NoLeader and EngineUnreachable."""
         return _content(self._host, call, self._send(call, json=call.body, timeout=self._client.timeout).text)
+
+    def raw(self, call: Call, timeout: float) -> bytes:
+        """The body of an answer that is not JSON, such as logs. Raises as `do`."""
+        return bytes(self._send(call, timeout=timeout).content)
 
     def transfer(self, call: Call, timeout: float, file: IO[bytes] | None = None) -> None:
         """Send a call that pulls images, or loads them from a file. `timeout` limits the time without progress. Raises as `do`.
@@ -90,7 +94,7 @@ class Engine:
         """The answer to a call, if it is no error."""
         self.calls += 1
         query = {name: json.dumps(value) if isinstance(value, Mapping) else value for name, value in call.query.items()}
-        major, minor = self._services_api if call.method == "POST" and call.path.startswith("/services/") else self.api
+        major, minor = self.services_api if call.method == "POST" and call.path.startswith("/services/") else self.api
         url = f"{self._client.base_url}/v{major}.{minor}{quote(call.path)}"
         try:
             headers = {"X-Registry-Auth": call.auth} if call.auth else None

@@ -30,7 +30,7 @@ from .._nodes.plan import held_by_paused
 from .._services.convergence import Progress
 from .._services.model import is_job, stopping_seconds, update_parts
 from .._services.ports import PUBLISH, Port, port_text
-from .._services.suspended_ports import SUSPENDED_PORTS_LABEL, mesh_ports, restore_ports, saved_endpoint, suspend_ports
+from .._services.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports
 
 REMOVED, UNUSED, CREATED = "gone:", "unused", "created"
 """The conditions that steps wait for. The first one is followed by the ID of the network."""
@@ -251,7 +251,7 @@ def _retry_step(service: Item) -> Step:
 def _restore_step(service: Item) -> Step:
     item = f"service {service.name}"
     if service.values["publish"]:
-        description = f"update {item}: remove the label {SUSPENDED_PORTS_LABEL}, because its ports are published again"
+        description = f"update {item}: remove the label {label_name(service.document['Spec'])}, because its ports are published again"
         return Step("update", item, description, PortUpdate(service.id, "restore"))
     description = f"update {item}: publish {_ports(service.values['suspended'])} again"
     return Step("publish", item, description, PortUpdate(service.id, "restore"), _impact(service))

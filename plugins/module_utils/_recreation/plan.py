@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
 from .._core.errors import NotReady
+from .._core.formats import read_json, write_json
 from .._core.item import JOURNAL, OWNER_LABEL, Item, owner_label
 from .._core.plan import Call, Plan, Problem, Step, Wait
 from .._core.table import Json, read, write
@@ -179,7 +179,7 @@ def _new_network_body(replacement: Replacement) -> Json:
         if existing.values["ipam_driver"] != "default" or existing.values["ipam_opts"]:
             base["IPAM"].update(Driver=existing.values["ipam_driver"], Options=dict(existing.values["ipam_opts"]))
     elif parallel:
-        base = json.loads(parallel.document["Labels"][SUCCESSOR_LABEL])
+        base = read_json("successor", parallel.document["Labels"][SUCCESSOR_LABEL], f"network {parallel.name}, label {SUCCESSOR_LABEL}")
     values = dict(replacement.requested.values)
     if "subnets" in values:
         values["subnets"] = complete_pools(values["subnets"], read(NETWORK, base)["subnets"])
@@ -220,7 +220,7 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
         "Labels": {
             OWNER_LABEL: "true",
             PARALLEL_LABEL: replacement.requested.name,
-            SUCCESSOR_LABEL: json.dumps(new_network.document, sort_keys=True),
+            SUCCESSOR_LABEL: write_json("successor", new_network.document),
         },
     }
     return Item(body["Name"], read(NETWORK, {"Scope": "swarm", **body}), id=f"(new network {body['Name']})", document=body)

@@ -7,11 +7,11 @@
 from __future__ import annotations
 
 import copy
-import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from .._core.formats import read_json, write_json
 from .._core.item import JOURNAL
 from .._core.table import Json
 from .._networks.model import networks_of
@@ -144,17 +144,17 @@ def _write_hosts(spec: Json, added: Iterable[tuple[str, str]]) -> None:
 def _save_settings(spec: Json) -> None:
     settings = update_settings_for_move(spec)
     if settings is not None:
-        spec.setdefault("Labels", {}).setdefault(SETTINGS_LABEL, json.dumps(spec.get("UpdateConfig")))
+        spec.setdefault("Labels", {}).setdefault(SETTINGS_LABEL, write_json("update-config", spec.get("UpdateConfig") or {}))
         spec["UpdateConfig"] = settings
 
 
 def _restore_settings(spec: Json) -> None:
     try:
-        own = json.loads(spec["Labels"].pop(SETTINGS_LABEL))
+        own = read_json("update-config", spec["Labels"].pop(SETTINGS_LABEL), f"service {spec.get('Name')}, label {SETTINGS_LABEL}")
     except ValueError:
         # another client has changed the label: the service keeps its current settings
         return
-    if own is None:
+    if not own:
         spec.pop("UpdateConfig", None)
     else:
         spec["UpdateConfig"] = own

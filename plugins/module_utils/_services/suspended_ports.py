@@ -9,11 +9,12 @@ A label of the service holds its ports in the meantime. So another run can resto
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from typing import Any
 
+from .._core.formats import read_json, write_json
 from .._core.item import OUR_LABELS
+from .._core.renames import stored_name, stored_names
 from .._core.table import Json
 
 SUSPENDED_PORTS_LABEL = OUR_LABELS + "suspended-ports"
@@ -29,13 +30,19 @@ def _in_mesh(port: Mapping[str, Any]) -> bool:
     return (port.get("PublishMode") or "ingress") == "ingress"
 
 
+def label_name(spec: Mapping[str, Any]) -> str:
+    """The name of the label on this service. An earlier release can have set it under another name."""
+    return stored_name(SUSPENDED_PORTS_LABEL, (spec.get("Labels") or {}).__contains__)
+
+
 def saved_endpoint(spec: Mapping[str, Any]) -> Json | None:
-    """The EndpointSpec in the label. None if there is no label, or if it has other contents."""
+    """The EndpointSpec in the label. None without a label, or if it has other contents. Raises SwarmError for a newer format."""
+    name = label_name(spec)
     try:
-        endpoint = json.loads((spec.get("Labels") or {}).get(SUSPENDED_PORTS_LABEL) or "")
+        endpoint = read_json("suspended-ports", (spec.get("Labels") or {}).get(name) or "", f"service {spec.get('Name')}, label {name}")
     except ValueError:
         return None
-    return endpoint if isinstance(endpoint, dict) and mesh_ports(endpoint) else None
+    return endpoint if mesh_ports(endpoint) else None
 
 
 def has_suspended_ports(spec: Mapping[str, Any]) -> bool:
@@ -46,7 +53,7 @@ def has_suspended_ports(spec: Mapping[str, Any]) -> bool:
 def suspend_ports(spec: Mapping[str, Any]) -> Json:
     """The spec without the ports on the ingress network, and with its EndpointSpec in the label."""
     endpoint = spec.get("EndpointSpec") or {}
-    labels = {**(spec.get("Labels") or {}), SUSPENDED_PORTS_LABEL: json.dumps(endpoint, sort_keys=True)}
+    labels = {**_other_labels(spec), SUSPENDED_PORTS_LABEL: write_json("suspended-ports", endpoint)}
     return {**spec, "Labels": labels, "EndpointSpec": _without_mesh_ports(endpoint)}
 
 
@@ -55,13 +62,17 @@ def restore_ports(spec: Mapping[str, Any]) -> Json:
 
     Ports that another client has published through the ingress network in the meantime are newer than the label, and stay.
     """
-    labels = {name: value for name, value in (spec.get("Labels") or {}).items() if name != SUSPENDED_PORTS_LABEL}
+    labels = _other_labels(spec)
     endpoint, saved = spec.get("EndpointSpec") or {}, saved_endpoint(spec)
     if saved is None or mesh_ports(endpoint):
         return {**spec, "Labels": labels}
     if endpoint != _without_mesh_ports(saved):
         saved = {**endpoint, "Ports": [*(endpoint.get("Ports") or ()), *mesh_ports(saved)]}
     return {**spec, "Labels": labels, "EndpointSpec": saved}
+
+
+def _other_labels(spec: Mapping[str, Any]) -> dict[str, str]:
+    return {name: value for name, value in (spec.get("Labels") or {}).items() if name not in stored_names(SUSPENDED_PORTS_LABEL)}
 
 
 def _without_mesh_ports(endpoint: Mapping[str, Any]) -> Json:

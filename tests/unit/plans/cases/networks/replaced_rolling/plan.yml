@@ -16,7 +16,8 @@ steps:
         io.meshwork.swarm.owned: 'true'
         io.meshwork.swarm.journal.parallel-to: back
         io.meshwork.swarm.journal.successor: '{"Attachable": true, "CheckDuplicate": true, "Driver": "overlay", "IPAM": {"Config": [{"Subnet":
-          "10.255.255.0/24"}]}, "Labels": {"a": "b", "io.meshwork.swarm.owned": "true"}, "Name": "back", "Options": {}, "Scope": "swarm"}'
+          "10.255.255.0/24"}]}, "Labels": {"a": "b", "io.meshwork.swarm.owned": "true"}, "Name": "back", "Options": {}, "Scope": "swarm",
+          "format_version": 1}'
     impact: '8 rolling updates follow, 4 for each service: web (2 tasks), api (3 tasks)'
     awaits: allocated:0-parallel-to-back
   - action: update

@@ -17,7 +17,7 @@ steps:
         io.meshwork.swarm.journal.parallel-to: back
         io.meshwork.swarm.journal.successor: '{"Attachable": true, "CheckDuplicate": true, "Driver": "overlay", "IPAM": {"Config": [{"Gateway":
           "10.20.1.1", "Subnet": "10.20.1.0/24"}]}, "Labels": {"a": "b", "io.meshwork.swarm.owned": "true"}, "Name": "back", "Options":
-          {}, "Scope": "swarm"}'
+          {}, "Scope": "swarm", "format_version": 1}'
     impact: '8 rolling updates follow, 4 for each service: web (2 tasks), api (3 tasks)'
     awaits: allocated:0-parallel-to-back
   - action: update
