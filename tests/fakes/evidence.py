@@ -157,7 +157,7 @@ def _host(number: int, overlays: list[Overlay]) -> dict[str, Any]:
     return {
         "clock": CLOCK,
         "units": {},
-        "disk": {},
+        "disks": [],
         "journal": {},
         "membership": membership,
         "host": host,

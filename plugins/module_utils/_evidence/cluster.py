@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
+from .._core.clocks import clock_skews
 from .._membership.ports import DATA_PATH_PORT
 
 Document = Mapping[str, Any]
@@ -50,7 +51,7 @@ class Overlay:
         for endpoint in endpoints:
             self.since[endpoint.host] = min(endpoint.since, self.since.get(endpoint.host, endpoint.since))
 
-    def unknown(self, host: Host, neighbors: Mapping[str, str], forwarding: Mapping[str, str]) -> list[Endpoint]:
+    def unknown(self, host: HostState, neighbors: Mapping[str, str], forwarding: Mapping[str, str]) -> list[Endpoint]:
         """The endpoints on other hosts without a correct neighbor or forwarding entry on this host."""
         missing = [self.by_address[address] for address, _mac in self.neighbors.items() - neighbors.items()]
         missing += [self.by_mac[mac] for mac, _vtep in self.forwarding.items() - forwarding.items()]
@@ -59,8 +60,8 @@ class Overlay:
         return sorted({each for each in missing if each.host != host.name and each.since < settled}, key=lambda each: each.address)
 
 
-class Host:
-    """The evidence of one host."""
+class HostState:
+    """The state of one host, from its evidence."""
 
     def __init__(self, name: str, evidence: Document, skew: float) -> None:
         self.name = name
@@ -130,25 +131,25 @@ def addresses_of(link: Document) -> list[str]:
 class Cluster:
     """All hosts, and the swarm as the host `live` lists it ({} without a live manager)."""
 
-    hosts: tuple[Host, ...]
+    hosts: tuple[HostState, ...]
     swarm: Document = field(default_factory=dict)
     live: str = ""
 
     @cached_property
-    def active(self) -> tuple[Host, ...]:
+    def active(self) -> tuple[HostState, ...]:
         return tuple(host for host in self.hosts if host.active)
 
     @cached_property
-    def by_address(self) -> dict[str, Host]:
+    def by_address(self) -> dict[str, HostState]:
         """The hosts by their addresses for gossip and for container traffic."""
         return {address: host for host in self.hosts for address in (host.vtep, host.address) if address}
 
     @cached_property
-    def by_name(self) -> dict[str, Host]:
+    def by_name(self) -> dict[str, HostState]:
         return {host.name: host for host in self.hosts}
 
     @cached_property
-    def by_node(self) -> dict[str, Host]:
+    def by_node(self) -> dict[str, HostState]:
         return {host.node_id: host for host in self.hosts if host.node_id}
 
     @property
@@ -208,13 +209,12 @@ class Cluster:
 def read_cluster(evidence: Mapping[str, Document]) -> Cluster:
     """The cluster from the evidence of each host by its name in the inventory."""
     offsets = {name: (each.get("host") or {}).get("clock_offset") or 0.0 for name, each in evidence.items()}
-    usual = sorted(offsets.values())[len(offsets) // 2] if offsets else 0.0
-    skews = {name: offset - usual if abs(offset - usual) > SYNCHRONIZED_SECONDS else 0.0 for name, offset in offsets.items()}
-    hosts = tuple(Host(name, each, skews[name]) for name, each in evidence.items())
+    skews = {name: skew if abs(skew) > SYNCHRONIZED_SECONDS else 0.0 for name, skew in clock_skews(offsets).items()}
+    hosts = tuple(HostState(name, each, skews[name]) for name, each in evidence.items())
     managers = [host for host in hosts if host.evidence.get("swarm")]
     known = {host.node_id for host in hosts}
 
-    def relevance(host: Host) -> tuple[int, float]:
+    def relevance(host: HostState) -> tuple[int, float]:
         # a host can have a swarm of its own. Of several managers, the one that was read last has the newest list
         return sum(node["id"] in known for node in host.evidence["swarm"]["nodes"]), host.now
 

@@ -18,9 +18,11 @@ from functools import lru_cache
 
 IPSEC_MARK = 0xD0C4E3
 """Docker marks the VXLAN packets of encrypted networks with this number (moby, libnetwork/drivers/overlay/encryption.go)."""
-INCOMING = (("raw", "PREROUTING"), ("mangle", "PREROUTING"), ("mangle", "INPUT"), ("filter", "INPUT"))
-OUTGOING = (("raw", "OUTPUT"), ("mangle", "OUTPUT"), ("filter", "OUTPUT"), ("mangle", "POSTROUTING"))
-FORWARDED = (("raw", "PREROUTING"), ("mangle", "PREROUTING"), ("mangle", "FORWARD"), ("filter", "FORWARD"), ("mangle", "POSTROUTING"))
+INCOMING, OUTGOING, FORWARDED = ("PREROUTING", "INPUT"), ("OUTPUT", "POSTROUTING"), ("PREROUTING", "FORWARD", "POSTROUTING")
+"""The hooks of the kernel that a packet passes."""
+CONNTRACK, DNAT = -200, -100
+PRIORITIES = {"raw": -300, "mangle": -150, "nat": DNAT, "filter": 0, "security": 50}
+"""At each hook, the kernel calls the lowest priority first (linux/netfilter_ipv4.h)."""
 DENIED = ("DROP", "REJECT")
 TRANSLATED = ("DNAT", "REDIRECT", "SNAT", "MASQUERADE")
 CONTINUE = ("MARK", "CONNMARK", "LOG", "NFLOG", "TCPMSS", "CHECKSUM", "SET", "CT", "NOTRACK", "TRACE", "AUDIT", "CLASSIFY", "DSCP", "")
@@ -42,7 +44,7 @@ _U32_VNI = re.compile(r"(?i)0xffffff00=(?:0x([0-9a-f]+)|(\d+))$")
 class Packet:
     """One packet. An address that is "" is not known. `sent_by_program` is false for packets that the kernel sends, such as VXLAN.
 
-    `translated` is true after the table nat has changed its destination. `source_port` is the port of a program that replies.
+    `original` are its address and port before the table nat has changed them. `source_port` is the port of a program that replies.
     """
 
     protocol: str
@@ -57,8 +59,26 @@ class Packet:
     sent_by_program: bool = True
     vni: int = 0
     established: bool = False
-    translated: bool = False
+    original: tuple[str, int] | None = None
     source_port: int = 0
+    tracked: bool = True
+
+    def at(self, hook: str, priority: int) -> Packet:
+        """The packet as a chain sees it. Early chains come before the routing, before DNAT, and before connection tracking."""
+        seen = replace(self, outgoing="") if hook == "PREROUTING" else self
+        if hook == "PREROUTING" and priority <= DNAT and self.original:
+            seen = replace(seen, destination=self.original[0], port=self.original[1], to_host=True, original=None)
+        return replace(seen, tracked=False) if hook in ("PREROUTING", "OUTPUT") and priority < CONNTRACK else seen
+
+
+@dataclass(frozen=True, order=True)
+class BaseChain:
+    """A chain that the kernel calls at a hook. One of the type `nat` translates addresses."""
+
+    priority: int
+    table: str
+    name: str
+    nat: bool = False
 
 
 @dataclass(frozen=True)
@@ -90,6 +110,7 @@ class Verdict:
     mark: int = 0
     partial: str = ""
     uncertain: str = ""
+    priority: int = 0
 
     @property
     def denied(self) -> bool:
@@ -98,35 +119,31 @@ class Verdict:
 
 @dataclass(frozen=True)
 class Ruleset:
-    """The rules by table and chain, the policy of each chain, and the members of the sets (ipset) by name.
-
-    nftables has any number of chains for each hook. `hooks` has them in their order, by the name of the chain that iptables has there.
-    """
+    """The rules by table and chain, the policy of each chain, the members of the sets (ipset) by name, and the chains of each hook."""
 
     rules: Mapping[str, Mapping[str, Sequence[Rule]]]
     policies: Mapping[tuple[str, str], str]
-    sets: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    hooks: Mapping[str, Sequence[str]] | None = None
+    sets: Mapping[str, Sequence[str]]
+    hooks: Mapping[str, Sequence[BaseChain]]
 
-    def follow(self, packet: Packet, hooks: Sequence[tuple[str, str]]) -> Verdict:
-        """What the rules do with a packet on its way through some chains of the kernel."""
-        mark, partial, uncertain, rule = 0, "", "", ""
-        for table, chain in self._chains(hooks):
-            verdict = self._chain(packet, table, chain, Verdict("", mark=mark), 0)
-            mark, rule = verdict.mark, verdict.rule
-            partial, uncertain = partial or verdict.partial, uncertain or verdict.uncertain
-            target = verdict.target or self.policies.get((table, chain), "ACCEPT")
+    def follow(self, packet: Packet, hooks: Sequence[str]) -> Verdict:
+        """What the rules do with a packet on its way through some hooks of the kernel."""
+        mark, partial, uncertain = 0, "", ""
+        for hook, base in [(name, each) for name in hooks for each in sorted(self.hooks.get(name, ())) if not each.nat]:
+            verdict = self._chain(packet.at(hook, base.priority), base.table, base.name, Verdict("", mark=mark), 0)
+            mark, partial, uncertain = verdict.mark, partial or verdict.partial, uncertain or verdict.uncertain
+            target = verdict.target or self.policies.get((base.table, base.name), "ACCEPT")
             if target in DENIED:
-                text = f"the policy of the chain {chain} is DROP"
-                if rule:
-                    text = rule if table == "filter" else f"-t {table} {rule}"
-                return Verdict(target, text, mark=mark, partial=partial)
-        return Verdict("ACCEPT", rule, mark=mark, partial=partial, uncertain=uncertain)
+                return Verdict(target, verdict.rule or f"the policy of the chain {base.name} is DROP", mark=mark, partial=partial)
+        return Verdict(mark=mark, partial=partial, uncertain=uncertain)
 
-    def translate(self, packet: Packet, chain: str) -> Verdict:
-        """How the table nat translates the addresses of a packet. The target is "" if it does not."""
-        verdict = self._chain(packet, "nat", chain, Verdict(""), 0)
-        return verdict if verdict.target in TRANSLATED else Verdict("")
+    def translate(self, packet: Packet, hook: str) -> Verdict:
+        """How the chains of the type nat translate the addresses of a packet. The target is "" if they do not."""
+        for base in sorted(each for each in self.hooks.get(hook, ()) if each.nat):
+            verdict = self._chain(packet, base.table, base.name, Verdict(""), 0)
+            if verdict.target in TRANSLATED:
+                return replace(verdict, priority=base.priority)
+        return Verdict("")
 
     def denying(self) -> list[str]:
         """The rules and policies that deny packets, as arguments of iptables ("-t filter -A FORWARD -j DROP")."""
@@ -138,11 +155,6 @@ class Ruleset:
             if rule.target in DENIED
         ]
         return [*found, *(f"-t {table} -P {chain} {policy}" for (table, chain), policy in self.policies.items() if policy in DENIED)]
-
-    def _chains(self, hooks: Sequence[tuple[str, str]]) -> Sequence[tuple[str, str]]:
-        if self.hooks is None:
-            return hooks
-        return [("filter", place) for hook in dict.fromkeys(chain for _table, chain in hooks) for place in self.hooks.get(hook, ())]
 
     def _chain(self, packet: Packet, table: str, chain: str, state: Verdict, depth: int) -> Verdict:
         """The verdict of one chain. Its target is "" if the packet returns from the chain."""
@@ -169,7 +181,8 @@ class Ruleset:
                     return inner
                 state = inner
             elif matched or rule.target == "ACCEPT":
-                return replace(state, target=rule.target, rule=rule.text, to=_new_destination(rule.options))
+                text = rule.text if table == "filter" else f"-t {table} {rule.text}"
+                return replace(state, target=rule.target, rule=text, to=_new_destination(rule.options))
         return state
 
     def _matches(self, rule: Rule, packet: Packet) -> bool | None:
@@ -196,10 +209,11 @@ class Ruleset:
 
 
 def _in_set(address: str, members: Sequence[str]) -> bool:
-    return address in members or any("/" in member and _inside(address, member) for member in members)
+    return address in members or any("/" in member and inside(address, member) for member in members)
 
 
-def _inside(address: str, subnet: str) -> bool | None:
+def inside(address: str, subnet: str) -> bool | None:
+    """Whether an address is in a subnet. None if the address is not known."""
     if not address:
         return None
     network = _network(subnet)
@@ -228,8 +242,13 @@ def _interface(value: str, name: str) -> bool:
 
 
 def _state(value: str, packet: Packet) -> bool:
-    states = ("ESTABLISHED" if packet.established else "NEW", *(("DNAT",) if packet.translated else ()))
-    return not {*states}.isdisjoint(value.split(","))
+    states = {"ESTABLISHED" if packet.established else "NEW", "DNAT" if packet.original else ""} if packet.tracked else {"INVALID"}
+    return not states.isdisjoint(value.split(","))
+
+
+def _original(packet: Packet) -> tuple[str, int]:
+    """The address and the port to which the client has connected."""
+    return (packet.source, packet.source_port) if packet.source_port else packet.original or (packet.destination, packet.port)
 
 
 def _vni(value: str, packet: Packet) -> bool:
@@ -240,8 +259,8 @@ SIMPLE: Mapping[str, Callable[[str, Packet], bool | None]] = {
     "-p": lambda value, packet: value == "all" or packet.protocol in (PROTOCOLS.get(each, each) for each in value.split(",")),
     # only packets of IPv4 are followed
     "--family": lambda value, packet: value == "4",
-    "-s": lambda value, packet: _inside(packet.source, value),
-    "-d": lambda value, packet: _inside(packet.destination, value),
+    "-s": lambda value, packet: inside(packet.source, value),
+    "-d": lambda value, packet: inside(packet.destination, value),
     "-i": lambda value, packet: _interface(value, packet.incoming),
     "-o": lambda value, packet: _interface(value, packet.outgoing),
     "--dport": lambda value, packet: _port(value, packet.port),
@@ -251,6 +270,9 @@ SIMPLE: Mapping[str, Callable[[str, Packet], bool | None]] = {
     "--sports": lambda value, packet: bool(packet.source_port) and _port(value, packet.source_port),
     "--ctstate": _state,
     "--state": _state,
+    "--ctorigdst": lambda value, packet: inside(_original(packet)[0], value),
+    "--ctorigdstport": lambda value, packet: _port(value, _original(packet)[1]),
+    "--ctdir": lambda value, packet: bool(packet.source_port) == (value == "REPLY"),
     "--dst-type": lambda value, packet: packet.to_host if value == "LOCAL" else None,
     "--src-type": lambda value, packet: packet.from_host if value == "LOCAL" else None,
     "--pol": lambda value, packet: packet.ipsec == (value == "ipsec"),
@@ -279,6 +301,7 @@ def parse(saved: str, sets: str = "") -> Ruleset:
     """The rules from the output of iptables-save, and the sets from the output of `ipset save`."""
     tables: dict[str, dict[str, list[Rule]]] = {}
     policies = {}
+    hooks: dict[str, list[BaseChain]] = {}
     table = ""
     for line in saved.splitlines():
         if line.startswith("*"):
@@ -289,6 +312,7 @@ def parse(saved: str, sets: str = "") -> Ruleset:
             tables[table][chain] = []
             if policy != "-":
                 policies[table, chain] = policy
+                hooks.setdefault(chain, []).append(BaseChain(PRIORITIES.get(table, 0), table, chain, nat=table == "nat"))
         elif line.startswith("-A "):
             _append, chain, *_rest = line.split(" ", 2)
             tables[table].setdefault(chain, []).append(_rule(line))
@@ -299,7 +323,7 @@ def parse(saved: str, sets: str = "") -> Ruleset:
             members[words[1]] = []
         elif len(words) > 2 and words[0] == "add":
             members.setdefault(words[1], []).append(words[2])
-    return Ruleset(tables, policies, members)
+    return Ruleset(tables, policies, members, hooks)
 
 
 def _rule(line: str) -> Rule:

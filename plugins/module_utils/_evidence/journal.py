@@ -24,7 +24,8 @@ PATTERNS: Mapping[str, str] = {
     "vxlan_exists": r"error creating vxlan interface: file exists",
     "vxlan_unsupported": r"error creating vxlan interface: operation not supported",
     "ipsec_failed": r"Failed (?:adding|Adding) ([fr]SA|fSP)",
-    "port_in_use": r"failed to create proxy for port (\d+)",
+    # up to 28, from 29.0, and from 29.8
+    "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)|Failed to add ingress: .*host port \S*:(\d+)/",
     "no_space": r"no space left on device",
     "certificate": r"x509: certificate has expired or is not yet valid",
     "out_of_memory": r"Out of memory: Killed process \d+ \((dockerd|containerd)",

@@ -15,9 +15,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from .._firewall import nftables_parse as nft
-from .iptables import Rule, Ruleset
+from .iptables import BaseChain, Rule, Ruleset
 
-HOOKS = {"prerouting": "PREROUTING", "input": "INPUT", "forward": "FORWARD", "output": "OUTPUT", "postrouting": "POSTROUTING"}
 TARGETS = {"accept": "ACCEPT", "drop": "DROP", "reject": "REJECT", "return": "RETURN"}
 UNKNOWN = ("?", "", False)
 """A match that depends on more than the packet."""
@@ -35,7 +34,7 @@ def parse(ruleset: str, listed: str) -> Ruleset:
     texts = _texts(listed)
     chains: dict[str, list[Rule]] = {}
     policies: dict[tuple[str, str], str] = {}
-    hooks: dict[str, list[tuple[int, str]]] = {}
+    hooks: dict[str, list[BaseChain]] = {}
     sets: dict[str, tuple[str, ...]] = {}
     for table in nft.read_ruleset(ruleset).values():
         # iptables-save has the rules of iptables-nft
@@ -44,15 +43,15 @@ def parse(ruleset: str, listed: str) -> Ruleset:
         for chain in table.chains.values():
             place = f"{table.family} {table.name} {chain.name}"
             chains[place] = [
-                Rule(f"{place} handle {rule.handle} {texts.get((place, rule.handle), rule.text)}", matches, target)
+                Rule(f"{place} handle {rule.handle} {texts.get((place, rule.handle), rule.text)}", matches, target, _translation(rule.expr))
                 for rule in chain.rules
                 for matches, target in _convert(rule.expr, table, sets)
             ]
-            if chain.base and chain.base[0] == "filter" and chain.base[1] in HOOKS:
-                hooks.setdefault(HOOKS[chain.base[1]], []).append((chain.base[2], place))
-                policies["filter", place] = chain.base[3].upper()
-    ordered = {hook: [place for _priority, place in sorted(found)] for hook, found in hooks.items()}
-    return Ruleset({"filter": chains}, policies, sets, ordered)
+            if chain.base:
+                kind, hook, priority, policy = chain.base
+                hooks.setdefault(hook.upper(), []).append(BaseChain(priority, "filter", place, nat=kind == "nat"))
+                policies["filter", place] = policy.upper()
+    return Ruleset({"filter": chains}, policies, sets, hooks)
 
 
 def _texts(listed: str) -> dict[tuple[str, int], str]:
@@ -87,10 +86,20 @@ def _verdict(statement: Any, matches: tuple[Match, ...], table: nft.Table) -> It
     ((kind, value),) = statement.items()
     if kind in TARGETS:
         yield matches, TARGETS[kind]
+    elif kind in ("dnat", "redirect") and _translation([statement]):
+        yield matches, kind.upper()
     elif kind in ("jump", "goto"):
         yield matches, f"{table.family} {table.name} {value['target']}"
         if kind == "goto":
             yield matches, "RETURN"
+
+
+def _translation(statements: Sequence[Any]) -> dict[str, str]:
+    """The new destination of a rule as the option of iptables. Empty if it has none, or takes it from a map."""
+    to = statements[-1].get("dnat") or statements[-1].get("redirect") if statements else None
+    address, port = (to.get(key, "") if to and to.get("family") != "ip6" else "" for key in ("addr", "port"))
+    plain = isinstance(address, str) and not isinstance(port, dict)
+    return {"--to-destination": f"{address}:{port}"} if plain and (address or port) else {}
 
 
 def _match(left: Any, operator: str, right: Any, table: nft.Table, sets: dict[str, tuple[str, ...]]) -> list[Match]:
@@ -111,7 +120,9 @@ def _match(left: Any, operator: str, right: Any, table: nft.Table, sets: dict[st
     if kind == "ct" and named["key"] in ("state", "status"):
         return [("--ctstate", words.upper(), negated)]
     if kind == "ct" and named["key"] == "direction":
-        return [("--ctstate", "NEW" if words == "original" else "ESTABLISHED", negated)]
+        return [("--ctdir", words.upper(), negated)]
+    if kind == "ct" and (named["key"], named.get("dir")) == ("proto-dst", "original"):
+        return [("--ctorigdstport", _ports(_members(right, table)), negated)]
     if kind == "fib" and named["result"] == "type" and named["flags"] in (["daddr"], ["saddr"], "daddr", "saddr"):
         return [("--dst-type" if "daddr" in named["flags"] else "--src-type", words.upper(), negated)]
     return [UNKNOWN]
@@ -146,8 +157,11 @@ def _payload(protocol: str, field: str, negated: bool, members: Sequence[Any], s
     protocols: list[Match] = [] if protocol == "th" else [("-p", protocol, False)]
     if field != "dport":
         return [*protocols, ("--sport", "", False) if field == "sport" else UNKNOWN]
-    ports = [":".join(map(str, each["range"])) if isinstance(each, dict) and "range" in each else str(each) for each in members]
-    return [*protocols, ("--dport", ",".join(ports), negated)]
+    return [*protocols, ("--dport", _ports(members), negated)]
+
+
+def _ports(members: Sequence[Any]) -> str:
+    return ",".join(":".join(map(str, each["range"])) if isinstance(each, dict) and "range" in each else str(each) for each in members)
 
 
 def _members(right: Any, table: nft.Table) -> list[Any]:

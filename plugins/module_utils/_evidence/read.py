@@ -23,12 +23,11 @@ from .._system.host import Host
 from .cluster import GWBRIDGE, addresses_of
 from .read_engine import Answers, read_containers, read_engine, read_networks, read_swarm
 from .read_firewall import Swarm, published_ports, read_firewall
-from .read_host import read_disk, read_journal, read_kernel, read_rules, read_settings, read_units, uptime
+from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_units, uptime
 from .read_namespaces import namespace_names, read_denied, read_namespaces
 from .send_packets import esp_seen, next_peers, ping_networks, reach, resolve_tasks, send_esp
 
 Shown = dict[str, Any]
-DATA_ROOT = "/var/lib/docker"
 
 
 def read_evidence(params: Mapping[str, Any]) -> Shown:
@@ -50,7 +49,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
         evidence.update(_from_engine(params, names, clock, reference))
     except (EngineUnreachable, EngineError, MissingLibrary) as error:
         evidence.update(_without_engine(error))
-    evidence["disk"] = read_disk(evidence["engine"].get("root") or DATA_ROOT)
+    evidence["disks"] = read_disks(evidence["engine"].get("root") or DATA_ROOT)
     evidence["journal"] = read_journal(host)
     evidence["settings"] = {**read_settings(host), "left_state": _left_state(str(evidence["engine"].get("root") or ""))}
     evidence["listening"] = [*listening()]
@@ -136,7 +135,7 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
         published=published_ports(networks, evidence["containers"]),
         encrypted={vni for network in encrypted for vni in network["vnis"]},
         gateway=gateway,
-        uplink=interface,
+        bridges={address: name for name, link in links.items() if link["kind"] == "bridge" for address in link["addresses"]},
         gossip=(node, next((name for name, link in links.items() if node in addresses_of(link)), "")),
     )
 

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +15,7 @@ from .._core.commands import Command
 from .._core.errors import CommandFailed
 from .._system.host import Host
 from .cluster import GWBRIDGE
-from .iptables import FORWARDED, INCOMING, IPSEC_MARK, OUTGOING, Packet, Ruleset, Verdict, parse
+from .iptables import FORWARDED, INCOMING, IPSEC_MARK, OUTGOING, Packet, Ruleset, Verdict, inside, parse
 from .nftables import parse as parse_nftables
 
 Shown = dict[str, Any]
@@ -41,7 +41,8 @@ class Swarm:
     published: Collection[int] = ()
     encrypted: Collection[int] = ()
     gateway: str = ""
-    uplink: str = ""
+    bridges: Mapping[str, str] = field(default_factory=dict)
+    """The names of the bridges by their addresses, with prefix lengths."""
     gossip: tuple[str, str] = ("", "")
     """The address and interface for 7946 and 2377."""
 
@@ -80,7 +81,7 @@ def _nftables(host: Host) -> dict[str, Ruleset]:
         return {}
     try:
         ruleset = host.output(Command(("nft", "-j", "list", "ruleset")))
-        if '"drop"' not in ruleset and '"reject"' not in ruleset:
+        if not any(f'"{action}"' in ruleset for action in ("drop", "reject", "dnat", "redirect")):
             return {}
         return {"nft": parse_nftables(ruleset, host.output(Command(("nft", "-a", "list", "ruleset"))))}
     except CommandFailed:
@@ -113,7 +114,7 @@ def _has_legacy_tables() -> bool:
         return False
 
 
-def _follow(rulesets: Mapping[str, Ruleset], packet: Packet, hooks: Sequence[tuple[str, str]]) -> tuple[Verdict, str]:
+def _follow(rulesets: Mapping[str, Ruleset], packet: Packet, hooks: Sequence[str]) -> tuple[Verdict, str]:
     """The first verdict that denies a packet with its rule, otherwise the one of the rules that dockerd uses."""
     verdicts = {name: ruleset.follow(packet, hooks) for name, ruleset in rulesets.items()}
     for name, verdict in verdicts.items():
@@ -132,7 +133,7 @@ def _denied(rulesets: Mapping[str, Ruleset], swarm: Swarm) -> Iterator[Shown]:
                 if (direction == "out" and each.ipsec) or (direction == "in" and port == "2377/tcp" and not swarm.manager):
                     continue
                 verdict, rule = _follow(rulesets, each, hooks)
-                redirected = _redirected(rulesets, each) if hooks is INCOMING else ""
+                redirected = "" if each.established else _translate(rulesets, each, hooks[0]).rule
                 if redirected:
                     verdict, rule = Verdict("DROP"), redirected
                 if rule:
@@ -142,24 +143,22 @@ def _denied(rulesets: Mapping[str, Ruleset], swarm: Swarm) -> Iterator[Shown]:
         yield {"port": port, "direction": direction, "rule": rule, "partial": partial, "uncertain": uncertain, "peers": peers}
 
 
-def _ways(swarm: Swarm, port: str, packet: Packet, peer: str) -> Iterator[tuple[str, Packet, Sequence[tuple[str, str]]]]:
+def _ways(swarm: Swarm, port: str, packet: Packet, peer: str) -> Iterator[tuple[str, Packet, Sequence[str]]]:
     """The packets between this host and a peer, and the replies of TCP, each with its chains. The direction is that of the first packet."""
     own, interface = swarm.gossip if port.startswith(("7946/", "2377/")) else (swarm.address, swarm.interface)
     yield "in", _between(packet, peer, own, incoming=interface), INCOMING
-    yield "out", _between(packet, own, peer, outgoing=interface, from_host=True), OUTGOING
+    yield "out", _between(packet, own, peer, outgoing=interface, from_host=True, to_host=False), OUTGOING
     if packet.protocol == "tcp":
         reply = replace(packet, port=0, source_port=packet.port, established=True)
-        yield "in", _between(reply, own, peer, outgoing=interface, from_host=True), OUTGOING
+        yield "in", _between(reply, own, peer, outgoing=interface, from_host=True, to_host=False), OUTGOING
         yield "out", _between(reply, peer, own, incoming=interface), INCOMING
 
 
-def _redirected(rulesets: Mapping[str, Ruleset], packet: Packet) -> str:
-    """The rule that sends a packet for this host elsewhere."""
-    for name, ruleset in rulesets.items() if not packet.established else ():
-        found = ruleset.translate(packet, "PREROUTING")
-        if found.target:
-            return f"{name}: -t nat {found.rule}"
-    return ""
+def _translate(rulesets: Mapping[str, Ruleset], packet: Packet, hook: str) -> Verdict:
+    """The first rule that changes an address of a packet."""
+    found = [(name, ruleset.translate(packet, hook)) for name, ruleset in rulesets.items()]
+    named = [replace(verdict, rule=f"{name}: {verdict.rule}") for name, verdict in found if verdict.target]
+    return min(named, key=lambda verdict: verdict.priority, default=Verdict(""))
 
 
 def _between(packet: Packet, source: str, destination: str, **places: Any) -> Packet:
@@ -167,37 +166,32 @@ def _between(packet: Packet, source: str, destination: str, **places: Any) -> Pa
 
 
 def _published(rulesets: Mapping[str, Ruleset], swarm: Swarm, port: int, protocol: str) -> Shown:
-    """Where a rule forwards a published port ("" if none does), and the rule that denies it afterwards. REDIRECT gives ":PORT"."""
+    """Where a rule forwards a published port ("" if none does), and the rule that denies it on the way. REDIRECT gives ":PORT"."""
     packet = Packet(protocol, port, destination=swarm.address, incoming=swarm.interface)
-    for name, ruleset in rulesets.items():
-        found = ruleset.translate(packet, "PREROUTING")
-        if not found.target:
-            continue
-        address, _colon, target = found.to.rpartition(":")
-        denied = ""
-        if address:
-            forwarded = Packet(protocol, int(target or port), "", address, swarm.interface, GWBRIDGE, to_host=False, translated=True)
-            verdict, rule = _follow(rulesets, forwarded, FORWARDED)
-            denied = rule if verdict.denied else ""
-        return {"to": f"{address}:{target}", "rule": f"{name}: -t nat {found.rule}", "denied": denied}
-    return {"to": "", "rule": "", "denied": ""}
+    found = _translate(rulesets, packet, "PREROUTING")
+    address, _colon, target = found.to.partition(":")
+    if found.target != "DNAT" or not address or "-" in found.to:
+        return {"to": f":{target or found.to}" if found.target else "", "rule": found.rule, "denied": ""}
+    bridge = next((name for subnet, name in swarm.bridges.items() if inside(address, subnet)), GWBRIDGE)
+    sent = replace(packet, destination=address, port=int(target or port), outgoing=bridge, to_host=False, original=(swarm.address, port))
+    verdict, rule = _follow(rulesets, sent, FORWARDED)
+    return {"to": f"{address}:{sent.port}", "rule": found.rule, "denied": rule if verdict.denied else ""}
 
 
 def _egress(rulesets: Mapping[str, Ruleset], swarm: Swarm) -> Shown:
     """Whether containers reach other networks through docker_gwbridge: its source addresses are translated, and no rule denies it."""
     if not swarm.gateway:
         return {}
-    packet = Packet("tcp", 443, swarm.gateway, SOMEWHERE, GWBRIDGE, swarm.uplink, to_host=False)
+    packet = Packet("tcp", 443, swarm.gateway, SOMEWHERE, GWBRIDGE, swarm.interface, to_host=False)
     verdict, rule = _follow(rulesets, packet, FORWARDED)
-    translated = any(ruleset.translate(packet, "POSTROUTING").target for ruleset in rulesets.values())
-    return {"translated": translated, "denied": rule if verdict.denied else ""}
+    return {"translated": bool(_translate(rulesets, packet, "POSTROUTING").target), "denied": rule if verdict.denied else ""}
 
 
 def _encryption(rulesets: Mapping[str, Ruleset], swarm: Swarm, vni: int) -> Shown:
     """Whether the rules mark the packets of an encrypted network for IPsec, and drop those that arrive unencrypted."""
     peer = next(iter(swarm.peers), SOMEWHERE)
     packet = Packet("udp", swarm.data_path_port, vni=vni, sent_by_program=False)
-    sent = _between(packet, swarm.address, peer, outgoing=swarm.interface, from_host=True)
+    sent = _between(packet, swarm.address, peer, outgoing=swarm.interface, from_host=True, to_host=False)
     received = _between(packet, peer, swarm.address, incoming=swarm.interface)
     return {
         "marked": any(ruleset.follow(sent, OUTGOING).mark == IPSEC_MARK for ruleset in rulesets.values()),

@@ -23,6 +23,7 @@ from .journal import classify
 from .read_namespaces import read_shaped
 
 Shown = dict[str, Any]
+DATA_ROOT, CONTAINERD_ROOT = "/var/lib/docker", "/var/lib/containerd"
 UNITS = ("docker.service", "containerd.service")
 STOPPED = "T"
 """The state of a process that was stopped with SIGSTOP, in /proc/PID/stat."""
@@ -103,18 +104,26 @@ def read_settings(host: Host) -> Shown:
     return {"error": "", "live_restore": settings.get("live-restore") is True, "without_iptables": settings.get("iptables") is False}
 
 
-def read_disk(path: str) -> Shown:
-    """The free space in the data folder of the Engine, in percent, and whether it can be written."""
-    try:
-        found = os.statvfs(path)
-    except OSError:
-        return {}
-    return {
-        "path": path,
-        "free_space": round(100 * found.f_bavail / found.f_blocks, 1) if found.f_blocks else 100.0,
-        "free_files": round(100 * found.f_favail / found.f_files, 1) if found.f_files else 100.0,
-        "read_only": bool(found.f_flag & os.ST_RDONLY),
-    }
+def read_disks(root: str = DATA_ROOT) -> list[Shown]:
+    """The file systems with the data of the Engine and of containerd: their free space in percent, and whether they can be written.
+
+    With the containerd image store, images and the files of containers are not in `root`. A missing folder counts as its parent.
+    """
+    found: dict[int, Shown] = {}
+    for folder in (Path(root), Path(CONTAINERD_ROOT)):
+        try:
+            existing = next(each for each in (folder, *folder.parents) if each.is_dir())
+            device, state = existing.stat().st_dev, os.statvfs(existing)
+        except OSError:
+            continue
+        space, files = _percent(state.f_bavail, state.f_blocks), _percent(state.f_favail, state.f_files)
+        disk = {"path": str(folder), "free_space": space, "free_files": files, "read_only": bool(state.f_flag & os.ST_RDONLY)}
+        found.setdefault(device, disk)
+    return list(found.values())
+
+
+def _percent(free: int, size: int) -> float:
+    return round(100 * free / size, 1) if size else 100.0
 
 
 def read_journal(host: Host) -> dict[str, Shown]:
@@ -128,10 +137,9 @@ def read_journal(host: Host) -> dict[str, Shown]:
 
 def read_kernel(addresses: Iterable[str]) -> Shown:
     """The interfaces of the host, kernel parameters, IPsec, and the neighbors with the given addresses."""
-    links, by_index = netlink.links(), netlink.addresses()
-    known = set(addresses)
+    links, known = netlink.links(), set(addresses)
     return {
-        "links": {name: {**link, "addresses": by_index.get(link["index"], [])} for name, link in links.items()},
+        "links": links,
         "shaped": read_shaped(links),
         "routes": host_network.gateways(),
         "parameters": _parameters(links),

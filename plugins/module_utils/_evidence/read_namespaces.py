@@ -88,9 +88,9 @@ def _read_namespace(host: Host, name: str, overlay_addresses: Collection[str], i
 
 def _interfaces() -> Shown:
     """The interfaces and routes of the namespace of this thread. `loopback` is whether the interface lo is up."""
-    links, addresses = netlink.links(), netlink.addresses()
+    links = netlink.links()
     return {
-        "links": {name: {**link, "addresses": addresses.get(link["index"], [])} for name, link in links.items() if name != "lo"},
+        "links": {name: link for name, link in links.items() if name != "lo"},
         "loopback": "lo" in links and links["lo"]["up"],
         "shaped": read_shaped(links),
         "routes": host_network.gateways(),
@@ -178,8 +178,10 @@ def _denied(rules: Ruleset, state: Shown, redirected: Mapping[str, int]) -> list
     for name, link in state["links"].items():
         for address in (each.partition("/")[0] for each in link["addresses"] if ":" not in each):
             for port, target in redirected.items():
-                request = Packet(port.partition("/")[2], target, destination=address, incoming=name)
-                reply = Packet(request.protocol, source=address, outgoing=name, from_host=True, source_port=target, established=True)
+                published, _slash, protocol = port.partition("/")
+                original = (address, int(published.partition(":")[0]))
+                request = Packet(protocol, target, destination=address, incoming=name, original=original)
+                reply = Packet(protocol, source=address, outgoing=name, from_host=True, source_port=target, established=True)
                 for packet, hooks, own in ((request, INCOMING, f"-d {address}/32"), (reply, OUTGOING, f"-s {address}/32")):
                     verdict = rules.follow(packet, hooks)
                     # Docker itself closes the other ports of the address on the ingress network

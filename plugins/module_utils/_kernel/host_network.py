@@ -2,30 +2,32 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The host's interfaces, addresses, routes, nameservers and MTUs, read from /proc and /sys.
-
-Every run reads them on every host. So this file does not use pyroute2, whose import takes longer than all of these reads.
-"""
+"""The host's interfaces, addresses, routes, nameservers and MTUs. Each function raises OSError if the kernel does not show them."""
 
 from __future__ import annotations
 
-import fcntl
 import ipaddress
-import re
 import socket
 import struct
 from pathlib import Path
 
+from . import netlink
+
 _ROUTES4 = Path("/proc/thread-self/net/route")
 _ROUTES6 = Path("/proc/net/ipv6_route")
-_ADDRESSES6 = Path("/proc/net/if_inet6")
-_LINKS = Path("/sys/class/net")
 # systemd-resolved writes its own address to the first file. The second has the real nameservers, and Docker then reads it, too.
 _RESOLVERS = (Path("/etc/resolv.conf"), Path("/run/systemd/resolve/resolv.conf"))
 _RTF_UP, _RTF_REJECT, _RTF_ANYCAST, _RTF_LOCAL = 0x0001, 0x0200, 0x00100000, 0x80000000
-_SIOCGIFADDR = 0x8915
-_IFREQ_ADDRESS = slice(20, 24)
-_LOCAL_IPV4 = re.compile(r"\|-- ([\d.]+)\n\s+/32 host LOCAL")
+
+
+def interfaces() -> dict[str, tuple[str, ...]]:
+    """The addresses of each interface."""
+    return {name: tuple(each.partition("/")[0] for each in link["addresses"]) for name, link in netlink.links().items()}
+
+
+def addresses() -> list[str]:
+    """The host's own addresses, those of IPv4 first."""
+    return sorted(dict.fromkeys(address for own in interfaces().values() for address in own), key=lambda address: ":" in address)
 
 
 def is_here(address: str) -> bool | None:
@@ -33,23 +35,10 @@ def is_here(address: str) -> bool | None:
 
     Other ways are not reliable: bind() depends on ip_nonlocal_bind, and a route lookup returns only the first address of an interface.
     """
-    requested = ipaddress.ip_address(address)
     try:
-        if requested.version == 6:
-            return requested.packed.hex() in {line.split()[0] for line in _ADDRESSES6.read_text().splitlines()}
-        return str(requested) in _own_ipv4()
+        return ipaddress.ip_address(address) in map(ipaddress.ip_address, addresses())
     except OSError:
         return None
-
-
-def addresses() -> list[str]:
-    """The host's own addresses. Raises OSError if the kernel does not show them."""
-    v6 = [str(ipaddress.IPv6Address(bytes.fromhex(line.split()[0]))) for line in _lines(_ADDRESSES6)]
-    return [*_own_ipv4(), *v6]
-
-
-def _own_ipv4() -> list[str]:
-    return list(dict.fromkeys(_LOCAL_IPV4.findall(Path("/proc/net/fib_trie").read_text())))
 
 
 def interface_names() -> frozenset[str]:
@@ -59,15 +48,7 @@ def interface_names() -> frozenset[str]:
 
 def interface_of(address: str) -> str:
     """The interface whose first IPv4 address this is. Empty if there is none."""
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as control:
-        for _index, name in socket.if_nameindex():
-            try:
-                answer = fcntl.ioctl(control, _SIOCGIFADDR, struct.pack("256s", name.encode()))
-            except OSError:
-                continue
-            if socket.inet_ntoa(answer[_IFREQ_ADDRESS]) == address:
-                return name
-    return ""
+    return next((name for name, own in interfaces().items() if own[:1] == (address,) and ":" not in address), "")
 
 
 def routes() -> list[tuple[str, str]]:
@@ -120,7 +101,7 @@ def nameservers() -> list[str]:
 
 def mtus() -> dict[str, int]:
     """The MTU of each interface."""
-    return {link.name: int(lines[0]) for link in sorted(_LINKS.glob("*")) if (lines := _lines(link / "mtu"))}
+    return {name: link["mtu"] for name, link in sorted(netlink.links().items())}
 
 
 def _lines(file: Path) -> list[str]:

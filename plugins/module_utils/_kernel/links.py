@@ -2,63 +2,41 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Interfaces, addresses, routes and VXLAN forwarding, read over netlink with pyroute2.
-
-Importing pyroute2 takes longer than everything else that most modules do. So each function imports it when it is called, and raises
-MissingLibrary if the host does not have it.
-"""
+"""How packets leave a container and the host: MTUs, routes and VXLAN forwarding."""
 
 from __future__ import annotations
 
 import glob
-import json
 import socket
 from collections.abc import Iterable
-from typing import Any
 
-from .._core.commands import Command
 from .._core.errors import MissingLibrary
-from .._system.host import Host
+from . import netlink
+from .host_network import interfaces as interfaces
 from .namespaces import DOCKER_NAMESPACES, Namespace
 
 
-def _netlink() -> Any:
-    """A netlink socket in the namespace of this thread."""
-    try:
-        from pyroute2 import IPRoute
-    except ImportError:
-        raise MissingLibrary("pyroute2", "python3-pyroute2") from None
-    return IPRoute()
-
-
-def interfaces() -> dict[str, tuple[str, ...]]:
-    """The addresses of each interface of the host. The program `ip` needs a tenth of the time of an import of pyroute2."""
-    listed = json.loads(Host().output(Command(("ip", "-json", "address"))))
-    return {each["ifname"]: tuple(entry["local"] for entry in each["addr_info"] if "local" in entry) for each in listed}
-
-
 def mtu_by_address(namespace: Namespace) -> dict[str, int]:
-    """The MTU of the interface of each IPv4 address in a namespace.
+    """The MTU of the interface of each address in a namespace.
 
     The socket option IP_MTU does not replace this: it returns the path MTU that the kernel has learned, and this is what the probe tests.
     """
-    with namespace.entered(), _netlink() as netlink:
-        sizes = {link["index"]: int(link.get_attr("IFLA_MTU")) for link in netlink.get_links()}
-        addresses = netlink.get_addr(family=socket.AF_INET)
-    # Docker can create an interface between the two requests.
-    known = [entry for entry in addresses if entry["index"] in sizes]
-    return {entry.get_attr("IFA_LOCAL") or entry.get_attr("IFA_ADDRESS"): sizes[entry["index"]] for entry in known}
+    with namespace.entered():
+        return {address.partition("/")[0]: link["mtu"] for link in netlink.links().values() for address in link["addresses"]}
 
 
 def egress_interfaces(addresses: Iterable[str]) -> dict[str, str]:
     """The interface through which the host reaches each address (`ip route get`). Addresses without a route are omitted."""
+    try:
+        # the import takes longer than everything else that most modules do
+        from pyroute2 import IPRoute, NetlinkError
+    except ImportError:
+        raise MissingLibrary("pyroute2", "python3-pyroute2") from None
     found: dict[str, str] = {}
-    with _netlink() as netlink:
-        from pyroute2 import NetlinkError
-
+    with IPRoute() as kernel:
         for address in addresses:
             try:
-                routes = netlink.route("get", dst=address, family=socket.AF_INET6 if ":" in address else socket.AF_INET)
+                routes = kernel.route("get", dst=address, family=socket.AF_INET6 if ":" in address else socket.AF_INET)
             except NetlinkError:
                 continue
             for route in routes:
@@ -80,14 +58,11 @@ def vteps(network_id: str) -> dict[str, str]:
     # dockerd increases the epoch each time it recreates the namespace
     newest = Namespace(max(paths, key=_epoch))
     try:
-        with newest.entered(), _netlink() as netlink:
-            neighbors = netlink.get_neighbours(family=socket.AF_INET)
-            forwarding = netlink.get_neighbours(family=socket.AF_BRIDGE)
+        with newest.entered():
+            macs, vtep_of = netlink.neighbors(), netlink.forwarding()
     finally:
         newest.close()
-    vtep_of = {entry.get_attr("NDA_LLADDR"): entry.get_attr("NDA_DST") for entry in forwarding if entry.get_attr("NDA_DST")}
-    macs = {entry.get_attr("NDA_DST"): entry.get_attr("NDA_LLADDR") for entry in neighbors}
-    return {address: str(vtep_of[mac]) for address, mac in macs.items() if mac in vtep_of}
+    return {address: vtep_of[mac] for address, mac in macs.items() if mac in vtep_of}
 
 
 def _epoch(path: str) -> int:

@@ -43,12 +43,12 @@ OUTGOING = 1
 
 
 def links() -> dict[str, dict[str, Any]]:
-    """The interfaces by name.
+    """The interfaces by name, each with its `addresses` and their prefix lengths.
 
     `peer` is the index of the other end of a veth pair, `master` the index of the bridge. A port of a bridge can be `blocked`. A VXLAN
     interface has its `vni` and `port`.
     """
-    found = {}
+    found, by_index = {}, _addresses()
     for message in _dump(ROUTE, GET_LINK, LINK.pack(socket.AF_UNSPEC, 0, 0, 0, 0)):
         _family, _type, index, flags, _change = LINK.unpack_from(message)
         values = _attributes(message[LINK.size :])
@@ -57,6 +57,7 @@ def links() -> dict[str, dict[str, Any]]:
         link: dict[str, Any] = {
             "index": index,
             "kind": kind,
+            "addresses": by_index.get(index, []),
             "up": bool(flags & IFF_UP),
             "carrier": bool(flags & IFF_LOWER_UP),
             "mtu": _number(values.get(4)),
@@ -72,7 +73,7 @@ def links() -> dict[str, dict[str, Any]]:
     return found
 
 
-def addresses() -> dict[int, list[str]]:
+def _addresses() -> dict[int, list[str]]:
     """The addresses with their prefix lengths, by the index of the interface."""
     found: dict[int, list[str]] = {}
     for message in _dump(ROUTE, GET_ADDRESS, ADDRESS.pack(socket.AF_UNSPEC, 0, 0, 0, 0)):

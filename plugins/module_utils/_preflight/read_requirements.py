@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import hashlib
-import os
 import socket
 import time
 from collections.abc import Mapping
@@ -15,13 +14,11 @@ from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import CommandFailed
-from .._evidence.read_host import read_disk
+from .._evidence.read_host import read_disks
 from .._host.model import FEATURES
 from .._host.read_features import check_features
 from .._kernel import host_network
 from .._system.host import Host
-
-FOLDERS = ("/var/lib/docker", "/var/lib", "/")
 
 
 def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:
@@ -37,7 +34,7 @@ def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:
         "machine": hashlib.sha256((host.read("/etc/machine-id") or "").strip().encode()).hexdigest()[:12],
         "hostname": socket.gethostname(),
         "clock_offset": None if reference is None else round(time.time() - float(reference), 1),
-        "disk": read_disk(next(folder for folder in FOLDERS if os.path.isdir(folder))),
+        "disks": read_disks(),
         "addresses": {
             "routes": [{"subnet": subnet, "interface": interface} for subnet, interface in host_network.routes()],
             "addresses": host_network.addresses(),

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, Document, Host, addresses_of
+from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, Document, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._secrets.use import IN_PROGRESS
 from .cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
@@ -96,19 +96,19 @@ def _has_unbound_service(network: Document, state: Document) -> bool:
     return bool(network.get("services_unknown")) or any(each["vip"] and each["tasks"] and not each["mark"] for each in services)
 
 
-def _unbound(host: Host, network: str) -> Iterator[Case]:
+def _unbound(host: HostState, network: str) -> Iterator[Case]:
     if (host.evidence["units"].get("docker", {}).get("uptime") or STARTING_SECONDS) >= STARTING_SECONDS:
         seen, cause = "the Engine knows a service, but has not added it", "it missed a message of another node"
         yield _case(host, network, "F49", seen, "it has each service on the network", RESTART, cause=cause)
 
 
-def _has_sandbox(host: Host) -> bool:
+def _has_sandbox(host: HostState) -> bool:
     """Whether the ingress sandbox exists and is connected to docker_gwbridge and to the ingress network."""
     sandbox = host.namespaces.get("ingress_sbox")
     return sandbox is not None and sum(bool(link["addresses"]) for link in sandbox["links"].values()) > 1
 
 
-def _case(host: Host, network: str, identity: str, seen: str, expected: str, found: Repair | None, **texts: str) -> Case:
+def _case(host: HostState, network: str, identity: str, seen: str, expected: str, found: Repair | None, **texts: str) -> Case:
     finding = Finding(
         id=identity,
         host=host.name,
@@ -123,7 +123,7 @@ def _case(host: Host, network: str, identity: str, seen: str, expected: str, fou
     return Case(finding, BALANCER, frozenset((host.name,)), frozenset((network,)), frozenset((BALANCER, PATH, SIZE, PORT)))
 
 
-def _without_sandbox(host: Host) -> Case:
+def _without_sandbox(host: HostState) -> Case:
     finding = Finding(
         id="F54",
         host=host.name,
@@ -138,7 +138,7 @@ def _without_sandbox(host: Host) -> Case:
     return Case(finding, BALANCER, frozenset((host.name,)), causes=frozenset((BALANCER, PATH, SIZE, PORT, INTERFACE)))
 
 
-def _parameters(host: Host, network: str, namespace: str, state: Document) -> Iterator[Case]:
+def _parameters(host: HostState, network: str, namespace: str, state: Document) -> Iterator[Case]:
     found: Mapping[str, str] = state.get("parameters") or {}
     for name, (value, identity, impact) in PARAMETERS.items():
         # Docker sets the parameters of IPVS together with the first service in the namespace
@@ -159,14 +159,14 @@ def _parameters(host: Host, network: str, namespace: str, state: Document) -> It
             )
 
 
-def _denied(host: Host, network: str, namespace: str, state: Document) -> Iterator[Case]:
+def _denied(host: HostState, network: str, namespace: str, state: Document) -> Iterator[Case]:
     """Rules that drop packets. Docker creates none in this namespace."""
     for rule in state.get("denied") or ():
         change = rule_removal(rule, namespace)
         yield _case(host, network, "F63", f"a rule in {namespace} drops packets: {rule}", "no such rule", change, cause="it was added")
 
 
-def _interfaces(host: Host, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
+def _interfaces(host: HostState, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
     """Interfaces that are missing or down, or that have lost the address of the load balancer or its route."""
     for name, link in state["links"].items():
         if not link["up"]:
@@ -190,7 +190,7 @@ def _interfaces(host: Host, network: str, settings: Document, namespace: str, st
             yield _case(host, network, "F49", f"its address {address} is missing in {namespace}", "it has it", change)
 
 
-def _connection(host: Host, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
+def _connection(host: HostState, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
     """The connection of the ingress sandbox to docker_gwbridge on the host."""
     impact = "ports that services publish do not answer on this node"
     gateway = next((each for each in addresses_of(host.links.get(GWBRIDGE, {})) if ":" not in each), "")
@@ -215,7 +215,7 @@ def _connection(host: Host, network: str, settings: Document, namespace: str, st
         yield _case(host, network, "F105", seen, "it is up and in docker_gwbridge", change, impact=impact)
 
 
-def _services(host: Host, network: str, settings: Document, namespace: str, state: Document, running: Running) -> Iterator[Case]:
+def _services(host: HostState, network: str, settings: Document, namespace: str, state: Document, running: Running) -> Iterator[Case]:
     """Compare the kernel with the services that the Engine of this host knows."""
     deviations = [each for name, service in settings["services"].items() for each in _service(name, service, settings, state, running)]
     if state.get("marks") is not None and any(service["vip"] and service["tasks"] for service in settings["services"].values()):

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import ip_interface
 
-from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, Document, Host, addresses_of
+from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, Document, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .cases import INTERFACE, PATH, PORT, SIZE, TASKS, Case
 from .checks_overlay import short_name
@@ -48,14 +48,14 @@ def check_containers(cluster: Cluster) -> Iterator[Case]:
             yield from _way_out(host, container, namespace, state, sorted(address for address in gateway if ":" not in address))
 
 
-def _disconnected(host: Host, container: Document, networks: Iterable[str]) -> Iterator[Case]:
+def _disconnected(host: HostState, container: Document, networks: Iterable[str]) -> Iterator[Case]:
     """Networks of a task from which its container was disconnected (`docker network disconnect --force`)."""
     for network in sorted(set(networks) - set(container["networks"])):
         impact = f"the container does not work on network {network}"
         yield _case(host, container, "F107", f"it is not connected to network {network}", "it is connected", impact, None)
 
 
-def _local(host: Host, container: Document, namespace: str, state: Document) -> Iterator[Case]:
+def _local(host: HostState, container: Document, namespace: str, state: Document) -> Iterator[Case]:
     """The loopback interface, and neighbors with a fixed MAC address, which Docker does not create."""
     if state.get("loopback") is False:
         impact = "the container does not resolve names, and its programs do not reach each other"
@@ -73,7 +73,7 @@ def link_to(state: Document, address: str) -> str:
     return next((name for subnet, name in subnets.items() if overlap(f"{address}/32", subnet)), "")
 
 
-def _way_out(host: Host, container: Document, namespace: str, state: Document, gateway: Sequence[str]) -> Iterator[Case]:
+def _way_out(host: HostState, container: Document, namespace: str, state: Document, gateway: Sequence[str]) -> Iterator[Case]:
     """The connection of a container to docker_gwbridge: its interfaces on both sides, and its default route."""
     subnets = host.networks.get(GWBRIDGE, {"subnets": ()})["subnets"]
     name = next((link_to(state, address) for address in gateway if any(overlap(f"{address}/32", each) for each in subnets)), "")
@@ -100,7 +100,7 @@ def _addresses_v4(state: Document) -> list[str]:
     return [own for link in state["links"].values() for own in link["addresses"] if ":" not in own]
 
 
-def _connection(host: Host, container: Document, leg: Document) -> Iterator[Case]:
+def _connection(host: HostState, container: Document, leg: Document) -> Iterator[Case]:
     """The other end of this interface, on the host."""
     bridge = host.links.get(GWBRIDGE)
     name = next((name for name, link in host.links.items() if link["kind"] == "veth" and link["index"] == leg["peer"]), "")
@@ -115,7 +115,7 @@ def _connection(host: Host, container: Document, leg: Document) -> Iterator[Case
         yield _case(host, container, "F105", f"its interface {name} on the host is down", "it is up", impact, link_up(name))
 
 
-def _other_addresses(cluster: Cluster, host: Host, container: Document, namespace: str, state: Document) -> Iterator[Case]:
+def _other_addresses(cluster: Cluster, host: HostState, container: Document, namespace: str, state: Document) -> Iterator[Case]:
     """Addresses that belong to another container on a network."""
     own = set(container["networks"].values())
     for network in container["networks"]:
@@ -131,7 +131,7 @@ def _other_addresses(cluster: Cluster, host: Host, container: Document, namespac
                 yield _case(host, container, "F23", seen, "each address belongs to one container", impact, change)
 
 
-def _case(host: Host, container: Document, identity: str, seen: str, expected: str, impact: str, change: Repair | None) -> Case:
+def _case(host: HostState, container: Document, identity: str, seen: str, expected: str, impact: str, change: Repair | None) -> Case:
     replace = f"Replace the container: `docker rm --force {container['id']}`. The swarm starts a new task"
     finding = Finding(
         id=identity,
@@ -147,7 +147,7 @@ def _case(host: Host, container: Document, identity: str, seen: str, expected: s
     return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PATH, SIZE, PORT)))
 
 
-def _paused(host: Host, container: Document) -> Case:
+def _paused(host: HostState, container: Document) -> Case:
     impact = "its service sends a part of the requests to a container that does not answer"
     if container["state"] == "suspended":
         return _case(host, container, "F109", "its programs are stopped (SIGSTOP)", "they run", impact, None)
@@ -155,7 +155,7 @@ def _paused(host: Host, container: Document) -> Case:
     return _case(host, container, "F109", "it is paused", "it runs", impact, change)
 
 
-def _addresses(host: Host, container: Document, namespace: str, state: Document) -> Iterator[Case]:
+def _addresses(host: HostState, container: Document, namespace: str, state: Document) -> Iterator[Case]:
     """The interface of the container on each overlay network."""
     for network, address in container["networks"].items():
         settings = host.networks.get(network)
@@ -190,7 +190,7 @@ def missing_routes(state: Document, name: str) -> list[str]:
     return [subnet for subnet in subnets if not subnet.endswith("/32") and subnet not in state["routes"]]
 
 
-def _rules(host: Host, container: Document, namespace: str, state: Document, published: dict[tuple[str, str], int]) -> Iterator[Case]:
+def _rules(host: HostState, container: Document, namespace: str, state: Document, published: dict[tuple[str, str], int]) -> Iterator[Case]:
     """Rules that drop packets, the DNS server of the container, and the target of each port that the routing mesh publishes."""
     for rule in state.get("denied") or ():
         seen, impact = f"a rule in its namespace drops packets: {rule}", "clients do not reach the container"

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Host
+from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
+from .._preflight.checks import engine_version
 from .cases import PATH, SIZE, TUNNEL, Case
 from .model import Finding, Repair
 from .repairs import RESTART, RESTART_FIX, repair, text
@@ -20,7 +21,7 @@ def check_tunnels(cluster: Cluster) -> Iterator[Case]:
     The SPI is a hash of the addresses and the key (moby, libnetwork/drivers/overlay/encryption.go), so no key is needed for this. During a
     rotation, each node accepts the previous, the current and the next key.
     """
-    unanswered: list[tuple[Host, Host, frozenset[str], int]] = []
+    unanswered: list[tuple[HostState, HostState, frozenset[str], int]] = []
     for host in cluster.active:
         ipsec = host.kernel.get("ipsec")
         partners = _partners(cluster, host)
@@ -39,9 +40,9 @@ def check_tunnels(cluster: Cluster) -> Iterator[Case]:
             yield _not_accepted(host, other, names, bool(accepted))
 
 
-def _partners(cluster: Cluster, host: Host) -> dict[Host, frozenset[str]]:
+def _partners(cluster: Cluster, host: HostState) -> dict[HostState, frozenset[str]]:
     """The other hosts with endpoints on the same encrypted networks, and the names of these networks."""
-    found: dict[Host, frozenset[str]] = {}
+    found: dict[HostState, frozenset[str]] = {}
     settled = host.now - SETTLED_SECONDS
     for name, network in host.overlay_networks:
         since = cluster.overlays[network["id"]].since if network["encrypted"] else {}
@@ -53,12 +54,15 @@ def _partners(cluster: Cluster, host: Host) -> dict[Host, frozenset[str]]:
     return found
 
 
-def _replace_containers(host: Host, networks: Iterable[str]) -> Repair:
+def _replace_containers(host: HostState, networks: Iterable[str]) -> Repair:
     """Remove one container on each of the networks. The swarm starts a new one.
 
     When a container joins an encrypted network, dockerd writes the IPsec states and policies for all other nodes on the network (moby,
-    libnetwork/drivers/overlay/encryption.go: checkEncryption; tested with Engine 26.1).
+    libnetwork/drivers/overlay/joinleave.go). Engine 29, and 25.0 from 25.0.13, only write them when they learn of a remote container.
     """
+    version = engine_version(str(host.engine.get("version") or ""))
+    if version >= (29,) or (25, 0, 13) <= version < (26,):
+        return RESTART
     # Only tasks of global services ("agent.NODE.TASK") start again on the same node. Others could lose their local volumes.
     containers = [each for each in host.evidence["containers"] if each["task"] and not each["name"].split(".")[1].isdigit()]
     chosen = [next((each["id"] for each in containers if network in each["networks"]), "") for network in sorted(networks)]
@@ -66,7 +70,7 @@ def _replace_containers(host: Host, networks: Iterable[str]) -> Repair:
     return found or RESTART
 
 
-def _missing(host: Host, missing: dict[Host, frozenset[str]], everything: bool) -> Case:
+def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everything: bool) -> Case:
     names = frozenset(name for networks in missing.values() for name in networks)
     others = sorted(other.name for other in missing)
     change = _replace_containers(host, names)
@@ -85,7 +89,7 @@ def _missing(host: Host, missing: dict[Host, frozenset[str]], everything: bool) 
     return Case(finding, TUNNEL, frozenset((host.name,)), names, frozenset((PATH, SIZE, TUNNEL)), scopes)
 
 
-def _not_accepted(host: Host, other: Host, names: frozenset[str], has_states: bool) -> Case:
+def _not_accepted(host: HostState, other: HostState, names: frozenset[str], has_states: bool) -> Case:
     versions = {each.engine.get("version") for each in (host, other)}
     change = _replace_containers(other, names)
     finding = Finding(

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from ...module_utils._evidence.cluster import GWBRIDGE, Cluster, Host, addresses_of
+from ...module_utils._evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .cases import BALANCER, INTERFACE, PORT, SIZE, TASKS, Case
 from .model import Finding, Repair
@@ -21,7 +21,7 @@ DEFAULT_ROUTES = ("0.0.0.0/0", "::/0", "0.0.0.0/1", "128.0.0.0/1")
 RECREATE = "Set `swarm_gwbridge` with another subnet or MTU, and run the playbook site with `--tags host -e host_gwbridge_replace=drained`"
 
 
-def _case(host: Host, identity: str, seen: str, expected: str, cause: str, impact: str, change: Repair | None, fix: str = "") -> Case:
+def _case(host: HostState, identity: str, seen: str, expected: str, cause: str, impact: str, change: Repair | None, fix: str = "") -> Case:
     finding = Finding(identity, host.name, GWBRIDGE, seen, expected, cause, impact, text(change, fix), change)
     return Case(
         finding, SIZE if identity == "F08" else INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS))
@@ -48,7 +48,7 @@ def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
         yield from _surroundings(host, link["mtu"], settings["subnets"] if settings else ())
 
 
-def _routes(host: Host, subnets: Sequence[str], impact: str) -> Iterator[Case]:
+def _routes(host: HostState, subnets: Sequence[str], impact: str) -> Iterator[Case]:
     """The route of the host to its containers."""
     listed = host.kernel["routes"]
     for subnet in (each for each in subnets if ":" not in each and each not in listed):
@@ -56,7 +56,7 @@ def _routes(host: Host, subnets: Sequence[str], impact: str) -> Iterator[Case]:
         yield _case(host, "F21", f"the host has no route to its subnet {subnet}", "a route", "it was deleted", impact, change)
 
 
-def _surroundings(host: Host, mtu: int, subnets: Sequence[str]) -> Iterator[Case]:
+def _surroundings(host: HostState, mtu: int, subnets: Sequence[str]) -> Iterator[Case]:
     """The interface and the routes to other networks."""
     routes = (host.evidence.get("addresses") or {}).get("routes") or ()
     uplink = next((route["interface"] for route in routes if route["subnet"] in DEFAULT_ROUTES), "")

@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from ...module_utils._evidence.cluster import GWBRIDGE, Cluster, Document, Host, addresses_of
+from ...module_utils._evidence.cluster import GWBRIDGE, Cluster, Document, HostState, addresses_of
 from .cases import BALANCER, CONNECT, ESP, GOSSIP, NODE, PATH, PORT, RULES, SIZE, TASKS, TUNNEL, UNDERLAY, Case
 from .model import Finding, Repair
 from .repairs import RESTART, RESTART_FIX, encryption_rules, parameter, repair, text
@@ -24,7 +24,7 @@ PORT_IDS: Mapping[str, str] = {"esp": "F04", "7946/udp": "F03"}
 
 
 def _case(
-    host: Host,
+    host: HostState,
     identity: str,
     subject: str,
     seen: str,
@@ -55,13 +55,15 @@ def check_parameters(cluster: Cluster) -> Iterator[Case]:
         yield from _tables(host, found)
 
 
-def _parameter(host: Host, found: Mapping[str, str], key: str, identity: str, impact: str, causes: Iterable[str] = ()) -> Iterator[Case]:
+def _parameter(
+    host: HostState, found: Mapping[str, str], key: str, identity: str, impact: str, causes: Iterable[str] = ()
+) -> Iterator[Case]:
     if found.get(key) == "0":
         cause = "a program or a file in /etc/sysctl.d changed it after Docker started"
         yield _case(host, identity, key.replace("/", "."), "0", "1", cause, impact, parameter(key, "1", "0"), causes=causes)
 
 
-def _tables(host: Host, found: Mapping[str, str]) -> Iterator[Case]:
+def _tables(host: HostState, found: Mapping[str, str]) -> Iterator[Case]:
     """The tables of the kernel for connections and neighbors."""
     count, limit = (int(found.get(f"net/netfilter/nf_conntrack_{name}") or 0) for name in ("count", "max"))
     if limit and count >= FULL * limit:
@@ -106,7 +108,7 @@ def _is_encrypted(port: str) -> bool:
     return port == "esp" or "decryption" in port
 
 
-def arrives(cluster: Cluster, host: Host, peer: str, denied: Document) -> bool:
+def arrives(cluster: Cluster, host: HostState, peer: str, denied: Document) -> bool:
     """Whether the traffic that a rule should deny arrives."""
     port, other = denied["port"], cluster.by_address[peer]
     if denied["partial"] or denied.get("uncertain"):
@@ -122,7 +124,7 @@ def arrives(cluster: Cluster, host: Host, peer: str, denied: Document) -> bool:
     )
 
 
-def _denied(cluster: Cluster, host: Host, rule: str, partial: bool, entries: Sequence[Document]) -> Case:
+def _denied(cluster: Cluster, host: HostState, rule: str, partial: bool, entries: Sequence[Document]) -> Case:
     ports = list(dict.fromkeys(entry["port"] for entry in entries))
     peers = sorted({cluster.by_address[peer].name for entry in entries for peer in entry["peers"]})
     identity = PORT_IDS.get(ports[0], "F01") if len(ports) == 1 else "F63" if "policy" in rule else "F01"
@@ -130,7 +132,7 @@ def _denied(cluster: Cluster, host: Host, rule: str, partial: bool, entries: Seq
     if partial:
         identity = "F108"
     direction = "from" if entries[0]["direction"] == "in" else "to"
-    action = "redirects" if "-t nat" in rule else "drops"
+    action = "redirects" if any(word in rule for word in ("-t nat", " dnat ", " redirect ")) else "drops"
     removal = shlex.join(_removal(rule))
     fix = "Run the playbook site with `--tags firewall`, which opens the ports for the nodes"
     if removal:
@@ -234,18 +236,20 @@ def _is_foreign(published: Document) -> bool:
     return bool(published["to"] and published.get("rule") and "-A DOCKER" not in published["rule"])
 
 
-def _host_mode(host: Host, rules: list[tuple[str, str]]) -> Iterator[str]:
-    """Ports of containers on this host that no rule forwards. Adds those that another rule forwards to `rules`."""
+def _host_mode(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:
+    """Ports of containers on this host that no rule forwards. Adds those that another rule forwards or drops to `rules`."""
     for container in host.evidence["containers"]:
         for port in container["ports"]:
             found = host.firewall["published"].get(port) or {"to": "unknown"}
             if _is_foreign(found):
                 rules.append((f"port {port}", found["rule"]))
+            elif found.get("denied") and container["task"]:
+                rules.append((f"port {port}", found["denied"]))
             elif found["to"] == "":
                 yield f"{port} of {container['name'].partition('.')[0]}"
 
 
-def _egress(host: Host, rules: list[tuple[str, str]]) -> Iterator[str]:
+def _egress(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:
     found = host.firewall.get("egress") or {}
     if found and not found["translated"] and host.networks.get(GWBRIDGE, {}).get("masquerade"):
         yield "the one that translates the addresses of containers (MASQUERADE)"
@@ -253,7 +257,7 @@ def _egress(host: Host, rules: list[tuple[str, str]]) -> Iterator[str]:
         rules.append(("connections of containers to other networks", found["denied"]))
 
 
-def _encryption(host: Host) -> Iterator[str]:
+def _encryption(host: HostState) -> Iterator[str]:
     for vni, found in (host.firewall.get("encryption") or {}).items():
         network = next((name for name, each in host.networks.items() if int(vni) in each["vnis"]), vni)
         if not found["marked"]:
@@ -262,7 +266,7 @@ def _encryption(host: Host) -> Iterator[str]:
             yield f"the one that drops unencrypted packets of network {network}"
 
 
-def _missing_rules(host: Host, missing: Sequence[str], data_path_port: int) -> Case:
+def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int) -> Case:
     encryption = all("IPsec" in each or "unencrypted" in each for each in missing)
     states: Mapping[str, Document] = host.firewall.get("encryption") or {}
     unmarked, unguarded = ([int(vni) for vni, found in states.items() if not found[rule]] for rule in ("marked", "guarded"))
@@ -288,7 +292,7 @@ def _missing_rules(host: Host, missing: Sequence[str], data_path_port: int) -> C
     return Case(finding, RULES, frozenset((host.name,)), causes=frozenset((PORT, PATH, SIZE, TUNNEL, RULES)))
 
 
-def _blocking(host: Host, rules: Sequence[tuple[str, str]]) -> Iterator[Case]:
+def _blocking(host: HostState, rules: Sequence[tuple[str, str]]) -> Iterator[Case]:
     """Rules that other programs added, and that deny the traffic of published ports or containers."""
     by_rule: dict[str, list[str]] = {}
     for port, rule in rules:

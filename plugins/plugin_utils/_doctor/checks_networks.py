@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Document, Host
+from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Document, HostState
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._networks.address_plan import collect_host_addresses
 from ...module_utils._networks.model import container_mtu, underlay_mtu
@@ -160,7 +160,7 @@ def check_mtu(cluster: Cluster) -> Iterator[Case]:
         yield _larger_network(cluster, name, usual, needed[name])
 
 
-def _smaller_card(host: Host, mtu: int, usual: int, needed: int) -> Case:
+def _smaller_card(host: HostState, mtu: int, usual: int, needed: int) -> Case:
     finding = Finding(
         id="F07",
         host=host.name,

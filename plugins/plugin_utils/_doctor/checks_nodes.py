@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from ...module_utils._evidence.cluster import Cluster, Host
+from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._membership import problems
 from ...module_utils._membership.addresses import host_part
 from .._hosts import states as compare_hosts
@@ -31,7 +31,7 @@ START_FAILURES: Mapping[str, tuple[str, str, str]] = {
         "Set `live-restore: false` in engine_daemon",
     ),
     "configuration": ("F102", "/etc/docker/daemon.json is not valid", "Correct the file. `dockerd --validate` shows the error"),
-    "no_space": ("F104", "the disk is full", "Free space in /var/lib/docker, then run `systemctl start docker`"),
+    "no_space": ("F104", "the disk is full", "Free space in /var/lib/docker and /var/lib/containerd, then start Docker"),
     "containerd": ("F103", "containerd does not answer", "Run `systemctl restart containerd docker`"),
     "address_in_use": ("F102", "another program uses an address of dockerd", "Read `journalctl -u docker`, and stop the other program"),
 }
@@ -79,14 +79,15 @@ def check_engines(cluster: Cluster) -> Iterator[Case]:
             yield from _unit(host)
             yield from _settings(host)
             yield from _restart_needed(host)
-        yield from _disk(host)
+        for disk in host.evidence.get("disks") or ():
+            yield from _disk(host, disk)
 
 
-def _everything(host: Host, finding: Finding) -> Case:
+def _everything(host: HostState, finding: Finding) -> Case:
     return Case(finding, NODE, frozenset((host.name,)), causes=EVERYTHING)
 
 
-def _lost_host(host: Host) -> Case:
+def _lost_host(host: HostState) -> Case:
     finding = Finding(
         id="F101",
         host=host.name,
@@ -100,7 +101,7 @@ def _lost_host(host: Host) -> Case:
     return _everything(host, finding)
 
 
-def _engine(host: Host) -> Case:
+def _engine(host: HostState) -> Case:
     """The Engine does not answer. Its journal often shows why it does not start."""
     unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
     identity, seen, cause = "F102", "the Engine does not answer", str(host.engine["error"])
@@ -122,7 +123,7 @@ def _engine(host: Host) -> Case:
     return _everything(host, Finding(identity, host.name, "Docker Engine", seen, "the Engine runs", cause, LOST, fix, own_repair))
 
 
-def _start_failure(host: Host) -> tuple[str, str, str] | None:
+def _start_failure(host: HostState) -> tuple[str, str, str] | None:
     journal: Mapping[str, Any] = host.evidence.get("journal") or {}
     # an older message belongs to an earlier start
     began = float((journal.get("start_failed") or {"last": 0.0})["last"]) - START_SECONDS
@@ -131,7 +132,7 @@ def _start_failure(host: Host) -> tuple[str, str, str] | None:
     return START_FAILURES[latest] if latest else None
 
 
-def _containerd(host: Host) -> Iterator[Case]:
+def _containerd(host: HostState) -> Iterator[Case]:
     unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("containerd") or {}
     if not unit or (unit["active"] == "active" and not unit["stopped"]):
         return
@@ -144,7 +145,7 @@ def _containerd(host: Host) -> Iterator[Case]:
     yield Case(finding, NODE, frozenset((host.name,)), causes=EVERYTHING)
 
 
-def _unit(host: Host) -> Iterator[Case]:
+def _unit(host: HostState) -> Iterator[Case]:
     """An Engine that works now, but ends again and again, or does not start at boot."""
     unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
     if unit and unit["restarts"] >= MANY_RESTARTS and (unit["uptime"] or 0.0) < STABLE_SECONDS:
@@ -162,7 +163,7 @@ def _unit(host: Host) -> Iterator[Case]:
     )
 
 
-def _settings(host: Host) -> Iterator[Case]:
+def _settings(host: HostState) -> Iterator[Case]:
     """Settings with which dockerd does not start again."""
     settings: Mapping[str, Any] = host.evidence.get("settings") or {}
     if not settings or not host.active:
@@ -178,7 +179,7 @@ def _settings(host: Host) -> Iterator[Case]:
     yield Case(finding, NODE, frozenset((host.name,)))
 
 
-def _restart_needed(host: Host) -> Iterator[Case]:
+def _restart_needed(host: HostState) -> Iterator[Case]:
     """A worker on which Docker cannot create networks of the swarm."""
     if not host.membership.get("restart_needed"):
         return
@@ -196,10 +197,7 @@ def _restart_needed(host: Host) -> Iterator[Case]:
     yield Case(finding, NODE, frozenset((host.name,)), causes=frozenset((TASKS,)))
 
 
-def _disk(host: Host) -> Iterator[Case]:
-    disk: Mapping[str, Any] = host.evidence.get("disk") or {}
-    if not disk:
-        return
+def _disk(host: HostState, disk: Mapping[str, Any]) -> Iterator[Case]:
     space, files = disk["free_space"], disk["free_files"]
     if not disk["read_only"] and min(space, files) >= FULL_PERCENT:
         return
@@ -239,7 +237,7 @@ def check_quorum(cluster: Cluster) -> Iterator[Case]:
         yield Case(finding, NODE)
 
 
-def _was_manager(host: Host) -> bool:
+def _was_manager(host: HostState) -> bool:
     """Whether a host whose Engine is stopped is a manager, from the certificate of its node."""
     certificate = (host.evidence.get("host") or {}).get("certificate") or {}
     return certificate.get("role") == "manager"
@@ -281,7 +279,11 @@ def check_isolation(cluster: Cluster) -> Iterator[Case]:
 
 def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]:
     """The problems that the comparison of hosts finds before each change of the swarm, too: only `isolated` managers, or all others."""
-    members = [_member(host, cluster) for host in cluster.hosts if host.evidence.get("host") and not host.engine.get("error")]
+    members = [
+        compare_hosts.read_host({"name": host.name, "info": host.evidence, "manager": host.membership.get("role") == "manager"})
+        for host in cluster.hosts
+        if host.evidence.get("host") and not host.engine.get("error")
+    ]
     known = {node["id"] for node in cluster.nodes}
     # managers refuse the connection of a removed node, which then looks like one that joins
     rejected = {each.name: each for each in members if known and each.membership.node_id and each.membership.node_id not in known}
@@ -305,11 +307,6 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
         )
         causes = frozenset((ESP,)) if found.state in HOST_ONLY else EVERYTHING
         yield Case(finding, NODE, frozenset(names), causes=causes, scopes=tuple(frozenset((name,)) for name in names))
-
-
-def _member(host: Host, cluster: Cluster) -> compare_hosts.Host:
-    manager = host.membership.get("role") == "manager"
-    return compare_hosts.read_host({"name": host.name, "info": host.evidence, "manager": manager})
 
 
 def check_nodes(cluster: Cluster) -> Iterator[Case]:

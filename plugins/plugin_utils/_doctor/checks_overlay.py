@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from ...module_utils._evidence.cluster import Cluster, Document, Endpoint, Host
+from ...module_utils._evidence.cluster import Cluster, Document, Endpoint, HostState
 from ...module_utils._membership.addresses import overlap
 from .cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
 from .model import Finding
@@ -80,11 +80,11 @@ def _needed_vnis(network: Document) -> set[int]:
     }
 
 
-def _network_case(host: Host, network: str, finding: Finding, *causes: str) -> Case:
+def _network_case(host: HostState, network: str, finding: Finding, *causes: str) -> Case:
     return Case(finding, INTERFACE, frozenset((host.name,)), frozenset((network,)), frozenset((*causes, PATH, SIZE)))
 
 
-def _missing(host: Host, network: str, seen: str) -> Case:
+def _missing(host: HostState, network: str, seen: str) -> Case:
     finding = Finding(
         id="F105",
         host=host.name,
@@ -99,7 +99,7 @@ def _missing(host: Host, network: str, seen: str) -> Case:
     return _network_case(host, network, finding, FORWARDING, INTERFACE, BALANCER)
 
 
-def _states(host: Host, network: str, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
+def _states(host: HostState, network: str, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
     """Interfaces that are down or blocked, or not a port of the bridge."""
     # dockerd creates a bridge for each subnet
     bridges = {link["index"] for link in links.values() if link["kind"] == "bridge"}
@@ -128,7 +128,7 @@ def _states(host: Host, network: str, namespace: str, links: Mapping[str, Any]) 
         yield _network_case(host, network, finding, *((FORWARDING,) if down else ()))
 
 
-def _denied(host: Host, network: str, namespace: str, state: Document) -> Iterator[Case]:
+def _denied(host: HostState, network: str, namespace: str, state: Document) -> Iterator[Case]:
     """Rules that drop packets in the namespace of the network. Docker creates none there."""
     for rule in state.get("denied") or ():
         found = rule_removal(rule, namespace)
@@ -152,7 +152,7 @@ def _link_impact(network: str, link: Document) -> str:
     return f"containers on this host reach no other node over network {network}"
 
 
-def _sizes(host: Host, network: str, settings: Document, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
+def _sizes(host: HostState, network: str, settings: Document, namespace: str, links: Mapping[str, Any]) -> Iterator[Case]:
     for name, link in links.items():
         if settings["mtu"] and link["mtu"] < settings["mtu"]:
             found = link_mtu(name, settings["mtu"], link["mtu"], namespace)
@@ -186,7 +186,7 @@ def check_forwarding(cluster: Cluster) -> Iterator[Case]:
                 yield _forwarding(host, name, namespace, state, other, vteps[other], endpoints)
 
 
-def _forwarding(host: Host, network: str, namespace: str, state: Document, other: str, vtep: str, endpoints: list[Endpoint]) -> Case:
+def _forwarding(host: HostState, network: str, namespace: str, state: Document, other: str, vtep: str, endpoints: list[Endpoint]) -> Case:
     vxlan = next((name for name, link in state["links"].items() if link["kind"] == "vxlan"), VXLAN)
     commands = []
     for each in endpoints:

@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Host
+from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from ...module_utils._evidence.journal import RECENT
 from .cases import CONNECT, ESP, GOSSIP, PATH, SIZE, UNDERLAY, Case
 from .model import Finding
@@ -27,7 +27,7 @@ NO_ROUTE = "No route to host"
 """The error of the kernel if a host in the same subnet does not answer ARP requests."""
 
 
-def _symptom(host: Host, other: Host, kind: str, subject: str, seen: str, networks: Iterable[str] = ()) -> Case:
+def _symptom(host: HostState, other: HostState, kind: str, subject: str, seen: str, networks: Iterable[str] = ()) -> Case:
     finding = Finding("", host.name, subject, seen, "", "", "", "")
     return Case(finding, kind, frozenset((host.name, other.name)), frozenset(networks))
 
@@ -85,7 +85,7 @@ def check_esp(cluster: Cluster) -> Iterator[Case]:
                 yield _symptom(host, other, ESP, "ESP", f"its ESP packets do not reach {other.name}", cluster.encrypted)
 
 
-def _tracks_connections(host: Host) -> bool:
+def _tracks_connections(host: HostState) -> bool:
     """Whether the kernel records ESP packets. It tracks connections only while a rule needs them, such as Docker's MASQUERADE."""
     seen, egress = (host.evidence.get("esp") or {}).get("seen") or {}, host.firewall.get("egress") or {}
     return bool(egress.get("translated", True)) or any(seconds < ESP_SECONDS for seconds in seen.values())
@@ -115,7 +115,7 @@ def check_gossip(cluster: Cluster) -> Iterator[Case]:
         yield from _failed_probes(cluster, host)
 
 
-def _failed_probes(cluster: Cluster, host: Host) -> Iterator[Case]:
+def _failed_probes(cluster: Cluster, host: HostState) -> Iterator[Case]:
     """Nodes that answer only over TCP, from the journal of dockerd. A busy node misses a single probe now and then."""
     recent: Sequence[Any] = ((host.evidence.get("journal") or {}).get("gossip_udp") or {}).get("recent") or ()
     if len(recent) < RECENT or host.evidence["clock"] - recent[0][0] > PROBE_SECONDS:
@@ -127,7 +127,7 @@ def _failed_probes(cluster: Cluster, host: Host) -> Iterator[Case]:
             yield _symptom(host, other, GOSSIP, GOSSIP_UDP, f"{other.name} answers the probes of dockerd over TCP, but not over UDP")
 
 
-def _unknown_tasks(host: Host, name: str, services: Sequence[str], count: int) -> Case:
+def _unknown_tasks(host: HostState, name: str, services: Sequence[str], count: int) -> Case:
     """Tasks that the managers list as running, but that the Engine of this host does not know."""
     finding = Finding(
         id="F46",

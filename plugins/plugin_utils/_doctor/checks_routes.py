@@ -11,7 +11,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, Host, addresses_of
+from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .cases import BALANCER, NETWORK, TUNNEL, UNDERLAY, Case
 from .model import Finding, Repair
@@ -25,7 +25,7 @@ STRICT, LOOSE = "1", "2"
 
 
 def _case(
-    host: Host, other: Host, identity: str, seen: str, expected: str, cause: str, fix: str, change: Repair | None, minor: bool
+    host: HostState, other: HostState, identity: str, seen: str, expected: str, cause: str, fix: str, change: Repair | None, minor: bool
 ) -> Case:
     finding = Finding(
         id=identity,
@@ -53,7 +53,7 @@ def check_host_interfaces(cluster: Cluster) -> Iterator[Case]:
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {NETWORK})
 
 
-def _interface_is_up(host: Host) -> bool:
+def _interface_is_up(host: HostState) -> bool:
     return not host.interface or bool(host.links[host.interface]["up"])
 
 
@@ -82,7 +82,7 @@ def check_duplicate_addresses(cluster: Cluster) -> Iterator[Case]:
 
 def check_duplicate_macs(cluster: Cluster) -> Iterator[Case]:
     """Hosts of the same subnet with the same MAC address."""
-    known: dict[tuple[str, str], Host] = {}
+    known: dict[tuple[str, str], HostState] = {}
     for host in cluster.active:
         mac, subnet = str((host.links.get(host.interface) or {"mac": ""})["mac"]), _subnet(host, host.vtep)
         other = known.setdefault((subnet, mac), host)
@@ -141,7 +141,7 @@ def check_default_routes(cluster: Cluster) -> Iterator[Case]:
         yield Case(finding, NETWORK, frozenset((host.name,)))
 
 
-def _other_gateways(hosts: Sequence[Host], subnets: Mapping[str, str]) -> Iterator[Case]:
+def _other_gateways(hosts: Sequence[HostState], subnets: Mapping[str, str]) -> Iterator[Case]:
     """Hosts whose default route leads to another gateway than that of all other hosts in their subnet."""
     gateways = {host.name: host.kernel["routes"].get(DEFAULT_ROUTE, "") for host in hosts}
     used: dict[str, Counter[str]] = {}
@@ -202,7 +202,7 @@ def _other_route(own: str, routes: Sequence[str], address: str) -> str:
     return "" if best == own else best
 
 
-def _neighbor(host: Host, other: Host, address: str) -> Iterator[Case]:
+def _neighbor(host: HostState, other: HostState, address: str) -> Iterator[Case]:
     """The MAC address that the host uses for another one. Behind a router, it is the one of the router."""
     used = (host.kernel.get("neighbors") or {}).get(address)
     own = {link["mac"] for link in other.links.values()}
@@ -240,7 +240,7 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {BALANCER})
 
 
-def _subnet(host: Host, address: str) -> str:
+def _subnet(host: HostState, address: str) -> str:
     """The subnet of an address on an interface of the host."""
     found = (each for link in host.links.values() for each in link["addresses"] if each.startswith(f"{address}/"))
     return next((str(ipaddress.ip_interface(each).network) for each in found), "")

@@ -105,7 +105,7 @@ ERRORS = (
         "the host cannot encrypt the network",
         "Run the playbook site with `--tags host`",
     ),
-    Known(r"no space left on device", "F104", "the disk of the host is full", "Free space in /var/lib/docker"),
+    Known(r"no space left on device", "F104", "the disk of the host is full", "Free space in /var/lib/docker and /var/lib/containerd"),
     Known(
         r"[Nn]o such image|pull access denied|manifest unknown|manifest for|repository does not exist",
         "F111",

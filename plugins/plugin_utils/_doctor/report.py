@@ -6,17 +6,15 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils._evidence.cluster import read_cluster
 from .._preflight.checks import Result
+from ..text_table import Line, text_table, wrapped
 from .model import Finding
 
 WIDTH = 120
-Line = tuple[str, str]
-"""A line and its color ("" for none)."""
 ANY_HOST = ("swarm", "")
 MAX_HOSTS = 3
 
@@ -59,12 +57,8 @@ def _finding(finding: Finding, details: bool) -> list[Line]:
 
 def _wrapped(name: str, text: str) -> list[str]:
     """Commands stay on one line, so that users can copy them."""
-    begin, indent = f"  {name:<9}", " " * 11
     sentence, colon, commands = text.partition("Run on this host: ")
-    if colon:
-        before = textwrap.wrap(f"{sentence}Run on this host:", WIDTH, initial_indent=begin, subsequent_indent=indent)
-        return [*before, *(f"{indent}{command}" for command in commands.split("; "))]
-    return textwrap.wrap(text, WIDTH, initial_indent=begin, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
+    return [*wrapped(sentence + colon, WIDTH, f"  {name:<9}"), *(f"{'':<11}{command}" for command in commands.split("; ") if command)]
 
 
 PREFLIGHT_COLORS = {"ok": "green", "warning": "purple", "ignored": "purple", "error": "red"}
@@ -72,18 +66,13 @@ PREFLIGHT_COLORS = {"ok": "green", "warning": "purple", "ignored": "purple", "er
 
 def render_preflight(results: Sequence[Result]) -> list[Line]:
     """The table of all checks. Each problem has its own lines, with the fix."""
-    width = max(len(result.name) for result in results)
-    lines: list[Line] = [("", ""), (f"{'check':<{width}}  {'result':<7}  details", "")]
+    rows, colors = [("check", "result", "details")], [""]
     for result in results:
-        begin, indent = f"{result.name:<{width}}  {result.state:<7}  ", " " * (width + 11)
-        color = PREFLIGHT_COLORS[result.state]
-        if not result.problems:
-            lines.append((begin + result.passed, color))
-        for number, problem in enumerate(result.problems):
-            text, first = f"{problem.text}. {problem.fix}.", indent if number else begin
-            wrapped = textwrap.wrap(text, WIDTH, initial_indent=first, subsequent_indent=indent, break_on_hyphens=False)
-            lines += [(line, color) for line in wrapped]
-    return [*lines, ("", ""), (preflight_summary(results), "")]
+        first, *others = [f"{problem.text}. {problem.fix}." for problem in result.problems] or [result.passed]
+        rows += [(result.name, result.state, first), *(("", "", text) for text in others)]
+        colors += [PREFLIGHT_COLORS[result.state]] * (1 + len(others))
+    lines = [(line, color) for row, color in zip(text_table(rows, WIDTH), colors) for line in row]
+    return [("", ""), *lines, ("", ""), (preflight_summary(results), "")]
 
 
 def preflight_summary(results: Sequence[Result]) -> str:

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from ...module_utils._core.clocks import clock_skews
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._host.model import FEATURES
 from ...module_utils._membership.addresses import overlap
@@ -156,12 +157,10 @@ def subnet_overlap(preflight: Preflight) -> Iterator[Problem]:
 def clock_skew(preflight: Preflight) -> Iterator[Problem]:
     """Clocks that differ from the one of most hosts."""
     offsets = {name: float(facts["clock_offset"]) for name, facts in preflight.facts.items() if facts["clock_offset"] is not None}
-    usual = sorted(offsets.values())[len(offsets) // 2] if offsets else 0.0
-    for name, offset in offsets.items():
-        if abs(offset - usual) > CLOCK_WARNING:
-            direction = "ahead of" if offset > usual else "behind"
-            text = f"the clock of {name} is {abs(offset - usual):.0f} s {direction} the others"
-            yield Problem(text, "Run `timedatectl set-ntp true` on this host", warning=abs(offset - usual) < CLOCK_ERROR)
+    for name, skew in clock_skews(offsets).items():
+        if abs(skew) > CLOCK_WARNING:
+            text = f"the clock of {name} is {abs(skew):.0f} s {'ahead of' if skew > 0 else 'behind'} the others"
+            yield Problem(text, "Run `timedatectl set-ntp true` on this host", warning=abs(skew) < CLOCK_ERROR)
 
 
 def _kernel(*names: str) -> Callable[[Preflight], Iterator[Problem]]:
@@ -242,9 +241,14 @@ def engine_vulnerable(preflight: Preflight) -> Iterator[Problem]:
             yield Problem(text, f"Upgrade Docker to {_text(each.affected[-1][1])} or newer", warning=True)
 
 
+def engine_version(text: str) -> Version:
+    """The numbers of a version such as 28.5.2+dfsg1. Empty without an Engine."""
+    found = re.match(r"(\d+)\.(\d+)\.(\d+)", text)
+    return tuple(map(int, found.groups())) if found else ()
+
+
 def _versions(preflight: Preflight) -> dict[str, Version]:
-    found = {name: re.match(r"(\d+)\.(\d+)\.(\d+)", facts["engine"]) for name, facts in preflight.facts.items()}
-    return {name: tuple(int(part) for part in match.groups()) for name, match in found.items() if match}
+    return {name: version for name, facts in preflight.facts.items() if (version := engine_version(facts["engine"]))}
 
 
 def _text(version: Version) -> str:
@@ -291,9 +295,10 @@ def managers(preflight: Preflight) -> Iterator[Problem]:
 def disk_space(preflight: Preflight) -> Iterator[Problem]:
     """Hosts without space for images."""
     for name, facts in preflight.facts.items():
-        disk = facts["disk"]
-        if disk and min(disk["free_space"], disk["free_files"]) < FREE_PERCENT:
-            yield Problem(f"{name}: only {disk['free_space']} % of {disk['path']} is free", "Free space for images and logs", warning=True)
+        for disk in facts["disks"]:
+            free = min(disk["free_space"], disk["free_files"])
+            if free < FREE_PERCENT:
+                yield Problem(f"{name}: only {free} % of {disk['path']} is free", "Free space for images and logs", warning=True)
 
 
 Check = Callable[[Preflight], Iterator[Problem]]

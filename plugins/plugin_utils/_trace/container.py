@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ...module_utils._evidence.cluster import Document, Host, addresses_of
+from ...module_utils._evidence.cluster import Document, HostState, addresses_of
 from .._doctor.cases import INTERFACE
 from .._doctor.checks_overlay import BRIDGE
 from .._doctor.repairs import RESTART_FIX
@@ -42,7 +42,7 @@ def _replace(container: Container) -> str:
     return f"Run on {container.host.name}: docker rm --force {container.document['id']}. The swarm starts a new task"
 
 
-def _bridge_port(host: Host, name: str, index: int) -> Steps[None]:
+def _bridge_port(host: HostState, name: str, index: int) -> Steps[None]:
     found = host.network_namespace(host.networks[name])
     if found is None:
         yield ends(host.name, "bridge", f"the namespace of network {name} is missing", INTERFACE, RESTART_FIX, network=name)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from ...module_utils._evidence.cluster import Cluster, Document, Host, addresses_of
+from ...module_utils._evidence.cluster import Cluster, Document, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .._doctor.cases import BALANCER, INTERFACE, TASKS
 from .._doctor.repairs import RESTART_FIX
@@ -58,7 +58,7 @@ def task_at(cluster: Cluster, network: str, address: str) -> Container | None:
     return next((each for each in containers(cluster) if each.document["networks"].get(network) == address), None)
 
 
-def to_task(cluster: Cluster, host: Host, network: str, address: str, origin: str, port: str, published: str = "") -> Steps[None]:
+def to_task(cluster: Cluster, host: HostState, network: str, address: str, origin: str, port: str, published: str = "") -> Steps[None]:
     """From a host to the program in the container with an address."""
     owner = yield from deliver(cluster, host, network, address, origin)
     found = task_at(cluster, network, address)
@@ -101,7 +101,7 @@ def _is_overlay(network: Document) -> bool:
     return bool(network["driver"] == "overlay" and not network["ingress"])
 
 
-def _balance(host: Host, name: str, service: Document, vip: str) -> Steps[list[str]]:
+def _balance(host: HostState, name: str, service: Document, vip: str) -> Steps[list[str]]:
     found = host.balancer(host.networks[name])
     if found and not any(vip in addresses_of(link) for link in found[1]["links"].values()):
         yield ends(host.name, "balancer", f"{found[0]} does not have the VIP {vip}", BALANCER, RESTART_FIX, network=name)

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
 from ...module_utils._core.errors import SwarmError
-from ...module_utils._evidence.cluster import Cluster, Document, Host
+from ...module_utils._evidence.cluster import Cluster, Document, HostState
 from .._doctor.checks_overlay import short_name
 
 CLIENT = "client"
@@ -21,7 +21,7 @@ SHOWN = 8
 class Container:
     """A running container."""
 
-    host: Host
+    host: HostState
     document: Document
 
     @property
@@ -57,7 +57,7 @@ class Source:
     """Where the packet starts: a container, a host, or a client outside of the swarm (without a host). `task` is one that does not run."""
 
     label: str
-    host: Host | None = None
+    host: HostState | None = None
     container: Container | None = None
     task: Document | None = None
 
@@ -74,7 +74,7 @@ class Destination:
     container: Container | None = None
     task: Document | None = None
     address: str = ""
-    hosts: tuple[Host, ...] = field(default=())
+    hosts: tuple[HostState, ...] = field(default=())
     tasks: bool = False
     port: int = 0
     protocol: str = "tcp"
@@ -118,7 +118,7 @@ def find_sources(cluster: Cluster, word: str) -> tuple[Source, ...]:
     raise SwarmError(f"from: {_unknown(cluster, word)}, or `client` for a host outside of the swarm.")
 
 
-def find_host(cluster: Cluster, word: str) -> Host | None:
+def find_host(cluster: Cluster, word: str) -> HostState | None:
     """A host by its name in the inventory, its hostname or its address."""
     return next(
         (host for host in cluster.hosts if word in {host.name, host.address, host.vtep, host.membership.get("hostname")} - {""}), None

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...module_utils._evidence.cluster import Cluster, Document, Host
+from ...module_utils._evidence.cluster import Cluster, Document, HostState
 from .._doctor.cases import TASKS
 from .container import arrive
 from .inside import task_at, to_task
@@ -65,7 +65,7 @@ def _unpublished(cluster: Cluster, source: Source, to: Destination) -> Hop:
     return ends(host, "port", seen, fix=f"Set `publish` for {to.service or 'its service'} in swarm_services, or start from a container")
 
 
-def _paths_through(cluster: Cluster, source: Source, host: Host, port: Document) -> Iterator[Path]:
+def _paths_through(cluster: Cluster, source: Source, host: HostState, port: Document) -> Iterator[Path]:
     start, found = follow(_to_port(source, host, port))
     request = _request(cluster, source, host, port)
     if found is None:
@@ -85,7 +85,7 @@ def _paths_through(cluster: Cluster, source: Source, host: Host, port: Document)
         yield Path(source.label, f"{task_at(cluster, network, address) or address}, through {host.name}", (*start, *hops), request)
 
 
-def _request(cluster: Cluster, source: Source, host: Host, port: Document) -> Request | None:
+def _request(cluster: Cluster, source: Source, host: HostState, port: Document) -> Request | None:
     """The test connections to a published port. Another host of the swarm sends those of a client. None for UDP."""
     sender = source.host or next((each for each in cluster.active if each is not host), None)
     if port["protocol"] != "tcp" or sender is None or not host.address:
@@ -95,7 +95,7 @@ def _request(cluster: Cluster, source: Source, host: Host, port: Document) -> Re
     return Request(sender.name, label, found[0] if found else "", host.address, port["published"], CONNECTIONS, published=True)
 
 
-def _to_port(source: Source, host: Host, port: Document) -> Steps[tuple[str, list[str]]]:
+def _to_port(source: Source, host: HostState, port: Document) -> Steps[tuple[str, list[str]]]:
     """From the source to the published port of a host. Returns the ingress network, and the addresses of the tasks on it."""
     if source.container:
         yield from leave_container(source.container)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from ...module_utils._evidence.cluster import Cluster, Document, Host
+from ...module_utils._evidence.cluster import Cluster, Document, HostState
 from .._doctor.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TUNNEL
 from .._doctor.checks_hosts import arrives
 from .._doctor.checks_overlay import BRIDGE
@@ -24,7 +24,7 @@ def listed(values: Iterable[object]) -> str:
     return ", ".join(words[:SHOWN]) + (f" and {len(words) - SHOWN} more" if len(words) > SHOWN else "")
 
 
-def balance(host: Host, name: str, service: Document, to: str, mark: int | None) -> Steps[list[str]]:
+def balance(host: HostState, name: str, service: Document, to: str, mark: int | None) -> Steps[list[str]]:
     """The load balancer of a network on a host. Returns the backends to which IPVS sends new connections.
 
     `mark` is the firewall mark that the rules set on packets `to` the VIP or the published port. None if they set none.
@@ -63,7 +63,7 @@ def _balancer_problems(state: Document) -> Iterator[str]:
         yield f"the rule `{rule}` drops packets"
 
 
-def deliver(cluster: Cluster, host: Host, name: str, address: str, origin: str) -> Steps[str]:
+def deliver(cluster: Cluster, host: HostState, name: str, address: str, origin: str) -> Steps[str]:
     """The path from a host to an address on an overlay network. `origin` is the source address, which the replies must reach.
 
     Returns the host with the address: "" if it is not in the play.
@@ -94,12 +94,12 @@ def deliver(cluster: Cluster, host: Host, name: str, address: str, origin: str) 
     return owner
 
 
-def _reply(cluster: Cluster, sender: Host, receiver: Host, name: str, origin: str) -> Steps[None]:
+def _reply(cluster: Cluster, sender: HostState, receiver: HostState, name: str, origin: str) -> Steps[None]:
     yield from _forward(sender, receiver.name, name, origin)
     yield from _tunnel(cluster, sender, receiver, name)
 
 
-def _vxlan(host: Host, name: str) -> tuple[str, str]:
+def _vxlan(host: HostState, name: str) -> tuple[str, str]:
     """The namespace of a network on a host, and its VXLAN interface. Empty if they are missing."""
     found = host.network_namespace(host.networks[name]) if name in host.networks else None
     if found is None:
@@ -107,7 +107,7 @@ def _vxlan(host: Host, name: str) -> tuple[str, str]:
     return found[0], next((link for link, each in found[1]["links"].items() if each["kind"] == "vxlan"), "")
 
 
-def _forward(host: Host, owner: str, name: str, address: str) -> Steps[str]:
+def _forward(host: HostState, owner: str, name: str, address: str) -> Steps[str]:
     """The neighbor and the forwarding entry (FDB) of an address on another host. Returns its VTEP."""
     namespace, vxlan = _vxlan(host, name)
     if not namespace:
@@ -130,7 +130,7 @@ def _forward(host: Host, owner: str, name: str, address: str) -> Steps[str]:
     return str(vtep)
 
 
-def _tunnel(cluster: Cluster, host: Host, other: Host, name: str) -> Steps[None]:
+def _tunnel(cluster: Cluster, host: HostState, other: HostState, name: str) -> Steps[None]:
     """The path of a VXLAN packet to another host, with IPsec for encrypted networks."""
     encrypted = host.networks[name]["encrypted"]
     if encrypted:
@@ -150,7 +150,7 @@ def _tunnel(cluster: Cluster, host: Host, other: Host, name: str) -> Steps[None]
                 yield ends(here.name, "firewall", seen, PATH, "Open the port between the nodes", other=peer.name, network=name)
 
 
-def _encrypt(host: Host, other: Host, name: str) -> Steps[None]:
+def _encrypt(host: HostState, other: HostState, name: str) -> Steps[None]:
     """The policy and the states (security associations) that encrypt a packet on one host, and decrypt it on the other one."""
     found, accepted = (each.kernel.get("ipsec") or {"states": (), "policies": ()} for each in (host, other))
     spi = next((policy["spi"] for policy in found["policies"] if policy["to"] == other.vtep), None)
@@ -171,7 +171,7 @@ def _encrypt(host: Host, other: Host, name: str) -> Steps[None]:
         yield ends(other.name, "IPsec", seen, TUNNEL, RESTART_FIX, other=host.name, network=name)
 
 
-def _measured(host: Host, other: Host, name: str) -> Steps[None]:
+def _measured(host: HostState, other: HostState, name: str) -> Steps[None]:
     """The pings over the network that the hosts sent while they were read. They show what no state of a host shows."""
     for ping in host.evidence.get("pings") or ():
         if ping["network"] != name or ping["vtep"] != other.vtep:

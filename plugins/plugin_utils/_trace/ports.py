@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Document, Host
+from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Document, HostState
 from .._doctor.cases import BALANCER, INTERFACE, NODE, PATH, PORT, TASKS
 from .._doctor.repairs import RESTART_FIX
 from .model import Hop, Steps, ends
@@ -16,14 +16,14 @@ from .overlay import balance
 FORWARDING = ("net/ipv4/ip_forward", f"net/ipv4/conf/{GWBRIDGE}/forwarding")
 
 
-def answers(host: Host) -> Steps[None]:
+def answers(host: HostState) -> Steps[None]:
     """Whether the host was read, and works as a node."""
     if not host.active:
         seen = host.evidence.get("error") or host.engine.get("error") or "the host is not an active node of the swarm"
         yield ends(host.name, "host", str(seen), NODE)
 
 
-def reach_host(source: Host, host: Host) -> Steps[None]:
+def reach_host(source: HostState, host: HostState) -> Steps[None]:
     """The route from one host to the address of another one."""
     found = (source.evidence.get("reach") or {}).get(host.address)
     if source is host or not found:
@@ -46,7 +46,7 @@ def leave_container(container: Container) -> Steps[None]:
     yield Hop(host.name, "bridge", f"{container.short} reaches other networks through {GWBRIDGE}")
 
 
-def enter(host: Host, port: Document, from_outside: bool) -> Steps[None]:
+def enter(host: HostState, port: Document, from_outside: bool) -> Steps[None]:
     """The rules and the bridge of a host that lead a published port to docker_gwbridge."""
     yield from answers(host)
     name = f"{port['published']}/{port['protocol']}"
@@ -66,7 +66,7 @@ def enter(host: Host, port: Document, from_outside: bool) -> Steps[None]:
         yield ends(host.name, "bridge", f"{GWBRIDGE} is {'missing' if bridge is None else 'down'}", INTERFACE, RESTART_FIX)
 
 
-def mesh(host: Host, port: Document) -> Steps[tuple[str, list[str]]]:
+def mesh(host: HostState, port: Document) -> Steps[tuple[str, list[str]]]:
     """The routing mesh on a host. Returns the name of the ingress network, and the addresses of the tasks."""
     name = next((name for name, each in host.networks.items() if each["ingress"]), "")
     if not name:

@@ -6,11 +6,10 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from .._doctor.report import Line
+from ..text_table import Line, text_table, wrapped
 from .model import Hop, Path
 from .overlay import listed
 from .probe import Answers, describe
@@ -28,16 +27,17 @@ def render(paths: Sequence[Path], answers: Answers = (), details: bool = False) 
     Hops that a path shares with the one before it are left out. With `details`, all paths have their hops. `answers` are the results of
     real connections.
     """
-    width = max(len(hop.host) for path in paths for hop in path.hops)
     arriving = sorted((path for path in paths if path.arrives), key=lambda path: -len(path.hops))
     shown = list(paths) if details else [*arriving[:1], *[path for path in paths if not path.arrives][:FAILED]]
+    hops = [hop for path in shown for hop in path.hops]
+    rows = dict(zip(hops, text_table([(hop.host, hop.lookup, hop.found) for hop in hops], WIDTH, indent="  ")))
     lines: list[Line] = []
     before: tuple[Hop, ...] = ()
     for path in shown:
         same = len([*takewhile(lambda pair: pair[0] == pair[1], zip(before, path.hops))])
         until = f" (the same up to {path.hops[same - 1].lookup})" if same else ""
         lines += [("", ""), (f"{path.source} -> {path.to}{until}", "")]
-        lines += [line for hop in path.hops[same:] for line in _hop(hop, width)]
+        lines += [(line, "red" if hop.symptom else "") for hop in path.hops[same:] for line in rows[hop]]
         before = path.hops
     others = [path for path in paths if path not in shown]
     lines += [("", "")] if others else []
@@ -46,12 +46,6 @@ def render(paths: Sequence[Path], answers: Answers = (), details: bool = False) 
     lines += [("", "")] if answers else []
     lines += [(f"{describe(answer)}", "red" if answer["errors"] else "green") for answer in answers]
     return [*lines, ("", ""), *_conclusion(paths, answers)]
-
-
-def _hop(hop: Hop, width: int) -> Iterator[Line]:
-    begin = f"  {hop.host:<{width}}  {hop.lookup:<9}  "
-    for line in textwrap.wrap(hop.found, WIDTH, initial_indent=begin, subsequent_indent=" " * len(begin), break_on_hyphens=False):
-        yield line, "red" if hop.symptom else ""
 
 
 def _end(path: Path) -> str:
@@ -75,10 +69,10 @@ def summary(paths: Sequence[Path], answers: Answers = ()) -> str:
 def _conclusion(paths: Sequence[Path], answers: Answers) -> Iterator[Line]:
     """The summary, and each fix once. Commands stay on one line, so that users can copy them."""
     failed = dict.fromkeys((path.cause.host if path.cause else path.hops[-1].host, path.fix) for path in paths if not path.arrives)
-    for line in textwrap.wrap(summary(paths, answers), WIDTH, break_on_hyphens=False):
+    for line in wrapped(summary(paths, answers), WIDTH):
         yield line, "green" if not failed and not any(answer["errors"] for answer in answers) else "red"
     for host, fix in [*failed][:FAILED]:
         text, colon, commands = fix.replace("on this node", f"on {host}").partition(COMMANDS)
         begin = f"{text}Run on {host}:" if colon else f"{text}."
-        yield from ((line, "") for line in textwrap.wrap(f"Fix: {begin}", WIDTH, subsequent_indent="     ", break_on_hyphens=False))
+        yield from ((line, "") for line in wrapped(begin, WIDTH, "Fix: "))
         yield from ((f"     {command}", "") for command in commands.split("; ") if command)

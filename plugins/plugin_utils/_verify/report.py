@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._probe.model import DNS, ENCRYPTION, HOST_MODE, INGRESS, NODES, OPEN, PING, ROUTING_MESH, TASKS, TESTS, VIP
+from ..text_table import text_table
 
 Result = Mapping[str, Any]
 Row = dict[str, Any]
@@ -60,11 +61,8 @@ def _by(items: Iterable[Mapping[str, Any]], name: str) -> list[Mapping[str, Any]
 
 def aligned(rows: Sequence[Mapping[str, Any]]) -> list[str]:
     """A table as lines of text with aligned columns. The first line has the names of the columns, as in the docker CLI."""
-    if not rows:
-        return []
-    cells = [[name.upper() for name in rows[0]], *([str(value) for value in row.values()] for row in rows)]
-    widths = [max(map(len, column)) for column in zip(*cells)]
-    return ["  ".join(text.ljust(width) for text, width in zip(line, widths)).rstrip() for line in cells]
+    cells = [[name.upper() for name in rows[0]], *([str(value) for value in row.values()] for row in rows)] if rows else []
+    return [line for (line,) in text_table(cells)]
 
 
 def _tests(results: Iterable[Result]) -> list[Row]:

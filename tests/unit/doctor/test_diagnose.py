@@ -347,7 +347,7 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
     "no evidence": (lambda hosts: hosts.update(node2={"error": "Connection refused"}), "F101", "node2", "Connection refused"),
     "Docker is stopped": (stop_engine, "F102", "node3", "systemctl start docker"),
     "no new networks": (lambda hosts: hosts["node2"]["membership"].update(restart_needed=True), "F116", "node2", "Restart Docker"),
-    "the disk is full": (lambda hosts: hosts["node1"]["disk"].update(free_space=0.4), "F104", "node1", "0.4 %"),
+    "the disk is full": (lambda hosts: hosts["node1"]["disks"][0].update(free_space=0.4), "F104", "node1", "0.4 %"),
     "wrong clock": (lambda hosts: hosts["node3"]["host"].update(clock_offset=-900.0), "F14", "node3", "behind"),
     "a closed management port": (block_manager, "F01", "node3", "2377/tcp"),
     "a closed port": (close_port, "F01", "node2", "--dport 4789 -j DROP"),
@@ -736,3 +736,21 @@ def test_a_container_that_starts_need_not_answer_pings(hosts: Hosts) -> None:
     lost = {"network": "back", "vtep": hosts["node2"]["membership"]["node_addr"], "address": "10.20.2.99", "small": False, "full": False}
     hosts["node1"]["pings"].append(lost)
     assert diagnose(hosts) == ()
+
+
+@pytest.mark.parametrize(
+    ("version", "restarts"), [("26.1.5+dfsg1", False), ("28.5.2", False), ("25.0.12", False), ("25.0.13", True), ("29.7.2", True)]
+)
+def test_a_new_container_repairs_ipsec_only_on_engines_that_then_write_it_again(hosts: Hosts, version: str, restarts: bool) -> None:
+    flush_ipsec(hosts)
+    hosts["node1"]["engine"]["version"] = version
+    next(each for each in hosts["node1"]["containers"] if "back" in each["networks"])["name"] = "agent.x1.y1"
+    for endpoint in hosts["node1"]["networks"]["back"]["endpoints"].values():
+        endpoint["name"] = endpoint["name"] and "agent.x1.y1"
+    (finding,) = diagnose(hosts)
+    assert finding.repair and (finding.id, finding.repair.restarts_docker) == ("F73", restarts)
+
+
+def test_a_full_disk_of_containerd_is_found_beside_a_free_one_of_docker(hosts: Hosts) -> None:
+    hosts["node2"]["disks"].append({"path": "/var/lib/containerd", "free_space": 0.1, "free_files": 50.0, "read_only": False})
+    assert [(each.id, each.host, each.subject) for each in diagnose(hosts)] == [("F104", "node2", "disk of /var/lib/containerd")]

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.journal import classify
 
 UDP = "memberlist: Was able to connect to 7999a863b204 over TCP but UDP probes failed, network may be misconfigured"
@@ -31,3 +32,16 @@ def test_errors_are_counted() -> None:
 
 def test_no_message_leaves_the_host() -> None:
     assert "planted" not in str(classify(LINES))
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        "failed to create proxy for port 8080: listen tcp :8080: bind: address already in use",
+        "failed to create proxy for port &PortConfig{Name:,Protocol:TCP,TargetPort:80,PublishedPort:8080,}: listen tcp :8080: bind: in use",
+        "Failed to add ingress: failed to program ingress ports: failed to bind host port 0.0.0.0:8080/tcp: address already in use",
+    ],
+    ids=["28", "29.0", "29.8"],
+)
+def test_the_published_port_that_is_in_use(message: str) -> None:
+    assert classify([f'1.0 node dockerd[1]: level=warning msg="{message}"'])["port_in_use"]["values"] == ["8080"]

@@ -42,10 +42,28 @@ def test_only_programs_are_stopped_by_their_user() -> None:
 
 def test_published_ports_are_forwarded_after_their_translation() -> None:
     packet = {"incoming": "eth0", "outgoing": "docker_gwbridge", "to_host": False}
-    assert not RULES.follow(Packet("tcp", 8080, translated=True, **packet), FORWARDED).denied
+    assert not RULES.follow(Packet("tcp", 8080, original=("10.0.0.11", 8080), **packet), FORWARDED).denied
     assert RULES.follow(Packet("tcp", 8080, **packet), FORWARDED).denied
 
 
 def test_a_rule_that_drops_by_chance_is_partial() -> None:
     verdict = RULES.follow(Packet("tcp", 7946, "10.0.0.12", incoming="eth0"), INCOMING)
     assert (verdict.denied, "numgen random mod 100 < 30 drop" in verdict.partial) == (False, True)
+
+
+ORDER = parse((FOLDER / "order.json").read_text(), (FOLDER / "order.txt").read_text())
+
+
+@pytest.mark.parametrize(
+    ("published", "target", "chain"),
+    [(9000, 80, ""), (9001, 80, "early"), (9000, 81, ""), (9002, 80, ""), (9000, 82, "late"), (9003, 80, "forward"), (9004, 80, "")],
+)
+def test_the_priority_of_a_chain_decides_whether_it_sees_the_published_port(published: int, target: int, chain: str) -> None:
+    packet = Packet("tcp", target, "", "172.18.0.2", "eth0", "docker_gwbridge", to_host=False, original=("10.0.0.11", published))
+    verdict = ORDER.follow(packet, FORWARDED)
+    assert verdict.rule.split()[2:3] == ([chain] if chain else [])
+
+
+@pytest.mark.parametrize(("port", "to"), [(9005, "10.9.9.9:80"), (9006, ":22"), (9000, "")])
+def test_chains_of_the_type_nat_translate(port: int, to: str) -> None:
+    assert ORDER.translate(Packet("tcp", port, destination="10.0.0.11", incoming="eth0"), "PREROUTING").to == to

@@ -37,7 +37,7 @@ def facts() -> Facts:
             "machine": peer.name,
             "hostname": peer.name,
             "clock_offset": 3.0,
-            "disk": {"path": "/var/lib/docker", "free_space": 80.0, "free_files": 90.0},
+            "disks": [{"path": path, "free_space": 80.0, "free_files": 90.0} for path in ("/var/lib/docker", "/var/lib/containerd")],
             "addresses": {
                 "routes": [{"subnet": "10.0.0.0/24", "interface": "eth0"}],
                 "addresses": [peer.address],
@@ -100,7 +100,7 @@ PROBLEMS: dict[str, tuple[Callable[[Facts], object], str, str]] = {
     "EngineVersions": (lambda facts: facts["node1"].update(engine="29.1.0"), "error", "encrypted networks do not work between"),
     "EngineVulnerable": (lambda facts: facts["node1"].update(engine="28.3.0", firewalld=True), "warning", "CVE-2025-54388 on node1"),
     "HostUnique": (lambda facts: facts["node2"].update(machine="node1"), "warning", "node1, node2 have the same machine ID"),
-    "DiskSpace": (lambda facts: facts["node2"]["disk"].update(free_space=3.0), "warning", "only 3.0 %"),
+    "DiskSpace": (lambda facts: facts["node2"]["disks"][1].update(free_space=3.0), "warning", "3.0 % of /var/lib/containerd"),
 }
 """A change of the facts for each check, the state of the check, and a part of its text."""
 
@@ -186,7 +186,7 @@ def test_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts)
     """The plan of the networks reports the route."""
     close_esp(facts)
     add_route(facts)
-    facts["node3"]["disk"]["free_space"] = 2.0
+    facts["node3"]["disks"][0]["free_space"] = 2.0
     preflight = Preflight(PEERS, facts, networks=NETWORKS)
     (problem,), (warning,) = site_messages(run_checks(preflight))
     assert problem.startswith("PortReachable: esp between node2 and all other hosts")

@@ -7,30 +7,9 @@ from __future__ import annotations
 
 import contextlib
 import json
-from typing import Any
+import subprocess
 
-import pyroute2
-import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._kernel import links
-from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
-
-
-class Entry(dict[str, Any]):
-    def get_attr(self, name: str) -> Any:
-        return self.get(name)
-
-
-class Route(contextlib.nullcontext[None]):
-    """A netlink socket whose second response has an interface that the first one does not have."""
-
-    def __enter__(self) -> Any:
-        return self
-
-    def get_links(self) -> list[Entry]:
-        return [Entry(index=2, IFLA_IFNAME="eth0", IFLA_MTU=1500)]
-
-    def get_addr(self, family: int = 0) -> list[Entry]:
-        return [Entry(index=2, IFA_ADDRESS="192.0.2.1"), Entry(index=9, IFA_ADDRESS="172.18.0.1")]
+from ansible_collections.meshwork.swarm.plugins.module_utils._kernel import host_network, links
 
 
 class OwnNamespace:
@@ -38,12 +17,12 @@ class OwnNamespace:
         return contextlib.nullcontext()
 
 
-def test_interface_that_docker_creates_during_the_read_is_omitted(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(pyroute2, "IPRoute", Route)
-    assert links.mtu_by_address(OwnNamespace()) == {"192.0.2.1": 1500}
+def test_addresses_and_mtus_are_those_that_ip_shows() -> None:
+    listed = json.loads(subprocess.run(["ip", "-json", "address", "show", "lo"], check=True, capture_output=True, timeout=30).stdout)[0]
+    addresses = tuple(each["local"] for each in listed["addr_info"])
+    assert host_network.interfaces()["lo"] == addresses
+    assert links.mtu_by_address(OwnNamespace()).items() >= dict.fromkeys(addresses, listed["mtu"]).items()
 
 
-def test_the_addresses_of_all_interfaces_are_read(monkeypatch: pytest.MonkeyPatch) -> None:
-    answer = [{"ifname": "lo", "addr_info": [{"local": "127.0.0.1"}, {"local": "::1"}]}, {"ifname": "eth0", "addr_info": []}]
-    monkeypatch.setattr(Host, "output", lambda _host, command: json.dumps(answer) if command.argv[0] == "ip" else "")
-    assert links.interfaces() == {"lo": ("127.0.0.1", "::1"), "eth0": ()}
+def test_the_interface_of_a_route() -> None:
+    assert links.egress_interfaces(["127.0.0.1"]) == {"127.0.0.1": "lo"}

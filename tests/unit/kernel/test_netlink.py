@@ -31,7 +31,7 @@ def address(text: str) -> bytes:
 def test_the_loopback_interface_of_this_machine() -> None:
     link = netlink.links()["lo"]
     assert link["up"]
-    assert "127.0.0.1/8" in netlink.addresses()[link["index"]]
+    assert "127.0.0.1/8" in link["addresses"]
 
 
 def test_a_vxlan_interface_has_its_vni(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -39,6 +39,7 @@ def test_a_vxlan_interface_has_its_vni(monkeypatch: pytest.MonkeyPatch) -> None:
     information = attribute(1, b"vxlan\0") + attribute(2, options)
     header = netlink.LINK.pack(0, 1, 16, netlink.IFF_UP, 0)
     answer(monkeypatch, header + attribute(3, b"vxlan0\0") + attribute(4, struct.pack("=I", 1424)) + attribute(18 | 0x8000, information))
+    monkeypatch.setattr(netlink, "_addresses", dict)
     link = netlink.links()["vxlan0"]
     assert (link["vni"], link["port"], link["mtu"], link["up"], link["carrier"]) == (4099, 4789, 1424, True, False)
 
