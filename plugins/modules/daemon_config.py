@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `daemon_config`. Its code is in module_utils/_daemon, and its options are in model.py there."""
+"""The module `daemon_config`. Its code is in module_utils/_daemon."""
 
 from __future__ import annotations
 
@@ -34,6 +34,10 @@ options:
   _run:
     description:
       - The run of Ansible that the locks of the host and of the swarm name. The action plugin of this module sets it.
+    type: dict
+  _role:
+    description:
+      - Private. The variables of the role C(meshwork.swarm.engine), without their prefix. The module then also returns what the role must install.
     type: dict
   settings:
     description:

@@ -13,20 +13,26 @@ import shlex
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
-from .._core.commands import Command, Finished, RemoveFile, WriteFile
+from .._core.commands import Command, Commands, Finished, RemoveFile, WriteFile
 from .._core.errors import CommandFailed
 from .._core.lock_holder import run_option
 from .._core.plan import Plan, Step
+from .._core.venv import POINTER
 from .._core.work import Reconciliation
 from .._system.host import Host
 from .._system.packages import installed, libraries
 from .apply_start import PREVIOUS, RolledBack, find_reason, has_credentials, restart_or_roll_back, save_previous
+from .certificates import certificate_files
 from .model import effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
 from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, argument, missing, plan_daemon, show_daemon
+from .plan_role import plan_role, role_results
 from .read_saved_availability import read_saved_availability
+from .read_system import read_system
+from .role import parse_role
 
 MARKER = "/run/meshwork-swarm/daemon.json"
 """In /run, since the Engine reads the whole file after a boot."""
@@ -48,12 +54,20 @@ class DaemonWork(Reconciliation[Daemon]):
         self._rolled_back = False
         self._marker = Marker()
         self._version: tuple[int, ...] = ()
+        self._role = None if params.get("_role") is None else parse_role(params["_role"])
         self.requested = RequestedDaemon(
             params["path"], params["settings"], params["swarm"], tuple(params["packages"]), params["libraries"], params["restart"]
         )
 
     def read(self) -> Daemon:
         """The file and the Engine. Raises SwarmError if the file is not valid, or if a program fails."""
+        found = self._read_daemon()
+        if not self._role:
+            return found
+        files = {path: self._host.read(path) for path in (POINTER, *certificate_files(self._role.registry_cas))}
+        return replace(found, files=files, system=read_system(self._host, self._role))
+
+    def _read_daemon(self) -> Daemon:
         settings = read_settings(self._host.read(self.requested.path), self.requested.path)
         unit = read_unit(self._host.output(Command(("systemctl", "show", "docker.service", f"--property={','.join(PROPERTIES)}"))))
         running = unit["ActiveState"] in ("active", "reloading")
@@ -72,6 +86,7 @@ class DaemonWork(Reconciliation[Daemon]):
             installed=has_engine,
             running=running,
             enabled=unit["UnitFileState"] == "enabled",
+            disabled=unit["UnitFileState"] in ("disabled", "enabled-runtime"),
             # with this file, the Engine starts as a member (moby daemon/cluster: loadPersistentState)
             member=self._host.exists(f"{root}/swarm/docker-state.json"),
             version=self._version,
@@ -129,16 +144,20 @@ class DaemonWork(Reconciliation[Daemon]):
             return "" if done.status == 0 else find_reason(read_objection(done, file.name), render(settings))
 
     def plan(self, found: Daemon) -> Plan[Daemon]:
-        self._planned = plan_daemon(self.requested, found, self._checking)
+        arguments = (self.requested, found, self._checking)
+        self._planned = plan_role(self._role, *arguments) if self._role else plan_daemon(*arguments)
         return self._planned
 
     def apply(self, step: Step) -> None:
         """Apply one step. The marker is written first, so that the next run completes an interrupted one."""
         before, after = self._planned.before, self._planned.after
-        if step.action == "write":
-            self._write_marker(sorted({*before.reload, *effects(before.settings or {}, after.settings or {})[0]}), after.restart)
+        if isinstance(step.call, Commands):
+            self._host.do(step.call)
+        elif step.action == "write":
+            reload, restart = effects(before.settings or {}, after.settings or {})
+            self._write_marker(sorted({*before.reload, *reload}), sorted({*before.restart, *restart}))
             # if an earlier change still waits for a restart, the saved file is the one that the Engine runs with
-            if before.running and (after.has_previous or self.requested.restart) and not (before.has_previous and before.restart):
+            if before.running and (after.has_previous or after.restarted) and not (before.has_previous and before.restart):
                 save_previous(self._host.read(self.requested.path))
             write_settings(self.requested.path, render(after.settings or {}))
         elif step.action == "reload":
@@ -176,6 +195,7 @@ class DaemonWork(Reconciliation[Daemon]):
             "pending_restart": list(state.restart),
             "saved_availability": state.saved_availability,
             "saved_node_id": state.saved_node_id,
+            **(role_results(self._role, state) if self._role else {}),
         }
 
 
@@ -251,5 +271,6 @@ def options() -> dict[str, Any]:
         "libraries": {"type": "bool", "default": False},
         "restart": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
+        "_role": {"type": "dict"},
         **run_option(),
     }

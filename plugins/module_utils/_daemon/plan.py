@@ -12,6 +12,7 @@ from typing import Any
 
 from .._core.plan import Plan, Problem, Step
 from .._core.private import mask
+from .installation import System
 from .model import Settings, changes, effects, flag_keys, merge, same_settings
 from .packages import Versions, missing_libraries, missing_packages
 
@@ -61,7 +62,8 @@ class Daemon:
     `objection` is the error of `dockerd --validate` for the merged settings. `reload` and `restart` are the changed keys that wait for a
     reload or a restart. `saved_availability` is the availability that an interrupted run has saved for the node `saved_node_id`.
     `packages` are the installed ones of the requested packages, `libraries` the versions of those that `python` finds. `has_previous`: the
-    previous file is saved for a rollback. `restarted`: this run has restarted the Engine.
+    previous file is saved for a rollback. `restarted`: this run has restarted the Engine. Only the role needs the last three: `disabled`
+    says that the service can be enabled, `files` has the content of its other files.
     """
 
     settings: Settings | None = None
@@ -81,6 +83,9 @@ class Daemon:
     python: str = ""
     has_previous: bool = False
     restarted: bool = False
+    disabled: bool = False
+    files: Mapping[str, str | None] = field(default_factory=dict)
+    system: System = field(default_factory=System)
 
 
 def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...], tuple[str, ...]]:

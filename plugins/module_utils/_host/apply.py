@@ -7,16 +7,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from .._core.commands import Command, RemoveFile, WriteFile, failed
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._system.host import Host
+from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, Unmanage
 from .files import NETWORKMANAGER, ethtool_arguments
 from .model import OPTIONS, parse_host
-from .plan import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, Observed, SetSysctls, Unmanage, plan_host
-from .read import CARDS, observe_host
+from .plan import Observed, plan_host
+from .read import CARDS, observe_host, with_docker
 from .sysctl import dotted
 
 RELOAD = {
@@ -33,16 +35,18 @@ class HostWork(Reconciliation[Observed]):
 
     deadline = 20.0
 
-    def __init__(self, options: Mapping[str, Any], host: Host) -> None:
+    def __init__(self, options: Mapping[str, Any], host: Host, checking: bool = False) -> None:
         """`options` are those of the module. Raises SwarmError if one is not valid."""
         self._host = host
         self._desired = parse_host(options)
         self._supported: frozenset[str] = frozenset()
+        # in a real run, Docker is installed first
+        self._with_docker = with_docker(host) if checking else ()
 
     def read(self) -> Observed:
         found = observe_host(self._host, self._desired, self._supported)
         self._supported = frozenset(name for name, error in found.features.items() if error is None)
-        return found
+        return replace(found, with_docker=self._with_docker)
 
     def plan(self, found: Observed) -> Plan[Observed]:
         return plan_host(self._desired, found)
@@ -126,7 +130,7 @@ def _file_actions(call: ChangeFile) -> tuple[Command | WriteFile | RemoveFile, .
 
 def build(module: Any) -> HostWork:
     """The work of the module on this host."""
-    return HostWork(module.params, Host())
+    return HostWork(module.params, Host(), module.check_mode)
 
 
 def options() -> dict[str, Any]:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
 from .._core.plan import Plan, Problem, Step
+from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, Unmanage
 from .files import (
     ENGINE_FILE,
     FILES,
@@ -22,7 +23,6 @@ from .files import (
     OFFLOAD_FILE,
     SYSCTL_FILE,
     engine_text,
-    ethtool_arguments,
     modules_text,
     networkd_text,
     networkmanager_text,
@@ -61,6 +61,7 @@ class Observed:
     - `ethtool`: the path of the program, or empty
     - `stale`: VXLAN interfaces that an interrupted start of dockerd left
     - `docker_forwards`: whether dockerd turns on ip_forward when it starts
+    - `with_docker`: what the installation of Docker will bring: "iptables", "modules" of the kernel
     """
 
     release: str = ""
@@ -79,71 +80,7 @@ class Observed:
     processors: int = 0
     stale: tuple[str, ...] = ()
     docker_forwards: bool = True
-
-
-@dataclass(frozen=True)
-class LoadModules:
-    """Load kernel modules."""
-
-    modules: tuple[str, ...]
-
-    def __str__(self) -> str:
-        return f"modprobe --all {' '.join(self.modules)}"
-
-
-@dataclass(frozen=True)
-class SetSysctls:
-    """Set kernel parameters: pairs of key and value."""
-
-    values: tuple[tuple[str, str], ...]
-
-    def __str__(self) -> str:
-        return "sysctl -w " + " ".join(
-            f"{dotted(key)}={value!r}" if " " in value else f"{dotted(key)}={value}" for key, value in self.values
-        )
-
-
-@dataclass(frozen=True)
-class DisableOffloads:
-    """Turn off offloads of a network card."""
-
-    card: str
-    offloads: tuple[str, ...]
-
-    def __str__(self) -> str:
-        return f"ethtool -K {self.card} {ethtool_arguments(self.offloads)}"
-
-
-@dataclass(frozen=True)
-class Unmanage:
-    """Stop NetworkManager from managing interfaces. The interfaces keep their configuration."""
-
-    interfaces: tuple[str, ...]
-
-    def __str__(self) -> str:
-        return "; ".join(f"nmcli device set {name} managed no" for name in self.interfaces)
-
-
-@dataclass(frozen=True)
-class DeleteInterfaces:
-    """Delete interfaces."""
-
-    interfaces: tuple[str, ...]
-
-    def __str__(self) -> str:
-        return "; ".join(f"ip link delete {name}" for name in self.interfaces)
-
-
-@dataclass(frozen=True)
-class ChangeFile:
-    """Write a file of this module, or remove it if `text` is None. Then reload the service `reload`."""
-
-    path: str
-    text: str | None
-    reload: str = ""
-
-    def __str__(self) -> str:
-        return ("write " if self.text is not None else "remove ") + self.path + (f"; reload {self.reload}" if self.reload else "")
+    with_docker: tuple[str, ...] = ()
 
 
 def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
@@ -312,7 +249,7 @@ def _missing_features(desired: Desired, found: Observed) -> tuple[Problem, ...]:
         _missing_feature(feature, found.release, error)
         for feature in desired.features
         for error in (found.features[feature.name],)
-        if error is not None
+        if error is not None and (error.program or "modules") not in found.with_docker
     ]
     # several tests can need the same missing program
     return tuple(dict.fromkeys(problems))
@@ -331,7 +268,7 @@ def _missing_feature(feature: Feature, release: str, error: FeatureError) -> Pro
 def _missing_parameters(parameters: tuple[Parameter, ...], found: Observed) -> tuple[Problem, ...]:
     problems = []
     for row in parameters:
-        if row.key in found.parameters or row.module in found.loadable - found.loaded:
+        if row.key in found.parameters or row.module in found.loadable - found.loaded or (row.module and "modules" in found.with_docker):
             continue
         fix = f"load the kernel module {row.module}, or boot a kernel that has it" if row.module else "correct or remove it"
         problems.append(Problem(dotted(row.key), f"the kernel has no such parameter ({row.reason})", fix))

@@ -17,6 +17,7 @@ from .._core.commands import Command
 from .._core.errors import SwarmError
 from .._daemon.model import read_settings as daemon_settings
 from .._daemon.plan import DEFAULT_FILE
+from .._system.distribution import lacks_extra_modules
 from .._system.host import Host
 from .files import DOCKER_INTERFACES, FILES, NETWORKD, NETWORKMANAGER, SYSCTL_FILE
 from .model import FAULTY_DRIVER, MODULES, OFFLOADS, Desired
@@ -61,6 +62,13 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         stale=stale_vxlans(CARDS),
         docker_forwards=_docker_forwards(host),
     )
+
+
+def with_docker(host: Host) -> tuple[str, ...]:
+    """What the role `engine` will install together with Docker, if this host has no Docker yet."""
+    if host.has("dockerd"):
+        return ()
+    return ("iptables", "modules") if lacks_extra_modules(host, os.uname().release) else ("iptables",)
 
 
 def _docker_forwards(host: Host) -> bool:

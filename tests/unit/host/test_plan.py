@@ -103,6 +103,26 @@ def test_missing_program_is_reported_once() -> None:
     assert str(problem) == "kernel features: iptables is not installed, and Docker needs it. Install iptables."
 
 
+def test_what_comes_with_docker_is_no_problem() -> None:
+    no_iptables, no_module = FeatureError("iptables is not installed", "iptables"), FeatureError("Extension addrtype not supported")
+    debian = replace(BARE, features={**SUPPORTED, "mark": no_iptables}, with_docker=("iptables",))
+    assert plan_host(desired(), debian).problems == ()
+    rhel = replace(debian, features={**debian.features, "addrtype": no_module}, loadable=ALL_MODULES - {"br_netfilter"})
+    assert len(plan_host(desired(), rhel).problems) == 2
+    assert plan_host(desired(), replace(rhel, with_docker=("iptables", "modules"))).problems == ()
+
+
+@pytest.mark.parametrize(("checking", "dockerd", "refused"), [(True, False, False), (True, True, True), (False, False, True)])
+def test_iptables_can_be_missing_only_in_the_plan_for_a_host_without_docker(
+    monkeypatch: pytest.MonkeyPatch, checking: bool, dockerd: bool, refused: bool
+) -> None:
+    found = replace(BARE, features={**SUPPORTED, "mark": FeatureError("iptables is not installed", "iptables")})
+    monkeypatch.setattr(f"{HostWork.__module__}.observe_host", lambda *_arguments: found)
+    monkeypatch.setattr(Host, "has", lambda _host, _program: dockerd)
+    work = HostWork({name: entry.get("default") for name, entry in OPTIONS.items()}, Host(), checking)
+    assert bool(work.plan(work.read()).problems) == refused
+
+
 def test_modules_that_are_built_into_the_kernel_are_not_loaded() -> None:
     plan = plan_host(
         desired(), replace(BARE, loadable=frozenset({"vxlan"}), parameters={**FRESH, "net/bridge/bridge-nf-call-iptables": "1"})

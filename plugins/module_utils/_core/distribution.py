@@ -1,0 +1,33 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A Linux distribution, as os-release(5) describes it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class Distribution:
+    """`major` is 0 for a rolling release. `enterprise` is true for RHEL and the distributions that are built from it."""
+
+    id: str = ""
+    name: str = "this distribution"
+    major: int = 0
+    codename: str = ""
+    enterprise: bool = False
+
+
+def parse_distribution(text: str) -> Distribution:
+    """The distribution from the content of /etc/os-release."""
+    values = {name: value.strip().strip("\"'") for name, _equals, value in (line.partition("=") for line in text.splitlines())}
+    name, major = values.get("ID", ""), values.get("VERSION_ID", "").partition(".")[0]
+    return Distribution(
+        "debian" if name == "raspbian" else name,
+        values.get("NAME", Distribution.name),
+        int(major) if major.isdigit() else 0,
+        values.get("VERSION_CODENAME", ""),
+        bool({name, *values.get("ID_LIKE", "").split()} & {"rhel", "ol"}),
+    )

@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The plan of the role `engine` for one host: the installation, the settings, the certificates, and the start of Docker."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from .._core import venv
+from .._core.commands import Command, Commands, WriteFile
+from .._core.plan import Plan, Problem, Step
+from .._core.private import mask
+from .certificates import plan_certificates
+from .installation import Installation, System, plan_installation, refuse_python
+from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon
+from .role import Role
+
+
+def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: bool) -> Plan[Daemon]:
+    """The steps of the role. Those of the installation are only shown, in check mode.
+
+    In a real run, the plan is empty as long as something is missing: the role installs it, and runs the module again.
+    """
+    installation = plan_installation(role, found.system, found.member)
+    installs = () if role.installed else tuple(_installation_steps(role, installation, found))
+    settings = plan_daemon(requested, found, True)
+    pending = bool(settings.after.restart) and not found.member and role.restart != "never"
+    if found.installed and (pending or not found.running):
+        settings = plan_daemon(replace(requested, restart=True), found, True)
+    steps, problems = plan_certificates(role.registry_cas, found.files)
+    steps += _other_steps(role, installation, found)
+    problems = [*(_still_missing(role, found.system) if role.installed else installation.problems), *settings.problems, *problems]
+    if installs and not checking:
+        # the Engine that the role is about to install decides which settings are valid
+        return Plan(found, found, problems=tuple(each for each in problems if not found.objection or each not in settings.problems))
+    after = replace(settings.after, files=_files_after(found.files, steps), enabled=found.enabled or found.disabled, disabled=False)
+    reason = _reason(installation, after) if role.restart == "never" else ""
+    never = (f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.",) if reason else ()
+    return Plan(found, after, (*installs, *steps, *settings.steps), tuple(problems), (*settings.warnings, *never))
+
+
+def _still_missing(role: Role, system: System) -> tuple[Problem, ...]:
+    engine = Problem("engine_packages", "the installed packages contain no Docker Engine (dockerd)", "add the package of the Engine")
+    return (*(() if system.engine else (engine,)), *refuse_python(role, system.python))
+
+
+def _installation_steps(role: Role, installation: Installation, found: Daemon) -> Iterator[Step]:
+    manager, python = found.system.manager, found.system.python
+    removes = f"removes {', '.join(installation.replaces)} and what depends on them" if installation.replaces else ""
+    if installation.repository and not found.system.has_source:
+        yield Step("install", "repository", f"use Docker's repository {mask(installation.repository)}", Work(f"add a source to {manager}"))
+    if installation.packages:
+        impacts = (removes, "the containers of this host stop" if found.running else "") if installation.engine else ()
+        description = f"install {', '.join(installation.packages)}"
+        yield Step("install", "packages", description, Work(f"{manager} install"), "; ".join(filter(None, impacts)))
+    if installation.upgrade:
+        description = f"install {', '.join(installation.upgrade)} at the restart of Docker"
+        yield Step("upgrade", "packages", description, Work(f"{manager} install"), removes)
+    if installation.requirements and not (python.venv and python.ready):
+        description = f"install {', '.join(mask(installation.requirements))} in the virtual environment {role.venv}"
+        yield Step("install", role.venv, description, Work("pip install"))
+
+
+def _other_steps(role: Role, installation: Installation, found: Daemon) -> Iterator[Step]:
+    recorded = (found.files.get(venv.POINTER) or venv.DEFAULT).strip()
+    if (installation.requirements or found.system.python.venv) and recorded != role.venv:
+        write = Commands((WriteFile(venv.POINTER, role.venv + "\n"),))
+        yield Step("write", venv.POINTER, f"use the libraries in {role.venv} for all playbooks", write)
+    if found.disabled:
+        yield Step("enable", SERVICE, "start Docker at boot", Commands((Command(("systemctl", "enable", SERVICE)),)))
+
+
+def _files_after(files: Mapping[str, str | None], steps: list[Step]) -> dict[str, str | None]:
+    changed = {step.item: step.call.actions[0].text if step.action == "write" else None for step in steps if step.action != "enable"}
+    return {**files, **changed}
+
+
+def _reason(installation: Installation, state: Daemon) -> str:
+    packages = f"the packages {' '.join(installation.upgrade)}" if installation.upgrade else ""
+    return "; ".join(filter(None, (packages, ", ".join(state.restart))))
+
+
+def role_results(role: Role, state: Daemon) -> dict[str, Any]:
+    """The private return values: what the role must install, and why it must restart this node of a swarm."""
+    system = state.system
+    installation = plan_installation(role, system, state.member)
+    install = {
+        "manager": system.manager,
+        "packages": list(installation.packages),
+        "upgrade": list(installation.upgrade),
+        "replace": bool(installation.replaces),
+        "repository": "" if system.has_source else installation.repository,
+        "codename": system.distribution.codename,
+        "prerequisites": [name for name in installation.packages if name in (*system.bindings, "ca-certificates")],
+        "venv": bool(installation.requirements),
+        "more_requirements": list(installation.requirements[len(role.python_requirements) :]),
+    }
+    return {
+        "_install": install if installation.packages or installation.upgrade or installation.requirements else {},
+        "_restart_reason": _reason(installation, state) if state.member and role.restart != "never" else "",
+    }

@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the software of a host for the role `engine`. Asks no repository."""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+import tempfile
+from dataclasses import replace
+from glob import glob
+
+from .._core.venv import use_venv
+from .._system.distribution import lacks_extra_modules, read_distribution
+from .._system.host import Host
+from .._system.packages import installed, libraries
+from .installation import Python, System, relevant_packages, repository_url
+from .packages import LIBRARIES
+from .role import Role
+
+SNAPS = ("/snap/docker/current", "/var/lib/snapd/snap/docker/current")
+"""On Ubuntu and on other distributions. The dockerd of a snap is not in the PATH."""
+BINDINGS = {"apt": ("python3-apt",), "dnf5": ("python3-libdnf5",)}
+OWN_SOURCE = "/etc/apt/sources.list.d/docker.sources"
+
+
+def read_system(host: Host, role: Role) -> System:
+    """The distribution, and what it has of Docker and of the Python libraries."""
+    manager = "apt" if host.has("apt-get") and host.exists("/etc/debian_version") else next(filter(host.has, ("dnf5", "dnf")), "")
+    system = System(read_distribution(host), manager, host.has("dockerd"), host.has("docker"), read_python(role))
+    names = relevant_packages(role, system)
+    if not names:
+        return system
+    bindings = BINDINGS.get(manager, ())
+    certificates = ("ca-certificates",) if manager == "apt" else ()
+    packages = installed(host, (*names, *bindings, *certificates))
+    release = os.uname().release
+    modules = (f"kernel-modules-extra-{release}",) if lacks_extra_modules(host, release) else ()
+    return replace(
+        system,
+        packages=packages,
+        bindings=tuple(name for name in bindings if name not in packages),
+        companions=(*(name for name in certificates if name not in packages), *modules),
+        snaps=tuple(path for path in SNAPS if host.exists(path)),
+        has_source=_has_source(host, repository_url(role, system.distribution)),
+    )
+
+
+def _has_source(host: Host, url: str) -> bool:
+    """apt refuses all sources if two of them have the same address and different keys."""
+    paths = ("/etc/apt/sources.list", *glob("/etc/apt/sources.list.d/*.list"), *glob("/etc/apt/sources.list.d/*.sources"))
+    line = re.compile(rf"^[^#\n]*{re.escape(url)}", re.MULTILINE)
+    return bool(url) and any(line.search(host.read(path) or "") for path in paths if path != OWN_SOURCE)
+
+
+def read_python(role: Role) -> Python:
+    """This Python, with the libraries of the virtual environment."""
+    use_venv(role.venv)
+    found = libraries((*LIBRARIES, "packaging"), sys.path)
+    default = os.path.realpath(sys.executable) == os.path.realpath("/usr/bin/python3")
+    from_pip = libraries(("requests", "urllib3"), [folder for folder in sys.path if not folder.startswith("/usr/lib")])
+    version = [int(number) for number in re.findall(r"\d+", found.get("docker", ""))]
+    return Python(
+        path=sys.executable,
+        name="python3" if default else f"python{sys.version_info[0]}.{sys.version_info[1]}",
+        libraries=found,
+        error=sdk_error() if "docker" in found and version < [7, 1] else "",
+        packaged=default and sys.prefix == sys.base_prefix and not from_pip,
+        venv=os.path.exists(f"{role.venv}/bin/python"),
+    )
+
+
+def sdk_error() -> str:
+    """Why the Docker SDK cannot send a request, "" if it can. Versions do not show this, since distributions patch the SDK.
+
+    The socket does not exist. An SDK that works fails only when it connects.
+    """
+    try:
+        from docker import APIClient
+
+        with tempfile.TemporaryDirectory() as folder:
+            APIClient(base_url=f"unix://{folder}/none", version="1.41", timeout=5).ping()
+    except (ImportError, ValueError, TypeError, AttributeError) as error:
+        return str(error)
+    except OSError:
+        pass
+    return ""
