@@ -17,8 +17,8 @@ from typing import Any
 import jsonschema
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.inventory import check_value, json_schema
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.inventory import VARIABLES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory import short_forms
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES, Spec, parse_variable
 
 from ..modules.test_modules import documented
 
@@ -47,6 +47,40 @@ DOCUMENTED = {
     "swarm_published": "firewall.published",
 }
 """Where the documentation of each variable is: a module, or one of its options."""
+JSON_TYPES = {"bool": "boolean", "int": "integer", "float": "number", "list": "array", "dict": "object"}
+SINGLE = {"type": ["string", "number", "boolean"]}
+TEMPLATE = {"type": "string", "pattern": r"\{\{"}
+
+
+def json_schema(spec: Spec, option: str) -> dict[str, Any]:
+    """The JSON Schema (draft 7) of one option: its long form, its short forms, and a Jinja template."""
+    kind = spec.get("type", "str")
+    if kind in ("raw", "json"):
+        return {}
+    if kind not in JSON_TYPES and not spec.get("choices"):
+        return dict(SINGLE)
+    forms: list[dict[str, Any]] = [{"enum": list(spec["choices"])} if spec.get("choices") else {"type": JSON_TYPES[kind]}]
+    if kind == "list":
+        forms = [{"type": "array", "items": json_schema({**spec, "type": spec.get("elements", "raw")}, option)}]
+        forms += [{"type": "string"}] if option in short_forms.WORDS else []
+    elif kind == "dict" and spec.get("options"):
+        forms = [{"type": "object", **options_schema(spec["options"])}]
+        forms += [{"type": ["string", "integer"]}] if option in short_forms.ENTRIES else []
+    elif kind == "dict" and short_forms.is_pairs(option):
+        forms.append({"type": "array", "items": {"type": "string"}})
+    return {"anyOf": [*forms, TEMPLATE]}
+
+
+def options_schema(options: Mapping[str, Spec]) -> dict[str, Any]:
+    properties = {name: json_schema(option, name) for name, option in options.items() if not name.startswith("_")}
+    if "subnets" in options:
+        properties |= {name: {"description": f"The {name} of the only entry of subnets.", **SINGLE} for name in short_forms.SUBNET}
+    required = [name for name, option in options.items() if option.get("required")]
+    return {"properties": properties, "additionalProperties": False} | ({"required": required} if required else {})
+
+
+def problems(name: str, value: Any) -> tuple[str, ...]:
+    return parse_variable(name, value, lambda unevaluated: unevaluated).problems
 
 
 def plain(description: Any) -> str:
@@ -71,7 +105,7 @@ def variable_schema(name: str) -> dict[str, Any]:
     found: Mapping[str, Any] = {"suboptions": documented(module)} if module else {}
     for option in options:
         found = found["suboptions"][option]
-    return describe(json_schema(VARIABLES[name]), found)
+    return describe(json_schema(VARIABLES[name], name), found)
 
 
 def generated() -> dict[str, Any]:
@@ -94,29 +128,34 @@ def test_the_schema_is_up_to_date(request: pytest.FixtureRequest) -> None:
     assert FILE.read_text(encoding="utf-8") == text, "run pytest tests/unit/site --write-plans"
 
 
+def load(text: str) -> Any:
+    return yaml.safe_load(text.replace("!unsafe ", ""))
+
+
 def examples() -> Iterator[Any]:
     """The example inventories, and all examples in the documentation."""
-    for file in [*CHECKOUT.glob("inventories/*/*.yml"), *CHECKOUT.glob("inventories/*/group_vars/*.yml")]:
+    files = [*CHECKOUT.glob("inventories/*/*.yml"), *CHECKOUT.glob("inventories/*/group_vars/*.yml")]
+    for file in [*files, CHECKOUT / "tests/unit/inventory/samples/shop.yml"]:
         yield pytest.param(file.read_text(encoding="utf-8"), id=str(file.relative_to(CHECKOUT)))
     for file in [CHECKOUT / "README.md", *CHECKOUT.glob("docs/*.md"), *CHECKOUT.glob("roles/*/README.md")]:
         for number, text in enumerate(re.findall(r"^```yaml\n(.*?)^```", file.read_text(encoding="utf-8"), re.DOTALL | re.MULTILINE)):
-            if "swarm" in text and isinstance(yaml.safe_load(text), dict):
+            if "swarm" in text and isinstance(load(text), dict):
                 yield pytest.param(text, id=f"{file.relative_to(CHECKOUT)}:{number}")
 
 
 @pytest.fixture(scope="module")
 def validator() -> Any:
-    schema = json.loads(FILE.read_text(encoding="utf-8"))
+    schema = generated()
     jsonschema.Draft7Validator.check_schema(schema)
     return jsonschema.Draft7Validator(schema)
 
 
 @pytest.mark.parametrize("text", list(examples()))
 def test_all_examples_are_valid(text: str, validator: Any) -> None:
-    inventory = yaml.safe_load(text)
+    inventory = load(text)
     assert [error.message for error in validator.iter_errors(inventory)] == []
     variables = {name: value for name, value in inventory.items() if name in VARIABLES}
-    assert [str(mistake) for name, value in variables.items() for mistake in check_value(VARIABLES[name], value, (name,))] == []
+    assert [problem for name, value in variables.items() for problem in problems(name, value)] == []
 
 
 @pytest.mark.parametrize(
@@ -133,7 +172,7 @@ def test_all_examples_are_valid(text: str, validator: Any) -> None:
 )
 def test_an_editor_finds_the_mistakes_that_the_plan_reports(variables: dict[str, Any], validator: Any) -> None:
     (name,) = variables
-    assert list(check_value(VARIABLES[name], variables[name], (name,)))
+    assert problems(name, variables[name])
     group = {"vars": variables}
     host = {"hosts": {"node1": variables}}
     for inventory in (variables, {"swarm": group}, {"swarm": {"children": {"swarm_workers": host}}}):

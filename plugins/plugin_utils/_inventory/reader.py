@@ -1,0 +1,337 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the value of one variable along its spec: evaluates templates, restores what YAML has changed, and expands short forms."""
+
+from __future__ import annotations
+
+import datetime
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from typing import Any, Callable, NamedTuple
+
+from ansible.errors import AnsibleError
+from ansible.module_utils.common.validation import check_type_dict
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.private import hide
+from . import short_forms
+from .names import meant_option
+from .source import Sources, located, where
+from .templates import Templates, explain
+
+Spec = Mapping[str, Any]
+"""One option, as in the argument spec of a module."""
+MAX_DEPTH = 50
+MAX_VALUES = 1_000_000
+"""Aliases can refer to aliases, so that a short file contains billions of values."""
+MAX_TEXT = 4 * 2**20
+MAX_MESSAGES = 100
+AMOUNTS = ("cpus", "memory", "swap", "size", "sysctls")
+"""Options that are text for Ansible, but numbers for Docker. 1_024 and 0.50 mean what YAML makes of them."""
+INVALID: Any = object()
+ANY: Spec = {"type": "raw"}
+TEXT: Spec = {"type": "str"}
+LISTS = (list, tuple, set)
+NUMBERS = (int, float, datetime.date)
+_NAME = re.compile(r"[\w./-]{1,200}")
+_PAIRS = re.compile(r"\{|\w+=")
+
+
+class TooLarge(Exception):
+    """The value is above a limit, and none of it is used."""
+
+
+class At(NamedTuple):
+    """A value with its key in the value around it. `final` is true for what a template has returned."""
+
+    value: Any
+    key: Any
+    outer: At | None = None
+    final: bool = False
+    depth: int = 0
+
+    def __str__(self) -> str:
+        if self.outer is None:
+            return str(self.key)
+        if not isinstance(self.outer.value, Mapping):
+            return f"{self.outer}[{self.key}]" if isinstance(self.outer.value, LISTS) else str(self.outer)
+        # a comma or a missing space makes a key of a password's text
+        hidden = not _NAME.fullmatch(str(self.key)) or (self.value is None and {"content", "password"} & self.outer.value.keys())
+        return f"{self.outer}.{'(hidden)' if hidden else self.key}"
+
+    def where(self) -> str:
+        """The file and the line."""
+        return where(self.value) if self.outer is None else where({self.key: self.value}, self.key) or self.outer.where()
+
+
+class Reader:
+    """Each method returns plain data, or INVALID after it has added a problem."""
+
+    def __init__(self, template: Callable[[Any], Any]) -> None:
+        self.problems: list[str] = []
+        self.warnings: list[str] = []
+        self._sources = Sources()
+        self._templates = Templates(template, self._sources)
+        self._count = 0
+
+    def variable(self, name: str, raw: Any, spec: Spec) -> Any:
+        """The value of a variable. None if nothing is valid."""
+        found = None
+        try:
+            for at in self._evaluated(At(raw, name)):
+                found = self._read(at, spec, name)
+                if at.value is None and name.startswith("swarm_") and spec.get("type") in ("list", "dict"):
+                    self._problem(at, f"this variable is empty. Remove it, or set it to {'[]' if spec['type'] == 'list' else '{}'}.")
+        except TooLarge as error:
+            self.problems = [located(where(raw), f"{name}: {error}")]
+        return None if found is INVALID else found
+
+    def _problem(self, at: At, text: str, place: str = "") -> Any:
+        _add(self.problems, at, text, place)
+        return INVALID
+
+    def _evaluated(self, at: At) -> list[At]:
+        """The value after its template, or nothing for `omit`."""
+        self._count += 1
+        if self._count > MAX_VALUES:
+            raise TooLarge(f"this variable has more than {MAX_VALUES} values, with aliases expanded. Remove nested aliases.")
+        if at.depth > MAX_DEPTH:
+            raise TooLarge(f"this variable is nested more than {MAX_DEPTH} levels deep. Check its indentation and its aliases.")
+        try:
+            found = (
+                [at]
+                if at.final
+                else [at if each is at.value else at._replace(value=each, final=True) for each in self._templates.evaluate(at.value)]
+            )
+        except AnsibleError as error:
+            return [at._replace(value=self._problem(at, explain(error), where(error.obj)))]
+        for each in found:
+            if isinstance(each.value, str) and each.final:
+                text, unsure = self._templates.restored(each.value, at.value)
+                if unsure:
+                    _add(
+                        self.warnings, at, f"YAML has read the variable {unsure} as a number, which can change its text. Put it in quotes."
+                    )
+                return [each._replace(value=text)]
+        return found
+
+    def _inner(self, at: At) -> Iterator[At]:
+        """The entries of a list or a mapping."""
+        for key, value in at.value.items() if isinstance(at.value, Mapping) else enumerate(at.value):
+            yield from self._evaluated(At(value, key, at, at.final, at.depth + 1))
+
+    def _read(self, at: At, spec: Spec, option: str) -> Any:
+        kind, value = spec.get("type", "str"), at.value
+        if value is None or value is INVALID:
+            return value
+        if (isinstance(value, (str, bytes)) and len(value) > MAX_TEXT) or (isinstance(value, int) and value.bit_length() > 4096):
+            return self._problem(at, f"the value is too large. The limit is {MAX_TEXT >> 20} MiB for a text, and 1000 digits for a number.")
+        if kind == "list":
+            return self._list(at, spec, option)
+        if kind == "dict":
+            return self._dict(at, spec, option)
+        if kind in ("raw", "json") and option != "mode":
+            return self._data(at)
+        if isinstance(value, (*LISTS, Mapping)):
+            return self._problem(at, f"must be a single value, not {_kind(value)}.")
+        return self._mode(at) if kind == "raw" else self._single(at, spec, option)
+
+    def _data(self, at: At) -> Any:
+        """A value without a spec, such as the settings of the daemon."""
+        if not isinstance(at.value, (*LISTS, Mapping)):
+            return _plain(at.value)
+        found = {_plain(each.key): value for each in self._inner(at) if (value := self._read(each, ANY, "")) is not INVALID}
+        return found if isinstance(at.value, Mapping) else list(found.values())
+
+    def _single(self, at: At, spec: Spec, option: str) -> Any:
+        kind, value = spec.get("type", "str"), at.value
+        if kind == "bool":
+            with suppress(TypeError):
+                return boolean(value)
+            return self._problem(at, f"{_shown(value)} is not valid. Use true or false.")
+        if kind in ("int", "float"):
+            return self._number(at, kind)
+        text = str(_plain(value) if option in AMOUNTS else self._text(at))
+        if spec.get("choices") and text not in map(str, spec["choices"]):
+            return self._problem(at, f"{_shown(text)} is not valid. Use one of {', '.join(filter(None, map(str, spec['choices'])))}.")
+        if isinstance(value, bool) and text == str(value):
+            _add(self.warnings, at, "Ansible begins the text of a boolean with a capital letter. Put the value in quotes.")
+        return text
+
+    def _number(self, at: At, kind: str) -> Any:
+        value = at.value
+        typed = self._sources.number(value) or "" if isinstance(value, int) else ""
+        value = typed if re.match(r"0\d|.*:", typed) else value
+        with suppress(TypeError, ValueError, OverflowError):
+            if kind == "float":
+                return float(value)
+            if float(value).is_integer() and not isinstance(value, bool):
+                return int(value if isinstance(value, int) or str(value).isdigit() else float(value))
+        return self._problem(at, f"{_shown(value)} is not valid. Use {'a number' if kind == 'float' else 'a whole number'}.")
+
+    def _text(self, at: At) -> Any:
+        """What the user has typed. true and false stay booleans, and an integer without a known text stays an integer."""
+        value = at.value
+        if isinstance(value, bool):
+            typed = self._sources.boolean(value, at.outer.value, at.key) if at.outer else None
+            return value if typed is None or typed.lower() in ("true", "false") else typed
+        if not isinstance(value, NUMBERS):
+            return _plain(value)
+        typed = self._sources.number(value)
+        if typed is None and not isinstance(value, int):
+            kind = "a number, so that 1.10 becomes 1.1" if isinstance(value, float) else "a date"
+            _add(self.warnings, at, f"Ansible has read this value as {kind}. Put it in quotes, or add `| string` to its template.")
+        return _plain(value) if typed is None or (isinstance(value, int) and typed == str(value)) else typed
+
+    def _mode(self, at: At) -> Any:
+        """The mode of a file. A decimal number is its bits, unless it is a usual mode without the leading 0."""
+        if not isinstance(at.value, int) or isinstance(at.value, bool):
+            return _plain(at.value)
+        if (self._sources.number(at.value) or "").startswith("0"):
+            return f"{at.value:04o}"
+        if not is_meant_as_octal(at.value):
+            return int(at.value)
+        _add(self.warnings, at, f"{at.value} is a decimal number, and the mode {at.value:04d} is used for it. Write '{at.value:04d}'.")
+        return f"{at.value:04d}"
+
+    def _list(self, at: At, spec: Spec, option: str) -> Any:
+        element = {"type": spec.get("elements", "raw"), "options": spec.get("options"), "choices": spec.get("choices")}
+        expand = short_forms.ENTRIES.get(option) if spec.get("options") else None
+        if isinstance(at.value, Mapping) or (not isinstance(at.value, LISTS) and element["type"] == "dict" and not expand):
+            return self._problem(at, f"must be a list, not {_kind(at.value)}.")
+        entries = self._inner(at) if isinstance(at.value, LISTS) else [at] if expand else self._words(at, option)
+        found = []
+        for entry in entries:
+            if entry.value is None:
+                self._problem(entry, "this entry is empty.")
+            elif expand and isinstance(entry.value, (str, *NUMBERS)) and not _PAIRS.match(str(entry.value)):
+                long_forms = self._short(entry, expand, str(self._text(entry)))
+                found += [self._read(At(each, 0, entry, True), element, option) for each in long_forms]
+            else:
+                found.append(self._read(entry, element, option))
+        return [each for each in found if each is not INVALID]
+
+    def _words(self, at: At, option: str) -> list[At]:
+        """The entries of a list that is one string."""
+        text = str(self._text(at))
+        if option == "args" and " " in text:
+            _add(self.warnings, at, "a string is split at commas, not at spaces. Write a list with one entry for each argument.")
+        return [At(word, 0, at, True) for word in self._short(at, short_forms.WORDS.get(option, lambda each: each.split(",")), text)]
+
+    def _short(self, at: At, expand: Callable[[str], Any], text: str) -> Any:
+        try:
+            return expand(text)
+        except (SwarmError, ValueError) as error:
+            self._problem(at, re.sub(r"^(: \[0\])?: |(?<=\S{60})\S+", "", str(error)))
+            return ()
+
+    def _dict(self, at: At, spec: Spec, option: str) -> Any:
+        if isinstance(at.value, str) and at.outer:
+            # as Ansible reads the options of modules: "a=1 b=2", or JSON
+            with suppress(TypeError, RecursionError):
+                at = at._replace(value=check_type_dict(at.value), final=True)
+        if short_forms.is_pairs(option) and not spec.get("options"):
+            return self._pairs(at, option)
+        if not isinstance(at.value, Mapping):
+            names = list(spec.get("options") or ())
+            example = next((name for name in names if spec["options"][name].get("required")), names[0] if names else "NAME")
+            return self._problem(at, f"must be a mapping of options, not {_kind(at.value)}. Write {{{example}: ...}}.")
+        return self._options(at, spec["options"]) if spec.get("options") else self._data(at)
+
+    def _pairs(self, at: At, option: str) -> Any:
+        """Names with texts."""
+        if not isinstance(at.value, (*LISTS, Mapping)):
+            return self._problem(at, "must be a mapping, or a list of NAME=value.")
+        found = {}
+        for each in self._inner(at):
+            if self._read(each, ANY, "") is INVALID:
+                continue
+            if isinstance(each.value, (*LISTS, Mapping)):
+                fix = "Put it in quotes." if isinstance(at.value, Mapping) else "Write NAME=value, in quotes."
+                self._problem(each, f"must be a single value, not {_kind(each.value)}. {fix}")
+            elif isinstance(at.value, Mapping):
+                found[self._key(each.key, at)] = _plain(each.value) if option in AMOUNTS else self._text(each)
+            else:
+                text = "" if each.value is None else str(self._text(each))
+                found.update(self._short(each, lambda text: [short_forms.pair(option, text)], text))
+        return found
+
+    def _key(self, key: Any, at: At) -> str:
+        typed = self._sources.boolean_key(key, at.value) if isinstance(key, bool) else None
+        return typed or str(self._text(At(key, key, at)))
+
+    def _options(self, at: At, options: Mapping[str, Spec]) -> Any:
+        found, subnet, reported = {}, {}, set()
+        of_subnet = (options.get("subnets") or {}).get("options") or ()
+        for each in self._inner(at):
+            name = str(each.key)
+            if name in options:
+                found[name] = self._read(each, options[name], name)
+            elif name in short_forms.SUBNET and of_subnet:
+                subnet[name] = self._read(each, TEXT, name)
+            elif len(self.problems) <= MAX_MESSAGES:
+                meant, fix = meant_option(name[:100], options)
+                reported.add(meant)
+                self._problem(each, f"unknown option. {fix}", where(each.key))
+        if subnet and (found.get("subnets") is not None or not subnet.get("subnet")):
+            self._problem(at, f"{', '.join(subnet)} describes the only subnet. Set it together with subnet, and without subnets.")
+        elif subnet and INVALID not in subnet.values():
+            found["subnets"] = [subnet]
+        missing = [name for name, spec in options.items() if spec.get("required") and found.get(name) in (None, INVALID)]
+        for name in missing:
+            if found.get(name) is None and name not in reported:
+                self._problem(at, f"the option {name} is missing.")
+        return INVALID if missing else {name: value for name, value in found.items() if value is not INVALID}
+
+
+def is_meant_as_octal(number: int) -> bool:
+    return str(number) in [
+        "400",
+        "440",
+        "444",
+        "500",
+        "550",
+        "555",
+        "600",
+        "640",
+        "644",
+        "660",
+        "664",
+        "666",
+        "700",
+        "750",
+        "755",
+        "770",
+        "775",
+        "777",
+        "1777",
+    ]
+
+
+def _add(messages: list[str], at: At, text: str, place: str = "") -> None:
+    if len(messages) < MAX_MESSAGES:
+        messages.append(located(place or at.where(), f"{at}: {text}"))
+    elif len(messages) == MAX_MESSAGES:
+        messages.append(located(at.where(), f"{at}: more messages follow. Correct the first {MAX_MESSAGES}, and run again."))
+
+
+def _plain(value: Any) -> Any:
+    """A single value without Ansible's tags, so that Ansible never takes it for a template again."""
+    if value is None or isinstance(value, bool):
+        return value
+    if isinstance(value, (int, float)):
+        return int(value) if isinstance(value, int) else float(value)
+    return value.decode(errors="surrogateescape") if isinstance(value, bytes) else str(value)
+
+
+def _shown(value: Any) -> str:
+    return repr(hide(str(value)[:1000])[:60])
+
+
+def _kind(value: Any) -> str:
+    """What a value is. The value itself can be a secret."""
+    return "a list" if isinstance(value, LISTS) else "a mapping" if isinstance(value, Mapping) else "a single value"

@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The short forms of Compose and the docker CLI, and their long form for the modules.
+
+Each function takes a string and raises ValueError or SwarmError. No error shows the value of an environment variable.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any, Callable
+
+from .._compose.kinds import COMMAND, Kind
+from .._compose.model import Place
+from .._compose.mounts import VOLUMES
+from .._compose.ports import PORTS
+
+Json = dict[str, Any]
+SUBNET = ("subnet", "gateway", "ip_range")
+"""The options of a network's only subnet, which can be options of the network."""
+
+
+def _compose(kind: Kind, text: str) -> Any:
+    place = Place(file="", folder="/", home="~")
+    found = kind.parse(text, place)
+    if place.warnings:
+        raise ValueError(place.warnings[0].replace(" and ignored", ""))
+    return found
+
+
+def ports(text: str) -> list[Json]:
+    """The entries of `publish` for "8080:80/udp"."""
+    found = _compose(PORTS, text)
+    if found[0].get("host_ip", "0.0.0.0") != "0.0.0.0":
+        raise ValueError("a swarm publishes a port on all addresses. Remove the address, and limit the clients with swarm_published.")
+    names = {"target": "target_port", "published": "published_port", "protocol": "protocol", "mode": "mode"}
+    return [{ours: str(port[name]) for name, ours in names.items() if name in port} for port in found]
+
+
+def mount(text: str) -> list[Json]:
+    """The entry of `mounts` for "data:/data:ro"."""
+    if text.startswith((".", "~")):
+        raise ValueError("the source is a relative path. Use the absolute path on the nodes, or the name of a volume.")
+    (found,) = _compose(VOLUMES, text)
+    if "selinux" in found.get("bind", {}):
+        raise ValueError("a swarm does not support the mount options z and Z. Remove the option, and label the directory on the nodes.")
+    # unset would mean unmanaged: a mount would stay read-only when the user deletes ":ro"
+    entry = {"read_only": False, **{name: found[name] for name in ("type", "source", "target", "read_only") if name in found}}
+    entry.update({"bind_options": found["bind"]} if "bind" in found else {})
+    return [{**entry, "volume_options": {"no_copy": True}} if "volume" in found else entry]
+
+
+def _only(option: str) -> Callable[[str], list[Json]]:
+    return lambda text: [{option: text}]
+
+
+ENTRIES: Mapping[str, Callable[[str], list[Json]]] = {
+    "publish": ports,
+    "mounts": mount,
+    "networks": _only("name"),
+    "secrets": _only("source"),
+    "configs": _only("source"),
+    "subnets": _only("subnet"),
+}
+"""The lists whose entries can be strings, by the name of their option."""
+
+
+def command(text: str) -> list[str]:
+    """The words of a command. Ansible splits "sleep,5" at the comma, as it does with each string in place of a list."""
+    return text.split(",") if re.match(r"[^\s,]*,", text) else list(_compose(COMMAND, text))
+
+
+def health_test(text: str) -> list[str]:
+    """The test of a health check for a shell command."""
+    return text.split(",") if re.match(r"(CMD|CMD-SHELL|NONE)(,|\s|$)", text) else ["CMD-SHELL", text]
+
+
+WORDS: Mapping[str, Callable[[str], list[str]]] = {"command": command, "test": health_test}
+"""The lists of strings that can be one string."""
+
+
+def is_pairs(option: str) -> bool:
+    """Whether an option or a variable maps names to texts. It can be a list of NAME=value, too."""
+    return option in ("env", "options", "sysctls") or option.endswith(("labels", "_opts"))
+
+
+def pair(option: str, text: str) -> tuple[str, str]:
+    """The name and the value for "NAME=value". Constraints compare the label of a node with a value, so it cannot be empty."""
+    name, equals, value = text.partition("=")
+    if not name or (not equals and option in ("env", "sysctls")):
+        raise ValueError("this entry has no name or no value. Write NAME=value.")
+    return name, "true" if not equals and option in ("swarm_labels", "nodes_labels") else value

@@ -1,0 +1,184 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the user has typed, and where.
+
+Ansible reads YAML 1.1, in which 1.10 is the number 1.1, NO is false and 22:22 is 1342. The origin of such a value leads back to its text.
+A text counts only if it gives the same value again, since a filter can keep the origin of a value that it has changed.
+"""
+
+from __future__ import annotations
+
+import ast
+import json
+import os
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property, lru_cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+from ansible import context
+from ansible.errors import AnsibleError
+
+from ..ansible_internals import decrypted, origin
+
+BOOLEANS = yaml.SafeLoader.bool_values
+_NUMBER = re.compile(r"(?<![\w.])[-+]?\.?\d(?:[\w.]|(?<=[eE])[-+])*")
+_END = frozenset(("", " ", "\t", ",", "]", "}"))
+_LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
+
+
+def where(raw: Any, *path: str | int) -> str:
+    """The file and line of a value, or of the nearest value around it: "group_vars/all.yml:7". Empty if it is unknown."""
+    found = origin(raw)
+    for part in path:
+        try:
+            inner = raw if isinstance(raw, str) else raw[part]
+        except (KeyError, IndexError, TypeError):
+            break
+        # a list or a mapping can begin below the line of its name
+        name = next((key for key in raw if key == part), None) if isinstance(raw, Mapping) else None
+        found, raw = (isinstance(inner, (str, int, float)) and origin(inner)) or origin(name) or origin(inner) or found, inner
+    if found is None or not found.path:
+        return ""
+    return os.path.relpath(found.path) + (f":{found.line}" if found.line else "")
+
+
+def located(place: str, message: str) -> str:
+    """A message that begins with the result of `where`."""
+    return f"{place}: {message}" if place else message
+
+
+class _Text:
+    """A file, or the value of `-e`."""
+
+    def __init__(self, text: str) -> None:
+        self.text = text.lstrip("\ufeff")
+        self.lines = self.text.splitlines()
+        self._pairs: dict[int, dict[Any, tuple[str, Any]]] = {}
+
+    @cached_property
+    def nodes(self) -> dict[tuple[str, int, int], Any]:
+        """The YAML nodes by their kind, line and column. The kind "value" is the node behind the key at this place."""
+        found: dict[tuple[str, int, int], Any] = {}
+        left: list[Any] = []
+        with suppress(yaml.YAMLError, RecursionError):
+            left = list(filter(None, [yaml.compose(self.text, _LOADER)]))
+        while left:
+            node = left.pop()
+            place = (node.id, node.start_mark.line + 1, node.start_mark.column + 1)
+            if place not in found and node.id == "mapping":
+                found.update({("value", key.start_mark.line + 1, key.start_mark.column + 1): each for key, each in node.value})
+                left += [each for pair in node.value for each in pair]
+            elif place not in found and node.id == "sequence":
+                left += node.value
+            found[place] = node
+        return found
+
+    @cached_property
+    def json_floats(self) -> dict[float, set[str]]:
+        """The ways in which a JSON text writes each of its floats."""
+        found: dict[float, set[str]] = {}
+        with suppress(ValueError):
+            json.loads(self.text, parse_float=lambda text: found.setdefault(float(text), set()).add(text))
+        return found
+
+    def pairs(self, node: Any) -> dict[Any, tuple[str, Any]]:
+        """The typed keys and the value nodes of a mapping by their key in Python, with those that `<<` adds."""
+        if id(node) not in self._pairs:
+            found = self._pairs[id(node)] = {}
+            for key, each in node.value:
+                for merged in reversed(each.value if each.id == "sequence" else [each]) if key.value == "<<" else ():
+                    found.update(self.pairs(merged) if merged.id == "mapping" else {})
+            for key, each in node.value:
+                if key.id == "scalar":
+                    found[key.value if key.style else BOOLEANS.get(key.value.lower(), key.value)] = (key.value, each)
+        return self._pairs[id(node)]
+
+
+class Sources:
+    """Finds the text of values. It reads each file once, and parses it only if a look at the line does not answer the question."""
+
+    def __init__(self) -> None:
+        self._texts: dict[str | None, list[_Text]] = {}
+
+    def number(self, value: Any) -> str | None:
+        """The text of a number or a date. None if it is unknown, or if a template has computed the value."""
+        found = origin(value)
+        if found is None:
+            return None
+        typed: set[str] = set()
+        for text in self._read(found.path):
+            line = text.lines[found.line - 1] if found.line and found.line <= len(text.lines) else ""
+            if found.column:
+                plain, start = str(value), found.column - 1
+                if found.path and line.startswith(plain, start) and line[start + len(plain) :][:1] in _END:
+                    return plain
+                node = text.nodes.get(("scalar", found.line or 0, found.column))
+                typed.update([node.value] if node and _is_same(_from_yaml(node.value), value) else ())
+            elif found.line:
+                typed.update(word for word in _NUMBER.findall(line) if _is_same(_from_ini(word), value))
+            elif isinstance(value, float):
+                typed.update(text.json_floats.get(value, ()))
+        return typed.pop() if len(typed) == 1 else None
+
+    def boolean(self, value: bool, parent: Any, key: Any) -> str | None:
+        """The text of a boolean in a list or a mapping. None if it is unknown."""
+        if isinstance(parent, Mapping):
+            nodes = [text.pairs(node).get(key, ("", None))[1] for text, node in self._nodes("mapping", parent)]
+            # the filter `combine` has added this key
+            nodes += [node for _text, node in self._nodes("value", key)]
+        else:
+            nodes = [node.value[key] for _text, node in self._nodes("sequence", parent) if len(node.value) == len(parent)]
+        return next((str(node.value) for node in nodes if node and node.id == "scalar" and BOOLEANS.get(node.value.lower()) is value), None)
+
+    def boolean_key(self, key: bool, parent: Any) -> str | None:
+        """The text of a boolean that is the key of a mapping."""
+        return next((text.pairs(node)[key][0] for text, node in self._nodes("mapping", parent) if key in text.pairs(node)), None)
+
+    def template(self, value: str) -> str:
+        """The text at the origin of a string, which is the template that has made it."""
+        return next((str(node.value) for _text, node in self._nodes("scalar", value)), "")
+
+    def _nodes(self, kind: str, value: Any) -> list[tuple[_Text, Any]]:
+        found = origin(value)
+        if found is None or not found.line or not found.column:
+            return []
+        place = (kind, found.line, found.column)
+        return [(text, text.nodes[place]) for text in self._read(found.path) if place in text.nodes]
+
+    def _read(self, path: str | None) -> Sequence[_Text]:
+        if path not in self._texts:
+            self._texts[path] = [] if path else [_Text(text) for text in context.CLIARGS.get("extra_vars") or () if text.startswith("{")]
+            # a pipe gives its content only once
+            if path and os.path.isfile(path):
+                with suppress(OSError, AnsibleError):
+                    self._texts[path] = [_file(Path(path).read_bytes())]
+        return self._texts[path]
+
+
+@lru_cache(maxsize=16)
+def _file(content: bytes) -> _Text:
+    return _Text(decrypted(content).decode(errors="replace"))
+
+
+@lru_cache(maxsize=4096)
+def _from_yaml(text: str) -> Any:
+    with suppress(yaml.YAMLError, ValueError):
+        return yaml.safe_load(text) if re.fullmatch(r"[\w.:+ -]+", text) else None
+    return None
+
+
+def _from_ini(text: str) -> Any:
+    with suppress(SyntaxError, ValueError):
+        return ast.literal_eval(text)
+    return None
+
+
+def _is_same(read: Any, value: Any) -> bool:
+    # .nan is not equal to itself
+    return read is not None and isinstance(value, type(read)) and str(read) == str(value)

@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The Jinja templates in a variable. Each is evaluated alone, so that a mistake has its own place and spoils nothing else."""
+
+from __future__ import annotations
+
+import datetime
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any, Callable
+
+from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError, AnsibleUndefinedVariable
+from ansible.template import trust_as_template
+
+from ...module_utils._core.errors import sentence
+from .source import Sources
+
+_DATA = (int, float, list, tuple, set, dict, bytes, datetime.date, type(None))
+_JINJA = re.compile(r"\{[{%#]|^#jinja2:")
+_GO = re.compile(r"""\{\{-?\s*(?:[.$]|\w+\s+[."($])""")
+_EXPRESSION = re.compile(r"\{\{-?([^{}]*?)-?\}\}")
+_VARIABLE = re.compile(r"\s*([A-Za-z_][\w.]*)\s*(?:\|\s*(?:default|d|string|trim|mandatory)\b.*)?")
+
+
+class Templates:
+    """`template` is the method of Ansible's Templar."""
+
+    def __init__(self, template: Callable[[Any], Any], sources: Sources) -> None:
+        self._template = template
+        self._sources = sources
+        self._changes: dict[str, tuple[str, str | None]] = {}
+
+    def evaluate(self, value: Any) -> list[Any]:
+        """The result of a template or of `!vault`, or nothing for `omit`. Other values stay. Raises AnsibleError."""
+        if _JINJA.search(value) if isinstance(value, str) else not isinstance(value, (*_DATA, Mapping)):
+            return list(self._template([value]))
+        return [value]
+
+    def restored(self, text: str, raw: Any = None) -> tuple[str, str]:
+        """The result of a template with the typed text of its variables: "web:{{ tag }}" is web:1.10, not web:1.1.
+
+        The second value is the name of a variable for which this is not possible.
+        """
+        unsure = ""
+        source = f"{self._sources.template(text) or (raw if isinstance(raw, str) else '')}" if re.search(r"\d", text) else ""
+        operands = [each for expression in _EXPRESSION.findall(source if source != text else "") for each in expression.split("~")]
+        names = [found[1] for found in map(_VARIABLE.fullmatch, operands) if found]
+        for name in dict.fromkeys(names):
+            read, typed = self._change(name)
+            parts = re.split(rf"(?<!\d){re.escape(read)}(?!\d)", text) if read != typed else [text]
+            if typed is not None and len(parts) == names.count(name) + 1:
+                text = typed.join(parts)
+            elif read != typed and read in text:
+                unsure = name
+        return text, unsure
+
+    def _change(self, name: str) -> tuple[str, str | None]:
+        """The text of a variable for Ansible, and the typed one."""
+        if name not in self._changes:
+            self._changes[name] = ("", "")
+            with suppress(AnsibleError):
+                value = self._template(trust_as_template(f"{{{{ {name} }}}}"))
+                if isinstance(value, str):
+                    text, unsure = self.restored(value)
+                    self._changes[name] = (str(value), None if unsure else text)
+                elif isinstance(value, (int, float, datetime.date)) and not isinstance(value, bool):
+                    self._changes[name] = (str(value), self._sources.number(value) or (str(value) if isinstance(value, int) else None))
+        return self._changes[name]
+
+
+def explain(error: AnsibleError) -> str:
+    """The problem of a template. The details of Jinja and of filters can quote a secret, so they are left out."""
+    if isinstance(error, AnsibleTemplateSyntaxError) and isinstance(error.obj, str) and _GO.search(error.obj):
+        return 'Ansible reads this template of Docker as Jinja. Write !unsafe before the value, as in !unsafe "{{.Node.Hostname}}".'
+    if isinstance(error, AnsibleTemplateSyntaxError):
+        return "Ansible cannot evaluate this value: its template has a syntax error. Correct it, or write !unsafe before a plain text."
+    text = str(error)
+    harmless = isinstance(error, AnsibleUndefinedVariable) or re.search(r"File not found|could not be found|was not found", text)
+    return f"Ansible cannot evaluate this value. {sentence(text[:300] if harmless else text.partition(': ')[0])}"

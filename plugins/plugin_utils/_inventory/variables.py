@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The variables of the inventory, and the parser of their values."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Callable
+
+from ...module_utils._attachments import apply as attachments
+from ...module_utils._core.table import argument_spec
+from ...module_utils._firewall import apply as firewall
+from ...module_utils._gwbridge.plan import TABLE as GWBRIDGE
+from ...module_utils._ingress import apply as ingress
+from ...module_utils._recreation import apply as networks
+from ...module_utils._rotation.apply import contents_options
+from ...module_utils._secrets.model import CONFIG, SECRET
+from ...module_utils._services import apply as services
+from ...module_utils._swarm.model import SWARM
+from ..stacks import stack_options
+from .names import meant_variable
+from .reader import TEXT, Reader, Spec
+from .source import located, where
+
+__all__ = ["VARIABLES", "Parsed", "Spec", "locate", "parse_variable", "unknown_variables", "where"]
+
+VARIABLES: Mapping[str, Spec] = {
+    "swarm_group": TEXT,
+    "swarm_managers_group": TEXT,
+    "swarm_workers_group": TEXT,
+    "swarm_address": TEXT,
+    "swarm_listen_addr": TEXT,
+    "swarm_data_path_addr": TEXT,
+    "swarm_availability": {"type": "str", "choices": ["active", "pause", "drain"]},
+    "swarm_labels": {"type": "dict"},
+    "swarm_settings": {"type": "dict", "options": argument_spec(SWARM)},
+    "swarm_signing_ca_key": TEXT,
+    "swarm_unlock_key": TEXT,
+    "swarm_ingress": {"type": "dict", "options": {**argument_spec(ingress.TABLE), "name": TEXT, "attachable": {"type": "bool"}}},
+    "swarm_networks": networks.options()["networks"],
+    "swarm_local_networks": networks.options()["networks"],
+    "swarm_host_local_networks": networks.options()["networks"],
+    "swarm_gwbridge": {"type": "dict", "options": argument_spec(GWBRIDGE)},
+    "swarm_secrets": contents_options(SECRET)["secrets"],
+    "swarm_configs": contents_options(CONFIG)["configs"],
+    "swarm_registries": services.options()["registries"],
+    "swarm_images": {
+        "type": "dict",
+        "options": {"copy": {"type": "list", "elements": "str"}, "copy_from": TEXT, "digests": {"type": "bool"}, "prune": {"type": "bool"}},
+    },
+    "swarm_services": services.options()["services"],
+    "swarm_stacks": {"type": "list", "elements": "dict", "options": stack_options()},
+    "swarm_attachments": attachments.options()["attachments"],
+    "swarm_published": firewall.options()["published"],
+    "swarm_progress": {"type": "bool"},
+    "swarm_task_logs": {"type": "bool"},
+}
+"""All variables of the inventory. The JSON Schema in docs/ is generated from them."""
+_ENTRY = re.compile(r"\w+\[(\d+)\](?: \(([^)]+)\))?((?:\.\w+)*)")
+"""The beginning of a message about an entry of a list: "services[1] (web).limits.memory: ..."."""
+
+
+@dataclass(frozen=True)
+class Parsed:
+    """A variable as plain data, in the long form that the modules take, and without its invalid parts. Messages begin with file:line."""
+
+    value: Any
+    problems: tuple[str, ...]
+    warnings: tuple[str, ...]
+
+
+def parse_variable(name: str, raw: Any, template: Callable[[Any], Any], spec: Spec | None = None) -> Parsed:
+    """Parse a value as Ansible has loaded it. `template` is Templar.template. A variable of a role needs its `spec`."""
+    reader = Reader(template)
+    value = reader.variable(name, raw, VARIABLES[name] if spec is None else spec)
+    return Parsed(value, tuple(dict.fromkeys(reader.problems)), tuple(dict.fromkeys(reader.warnings)))
+
+
+def unknown_variables(variables: Mapping[str, Any], known: Collection[str]) -> list[str]:
+    """The problems of variables whose names are misspellings of the known ones."""
+    ours, groups = frozenset(known), variables.get("groups") or ()
+    names = [name for name in variables if name not in ours and name not in groups]
+    return [
+        located(where(variables, name), f"{name}: unknown variable. Did you mean {meant}?")
+        for name in names
+        if (meant := meant_variable(str(name), variables[name], ours))
+    ]
+
+
+def locate(problem: str, lists: Sequence[Any]) -> str:
+    """A module's message about an entry, with the file and the line of this entry in the lists.
+
+    The module can have fewer entries than the lists. So the name of the entry counts, and its number only if it has none.
+    """
+    found = _ENTRY.match(problem)
+    entries = [entry for each in lists if isinstance(each, list) for entry in each]
+    if not found or not entries:
+        return problem
+    first = min(int(found[1]), len(entries) - 1)
+    named = (entry for entry in (*entries[first:], *entries[:first]) if isinstance(entry, Mapping) and entry.get("name") == found[2])
+    return located(where(next(named, entries[first]) if found[2] else entries[first], *found[3].split(".")[1:]), problem)

@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""All uses of ansible-core's private interfaces. Each says why no public one does the job."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from ansible._internal._datatag._tags import Origin as OriginTag
+from ansible.parsing.vault import VaultLib, VaultSecretsContext, is_encrypted
+
+
+class Origin(NamedTuple):
+    """Where Ansible has read a value. `-e` has no path, JSON has no line, and INI has no column. Lines and columns begin at 1."""
+
+    path: str | None
+    line: int | None
+    column: int | None
+
+
+def origin(value: Any) -> Origin | None:
+    """The origin of a value. Booleans and None have none.
+
+    Ansible shows origins in its own errors, but has no public function that returns one.
+    """
+    tag = OriginTag.get_tag(value)
+    return None if tag is None else Origin(tag.path, tag.line_num, tag.col_num)
+
+
+def decrypted(content: bytes) -> bytes:
+    """The content of a file, decrypted with the Vault passwords of this run. Raises AnsibleError.
+
+    Only the DataLoader of a plugin has the passwords in public, and a Templar does not give its loader away.
+    """
+    context = VaultSecretsContext.current(optional=True)
+    return bytes(VaultLib(context.secrets if context else []).decrypt(content)) if is_encrypted(content) else content
