@@ -58,12 +58,14 @@ def ensure(suite: str, kernel: Kernel, *, bare: bool, report: Callable[[str], No
     public_key = ssh_key().with_suffix(".pub")
     recipe = read_recipe(suite, bare=bare, kernel=kernel.folder.name, public_key=public_key.read_text(), nf_tables=kernel.built)
     folder = cache_folder() / recipe.name
-    with locked(cache_folder() / "build.lock"):
-        if not (folder / "disk.img").exists():
-            require(RUN_PROGRAMS | BUILD_PROGRAMS, {cache_folder(): _ROOM_TO_BUILD, _MEMORY: _MEMORY_TO_BUILD})
-            _build(recipe, kernel, folder, public_key, report)
-            _remove_unused(report)
-        os.utime(folder)
+    # A lab whose image exists does not wait for the build of another one.
+    if not (folder / "disk.img").exists():
+        with locked(cache_folder() / "build.lock"):
+            if not (folder / "disk.img").exists():
+                require(RUN_PROGRAMS | BUILD_PROGRAMS, {cache_folder(): _ROOM_TO_BUILD, _MEMORY: _MEMORY_TO_BUILD})
+                _build(recipe, kernel, folder, public_key, report)
+                _remove_unused(report)
+    os.utime(folder)
     return folder / "disk.img"
 
 
