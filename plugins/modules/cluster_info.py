@@ -260,7 +260,7 @@ from typing import Any
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable, MissingLibrary
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.links import interfaces
+from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.host_network import interfaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import LOCAL_NETWORKS, PARTS, read_cluster

@@ -6,16 +6,15 @@
 
 from __future__ import annotations
 
-import json
 import os
 from collections.abc import Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
-from .._core.commands import Command
 from .._core.item import Item
 from .._daemon.read_saved_availability import read_saved_availability
 from .._engine.client import Engine
+from .._kernel.host_network import routes
 from .._membership.read import own_membership
 from .._networks.address_plan import DEFAULT_ROUTE_PREFIX
 from .._networks.model import read_network, subnets_of
@@ -24,8 +23,6 @@ from .._nodes.model import manager, reachable
 from .._nodes.read import list_nodes
 from .._system.host import Host
 from .plan import NAME, RESTART_MARKER, SANDBOX, GatewayBridge
-
-ROUTES = Command(("ip", "-json", "-4", "route", "show", "table", "main"))
 
 
 def read_bridge(engine: Engine, host: Host) -> GatewayBridge:
@@ -44,7 +41,7 @@ def read_bridge(engine: Engine, host: Host) -> GatewayBridge:
         mesh=SANDBOX in connected,
         containers=tuple(sorted(container_name(each) for each in running)),
         managers={node.id: reachable(node) for node in managers},
-        used_subnets={**_network_subnets(networks), **_route_subnets(host)},
+        used_subnets={**_network_subnets(networks), **_route_subnets()},
         needs_restart=os.path.exists(RESTART_MARKER),
         saved_availability=read_saved_availability(host).of(membership.node_id),
         standalone=tuple(sorted(container_name(each) for each in running if TASK_LABEL not in (each.get("Labels") or {}))),
@@ -55,13 +52,11 @@ def _network_subnets(networks: Sequence[Item]) -> dict[str, tuple[str, ...]]:
     return {f"network {item.name}": subnets_of(item) for item in networks if item.name != NAME}
 
 
-def _route_subnets(host: Host) -> dict[str, tuple[str, ...]]:
-    """The routes of the host, without default routes (VPNs use two halves), blackhole routes, and those of docker_gwbridge itself."""
+def _route_subnets() -> dict[str, tuple[str, ...]]:
+    """The IPv4 routes of the host, without default routes (VPNs use two halves) and those of docker_gwbridge itself."""
     found: dict[str, tuple[str, ...]] = {}
-    for route in json.loads(host.output(ROUTES) or "[]"):
-        is_default = route["dst"] == "default" or ip_network(route["dst"]).prefixlen <= DEFAULT_ROUTE_PREFIX
-        if is_default or route.get("type", "unicast") != "unicast" or route.get("dev") == NAME:
-            continue
-        owner = f"route on {route.get('dev', 'no interface')}"
-        found[owner] = (*found.get(owner, ()), str(route["dst"]))
+    for subnet, interface in routes():
+        network = ip_network(subnet)
+        if network.version == 4 and network.prefixlen > DEFAULT_ROUTE_PREFIX and interface != NAME:
+            found[f"route on {interface}"] = (*found.get(f"route on {interface}", ()), subnet)
     return found

@@ -13,11 +13,11 @@ from .._core.errors import EngineError, OutOfSequence
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._engine import client
-from .._kernel.links import interfaces
+from .._kernel.host_network import interfaces
 from .._kernel.ports import tcp_port_free
 from . import apply_manager as manager
 from .model import read_addresses, show_membership
-from .plan import Host, RequestedMembership, plan_membership
+from .plan import HostMembership, RequestedMembership, plan_membership
 from .ports import GOSSIP_PORT
 from .read import left_state, own_membership
 
@@ -25,7 +25,7 @@ CONTINUES = "Timeout was reached before node"
 TIMED_OUT = "context deadline exceeded"
 
 
-class MembershipWork(Reconciliation[Host]):
+class MembershipWork(Reconciliation[HostMembership]):
     """Manages the membership as the options request it."""
 
     def __init__(self, module: Any) -> None:
@@ -45,13 +45,13 @@ class MembershipWork(Reconciliation[Host]):
         self.engine = client.connect(params)
         self.deadline = float(params["wait_timeout"])
 
-    def read(self) -> Host:
+    def read(self) -> HostMembership:
         membership = own_membership(self.engine, settled=self.requested.state == "joined")
         own_interfaces = interfaces() if any(vars(self.requested.addresses).values()) else {}
         gossip_port_free = membership.state != "inactive" or tcp_port_free(GOSSIP_PORT)
-        return Host(membership, own_interfaces, gossip_port_free, left_state(self.engine, membership))
+        return HostMembership(membership, own_interfaces, gossip_port_free, left_state(self.engine, membership))
 
-    def plan(self, found: Host) -> Plan[Host]:
+    def plan(self, found: HostMembership) -> Plan[HostMembership]:
         return plan_membership(self.requested, found)
 
     def apply(self, step: Step) -> None:
@@ -66,10 +66,10 @@ class MembershipWork(Reconciliation[Host]):
                 raise OutOfSequence(error.call, error.status, error.message) from None
             raise
 
-    def settled(self, awaited: str, found: Host) -> bool:
+    def settled(self, awaited: str, found: HostMembership) -> bool:
         return found.gossip_port_free
 
-    def pending(self, found: Host) -> Sequence[str]:
+    def pending(self, found: HostMembership) -> Sequence[str]:
         membership = found.membership
         if self.requested.state == "left":
             if membership.state != "inactive":
@@ -81,14 +81,14 @@ class MembershipWork(Reconciliation[Host]):
         state = membership.error or f"state {membership.state}"
         return () if joined else (f"this host is not a {self.requested.role} yet ({state})",)
 
-    def show(self, state: Host) -> Mapping[str, Any]:
+    def show(self, state: HostMembership) -> Mapping[str, Any]:
         shown = show_membership(state.membership)
         return {"membership": {name: shown[name] for name in ("state", "role", "node_addr")}}
 
-    def results(self, state: Host) -> Mapping[str, Any]:
+    def results(self, state: HostMembership) -> Mapping[str, Any]:
         return {"membership": show_membership(state.membership)}
 
-    def final_results(self, found: Host) -> Mapping[str, Any]:
+    def final_results(self, found: HostMembership) -> Mapping[str, Any]:
         return self.results(found)
 
 

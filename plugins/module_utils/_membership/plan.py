@@ -20,7 +20,7 @@ GOSSIP_PORT_FREE = "gossip port free"
 
 
 @dataclass(frozen=True)
-class Host:
+class HostMembership:
     """What the module membership reads. `gossip_port_free` is false if a host outside a swarm cannot listen on the gossip port.
 
     `left_state` is the folder with the state of an interrupted recovery.
@@ -51,7 +51,7 @@ class RequestedMembership:
     check_mode: bool = False
 
 
-def plan_membership(requested: RequestedMembership, found: Host) -> Plan[Host]:
+def plan_membership(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
     """The plan to join, unlock or leave. It is empty if the host has the requested membership."""
     if requested.state == "left":
         return _leave(requested, found)
@@ -62,7 +62,7 @@ def plan_membership(requested: RequestedMembership, found: Host) -> Plan[Host]:
     return Plan(found, found, problems=_member_problems(requested, found))
 
 
-def _unlock(requested: RequestedMembership, found: Host) -> Plan[Host]:
+def _unlock(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
     step = Step("unlock", ITEM, "unlock this manager", Call("POST", "/swarm/unlock", body={"UnlockKey": requested.unlock_key}))
     return Plan(found, replace(found, membership=replace(found.membership, state="active", control=True)), (step,))
 
@@ -79,7 +79,7 @@ def wait_for_gossip_port(free: bool) -> tuple[Step, ...]:
     return (Step("wait", ITEM, description, Wait(f"port {GOSSIP_PORT}/tcp is free"), awaits=GOSSIP_PORT_FREE),)
 
 
-def _join(requested: RequestedMembership, found: Host) -> Plan[Host]:
+def _join(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
     problems = address_problems(requested.addresses, found.interfaces, found.membership.engine_version, ITEM)
     problems += left_state_problems(found.left_state, ITEM)
     if not requested.remote_addrs:
@@ -107,7 +107,7 @@ def _join(requested: RequestedMembership, found: Host) -> Plan[Host]:
     return Plan(found, after, (*wait_for_gossip_port(found.gossip_port_free), step), problems)
 
 
-def _member_problems(requested: RequestedMembership, found: Host) -> tuple[Problem, ...]:
+def _member_problems(requested: RequestedMembership, found: HostMembership) -> tuple[Problem, ...]:
     """Why a host that is in a swarm does not have the requested membership."""
     membership = found.membership
     own = own_problem(membership)
@@ -124,7 +124,7 @@ def _member_problems(requested: RequestedMembership, found: Host) -> tuple[Probl
     return tuple(Problem(ITEM, str(difference), READDRESS) for difference in differences)
 
 
-def _leave(requested: RequestedMembership, found: Host) -> Plan[Host]:
+def _leave(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
     membership = found.membership
     if membership.state == "inactive":
         return Plan(found, found)

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, Union
 
@@ -21,7 +21,7 @@ from .._core.item import Item
 from .._core.plan import Problem
 from .._core.values import subnet
 from .._membership.addresses import host_part, is_address, overlap
-from .model import container_mtu, subnets_of, underlay_mtu
+from .model import DEFAULT_MTU, container_mtu, is_encrypted, requested_driver, subnets_of, underlay_mtu
 from .pools import DefaultPools
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
@@ -45,11 +45,17 @@ class UsedSubnet:
 
 @dataclass(frozen=True)
 class Underlay:
-    """The interface through which a host sends the traffic of containers, and its MTU for IPv4."""
+    """The interface through which a host sends the traffic of containers, and whether it uses IPv6 for that."""
 
     host: str
     interface: str
     mtu: int
+    ipv6: bool = False
+
+    @property
+    def extra_header(self) -> int:
+        """The bytes of each packet that the overlay driver does not count."""
+        return IPV6_HEADER if self.ipv6 else 0
 
 
 @dataclass(frozen=True)
@@ -61,8 +67,14 @@ class HostAddresses:
 
     @cached_property
     def smallest_underlay(self) -> Underlay | None:
-        """The underlay with the smallest MTU."""
-        return min(self.underlays, key=lambda underlay: underlay.mtu, default=None)
+        """The underlay with the least room for the packets of containers."""
+        return min(self.underlays, key=lambda underlay: underlay.mtu - underlay.extra_header, default=None)
+
+    def chosen_mtu(self, options: Mapping[str, Any]) -> dict[str, int]:
+        """The option `mtu` for a new overlay network with these options. Empty if it is set, or if Docker's default fits."""
+        underlay = self.smallest_underlay
+        room = underlay.mtu - underlay.extra_header if underlay else DEFAULT_MTU
+        return {"mtu": container_mtu(room, is_encrypted(options))} if room < DEFAULT_MTU and options.get("mtu") is None else {}
 
 
 def parse_host_addresses(used_subnets: Sequence[Mapping[str, Any]], underlay: Sequence[Mapping[str, Any]]) -> HostAddresses:
@@ -73,7 +85,14 @@ def parse_host_addresses(used_subnets: Sequence[Mapping[str, Any]], underlay: Se
             used.append(UsedSubnet(subnet(entry["subnet"]), str(entry["used_by"])))
         except ValueError as error:
             raise InvalidOption(f"used_subnets[{index}].subnet", str(error), entry["subnet"]) from None
-    return HostAddresses(tuple(used), tuple(Underlay(str(each["host"]), str(each["interface"]), int(each["mtu"])) for each in underlay))
+    underlays = (Underlay(str(each["host"]), str(each["interface"]), int(each["mtu"]), bool(each.get("ipv6"))) for each in underlay)
+    return HostAddresses(tuple(used), tuple(underlays))
+
+
+def with_chosen_mtu(item: Item, hosts: HostAddresses) -> Item:
+    """A network that does not exist yet, with an MTU that fits between the hosts."""
+    overlay = requested_driver(item) == "overlay" and not item.values.get("config_only")
+    return replace(item, values={**item.values, **hosts.chosen_mtu(item.values)}) if overlay else item
 
 
 def overlap_problem(where: str, own: str, other: object) -> Problem:
@@ -131,14 +150,12 @@ def _mtu_fault(item: Item, hosts: HostAddresses) -> tuple[str, int]:
     if item.values.get("driver", "overlay") != "overlay" or underlay is None or mtu is None:
         return "", 0
     encrypted = bool(item.values.get("encrypted"))
-    largest = container_mtu(underlay.mtu, encrypted)
+    largest = container_mtu(underlay.mtu - underlay.extra_header, encrypted)
     if mtu <= largest:
         return "", largest
-    needed = underlay_mtu(mtu, encrypted)
-    return (
-        f"packets between the nodes have up to {needed} bytes, but the MTU of {underlay.interface} on {underlay.host} is {underlay.mtu}",
-        largest,
-    )
+    needed = f"{underlay_mtu(mtu, encrypted) + underlay.extra_header} bytes{' with IPv6' if underlay.ipv6 else ''}"
+    limit = f"the MTU of {underlay.interface} on {underlay.host} is {underlay.mtu}"
+    return f"packets between the nodes have up to {needed}, but {limit}", largest
 
 
 def check_default_pools(
@@ -185,7 +202,7 @@ def collect_host_addresses(hosts: Sequence[Mapping[str, Any]]) -> dict[str, list
             users.setdefault(key, []).append(name)
         found = _underlay(_data_path(host), addresses)
         if found:
-            underlay.append({"host": name, "interface": found[0], "mtu": found[1]})
+            underlay.append({"host": name, **found})
     used = [{"subnet": own, "used_by": f"{user} of {list_names(names)}"} for (own, user), names in users.items()]
     return {"used_subnets": used, "underlay": underlay}
 
@@ -231,10 +248,10 @@ def _can_conflict(network: Network) -> bool:
     return network.prefixlen > DEFAULT_ROUTE_PREFIX and not local
 
 
-def _underlay(data_path: str, host: Mapping[str, Any]) -> tuple[str, int] | None:
-    """The interface of the data path, which is given by its name or address, and its MTU for IPv4."""
+def _underlay(data_path: str, host: Mapping[str, Any]) -> dict[str, Any] | None:
+    """The interface of the data path, which is given by its name or address, and its MTU."""
     if data_path in host["mtus"]:
-        return data_path, int(host["mtus"][data_path])
+        return {"interface": data_path, "mtu": int(host["mtus"][data_path])}
     try:
         address = ipaddress.ip_address(data_path)
     except ValueError:
@@ -246,4 +263,4 @@ def _underlay(data_path: str, host: Mapping[str, Any]) -> tuple[str, int] | None
         return None
     interface = str(max(routes, key=lambda route: _network(route["subnet"]).prefixlen)["interface"])
     mtu = host["mtus"].get(interface)
-    return (interface, int(mtu) - (IPV6_HEADER if address.version == 6 else 0)) if mtu else None
+    return {"interface": interface, "mtu": int(mtu) - (IPV6_HEADER if address.version == 6 else 0)} if mtu else None

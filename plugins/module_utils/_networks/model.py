@@ -41,11 +41,22 @@ ESP_OVERHEAD = 26
 LAST_VNI = 2**24 - 1
 
 SHORT_ID = 12
+TRUE = ("true", "yes", "on", "y", "t", "1", "1.0")
+"""What Ansible converts to true for an option of the type bool."""
 
 
 def _get_encrypted(document: Mapping[str, Any]) -> bool:
     """The driver only checks if the option is present: encrypted=false encrypts, too (moby overlay/ov_network.go)."""
     return ENCRYPTED_OPTION in (document.get("Options") or {})
+
+
+def is_encrypted(options: Mapping[str, Any]) -> bool:
+    """Whether the options of a network ask for encryption. They can be as the user wrote them: "false" is false, as in a module.
+
+    The modules refuse the driver option `encrypted`. It counts with any value, as it does for Docker.
+    """
+    driver_opts = options.get("driver_opts")
+    return str(options.get("encrypted")).strip().lower() in TRUE or (isinstance(driver_opts, Mapping) and ENCRYPTED_OPTION in driver_opts)
 
 
 def _put_encrypted(document: Json, value: bool) -> None:

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from .._core.item import Item, owned
 from .._core.plan import Plan, Problem, empty_exclusive_list
-from .address_plan import HostAddresses, check_default_pools, check_host_addresses
+from .address_plan import HostAddresses, check_default_pools, check_host_addresses, with_chosen_mtu
 from .model import Networks, RequestedNetworks, subnets_of
 from .problems import change_problems, creation_problems, missing_config_warnings, overlap_problems, removal_problems
 from .steps import create_step, network_body, predicted_network, remove_step
@@ -29,7 +29,7 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     removed = [item for item in unneeded if not _free_later(item, requested, networks)] + unlisted
     removed_ids = {item.id for item in removed}
     remaining = tuple(item for item in networks.items if item.id not in removed_ids)
-    missing = [item for item in present if item.name not in existing]
+    missing = [with_chosen_mtu(item, host_addresses) for item in present if item.name not in existing]
 
     problems = [*recreated.problems, *empty_exclusive_list("networks", present, [item.name for item in unlisted])]
     for item in removed:

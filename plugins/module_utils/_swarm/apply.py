@@ -18,7 +18,7 @@ from .._core.table import argument_spec, parse, show
 from .._core.work import Reconciliation
 from .._engine import client
 from .._engine.lock import SwarmLock
-from .._kernel.links import interfaces
+from .._kernel.host_network import interfaces
 from .._kernel.ports import tcp_port_free
 from .._membership import apply_manager as manager
 from .._membership.model import read_addresses, show_membership

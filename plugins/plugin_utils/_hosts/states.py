@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
+from ...module_utils._core.clocks import usual_clock
 from ...module_utils._membership.addresses import READDRESS, address_differences, host_part
 from ...module_utils._membership.certificate import BACKDATED, Certificate
 from ...module_utils._membership.model import Addresses, Interfaces, Membership, read_addresses, read_interfaces, read_shown_membership
@@ -123,13 +124,13 @@ class Cluster:
     def reference(self) -> Host | None:
         """The host whose clock the others are compared with: a manager, or a host with the usual time if most clocks differ from it."""
         manager = self.live_manager or next((host for host in self.hosts if host.manager), None)
-        clocks = sorted((host.clock_offset, host.name) for host in self.hosts if host.clock_offset is not None)
+        clocks = {host.name: host.clock_offset for host in self.hosts if host.clock_offset is not None}
         if manager is None or manager.clock_offset is None:
             return manager
         own = manager.clock_offset
-        if 2 * sum(abs(offset - own) >= CLOCK_WARNING for offset, _name in clocks) <= len(clocks):
+        if 2 * sum(abs(offset - own) >= CLOCK_WARNING for offset in clocks.values()) <= len(clocks):
             return manager
-        name = clocks[len(clocks) // 2][1]
+        name = usual_clock(clocks)
         return next(host for host in self.hosts if host.name == name)
 
     @property

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 from types import SimpleNamespace
 from typing import Any
 
@@ -13,36 +12,32 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._gwbridge import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._gwbridge.apply import GwbridgeWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._gwbridge.plan import DOCKER_OPTIONS, GatewayBridge
-from ansible_collections.meshwork.swarm.plugins.module_utils._gwbridge.read import read_bridge
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Membership
-from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 
 
-def used_subnets(*routes: dict[str, Any]) -> dict[str, Any]:
-    host = SimpleNamespace(output=lambda _command: json.dumps(routes), read=lambda _path: None)
-    found = read_bridge(FakeEngine(), host)  # type: ignore[arg-type]
+def used_subnets(monkeypatch: pytest.MonkeyPatch, *routes: tuple[str, str]) -> dict[str, Any]:
+    monkeypatch.setattr(read, "routes", lambda: routes)
+    found = read.read_bridge(FakeEngine(), SimpleNamespace(read=lambda _path: None))  # type: ignore[arg-type]
     return {owner: subnets for owner, subnets in found.used_subnets.items() if owner.startswith("route")}
 
 
-def test_default_routes_and_blackhole_routes_are_ignored() -> None:
-    vpn = [{"dst": "0.0.0.0/1", "dev": "tun0"}, {"dst": "128.0.0.0/1", "dev": "tun0"}, {"dst": "default", "dev": "eth0"}]
-    blackhole = {"type": "blackhole", "dst": "172.16.0.0/12"}
-    assert used_subnets(*vpn, blackhole, {"dst": "172.18.0.0/16", "dev": "docker_gwbridge"}) == {}
+def test_default_routes_and_its_own_route_are_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
+    vpn = [("0.0.0.0/1", "tun0"), ("128.0.0.0/1", "tun0"), ("0.0.0.0/0", "eth0")]
+    assert used_subnets(monkeypatch, *vpn, ("172.18.0.0/16", "docker_gwbridge")) == {}
 
 
-def test_routes_to_networks_and_hosts_are_compared() -> None:
-    assert used_subnets({"dst": "10.0.0.0/24", "dev": "eth0"}, {"dst": "10.1.2.3", "dev": "eth0"}) == {
-        "route on eth0": ("10.0.0.0/24", "10.1.2.3")
-    }
+def test_routes_to_networks_and_hosts_are_compared(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert used_subnets(monkeypatch, ("10.0.0.0/24", "eth0"), ("10.1.2.3/32", "eth0")) == {"route on eth0": ("10.0.0.0/24", "10.1.2.3/32")}
 
 
 def with_bridge(monkeypatch: pytest.MonkeyPatch) -> FakeEngine:
     """A host whose docker_gwbridge has its own subnet."""
-    monkeypatch.setattr(Host, "output", lambda _host, _command: "[]")
+    monkeypatch.setattr(read, "routes", list)
     engine = FakeEngine()
     engine.do(create("172.31.240.0/24"))
     return engine

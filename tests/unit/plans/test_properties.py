@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import C
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import parse
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.plan import Ingress, RequestedIngress, plan_ingress, read_publisher
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Addresses, Membership
-from ansible_collections.meshwork.swarm.plugins.module_utils._membership.plan import Host, RequestedMembership, plan_membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.plan import HostMembership, RequestedMembership, plan_membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.quorum import majority, tolerance
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model import (
     NETWORK,
@@ -249,7 +249,7 @@ def test_a_second_plan_for_the_membership_has_no_steps(state: str, role: str, ad
     managers = (("n1", "10.0.0.11:2377"),) if current_role == "manager" else (("n9", "10.0.0.19:2377"),)
     member = Membership("active", "n1", "10.0.0.11", control=current_role == "manager", managers=managers) if current_role else Membership()
     requested = RequestedMembership(state, role, ("10.0.0.19:2377",), "token", addresses, force=True)
-    plan = plan_membership(requested, Host(member, INTERFACES))
+    plan = plan_membership(requested, HostMembership(member, INTERFACES))
     if plan.problems:
         assert current_role not in ("", role) and state == "joined"
         return

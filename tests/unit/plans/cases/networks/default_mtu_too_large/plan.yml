@@ -1,7 +1,7 @@
 ---
 steps:
   - action: create
-    description: create overlay network a 10.40.0.0/24
+    description: create overlay network a 10.40.0.0/24, MTU 1370
     call: POST /networks/create
     body:
       Name: a
@@ -13,6 +13,8 @@ steps:
       IPAM:
         Config:
           - Subnet: 10.40.0.0/24
+      Options:
+        com.docker.network.driver.mtu: '1420'
   - action: create
     description: create overlay network b 10.41.0.0/24, MTU 1370
     call: POST /networks/create
@@ -29,8 +31,6 @@ steps:
       Options:
         com.docker.network.driver.mtu: '1420'
 warnings:
-  - 'networks[0] (a): large packets will be fragmented or lost: packets between the nodes have up to 1500 bytes, but the MTU of wg0
-    on node2 is 1420. Set `mtu: 1370`.'
   - 'network ingress: large packets are fragmented or lost: packets between the nodes have up to 1500 bytes, but the MTU of wg0 on node2
     is 1420. Recreate the network with `mtu: 1370`.'
   - 'network back: large packets are fragmented or lost: packets between the nodes have up to 1500 bytes, but the MTU of wg0 on node2
@@ -45,7 +45,7 @@ after:
     attachable: false
     internal: false
     encrypted: false
-    mtu: 1450
+    mtu: 1370
   b:
     driver: overlay
     scope: swarm
