@@ -2,14 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The host reports the parts of the name, so characters that could lead to another directory are removed.
 - name: Name the archive after the swarm and the time
   ansible.builtin.set_fact:
-    # tasks on localhost run in the directory of the playbook, which can be that of the installed collection
-    backup_file: >-
-      {{ [lookup('ansible.builtin.env', 'PWD'), backup_folder | expanduser, __backup_name | regex_replace('[^A-Za-z0-9-]', '') ~ '.tar.gz'] | path_join }}
-  vars:
-    __backup_name: "{{ backup_result.manifest.cluster_id }}-{{ backup_result.manifest.created }}"
+    backup_file: "{{ __backup_folder }}/{{ backup_result.manifest | meshwork.swarm._archive_name }}"
 
 - name: Create the directory for archives
   ansible.builtin.file:

@@ -2,6 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Check that the archive outlasts this run
+  ansible.builtin.assert:
+    that: not backup_folder | meshwork.swarm._lost_with_the_job(__backup_current, __backup_job, __backup_job_folder)
+    fail_msg: >-
+      backup_folder: AWX deletes {{ __backup_folder }} at the end of the job, and the archive with it. Set backup_folder to the absolute path of a
+      directory that is mounted into the execution environment. Nothing was changed.
+    quiet: true
+  vars:
+    __backup_job: "{{ awx_job_id | default(tower_job_id) | default('') }}"
+    __backup_job_folder: "{{ lookup('ansible.builtin.env', 'AWX_PRIVATE_DATA_DIR') }}"
+  run_once: true
+
 - name: Find a live manager
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
@@ -11,12 +23,9 @@
 
 - name: Choose the manager for the backup, if possible not the leader
   ansible.builtin.set_fact:
-    backup_host: "{{ backup_manager if backup_manager else (__backup_followers + [live_manager_host]) | first }}"
+    backup_host: "{{ backup_manager or __backup_infos | meshwork.swarm._choose_manager(live_manager_view.managers) }}"
   vars:
-    __backup_leader: "{{ hostvars[live_manager_host].live_manager_info.nodes | selectattr('leader') | map(attribute='id') }}"
-    __backup_followers: >-
-      {{ live_manager_view.managers | map('extract', hostvars) | rejectattr('live_manager_info.membership.node_id', 'in', __backup_leader)
-      | map(attribute='inventory_hostname') }}
+    __backup_infos: "{{ live_manager_view.managers | map('extract', hostvars, 'live_manager_info') }}"
   run_once: true
 
 - name: Check that this manager is in the run

@@ -5,5 +5,4 @@
 maintenance_drain: true
 maintenance_availability: ""
 maintenance_services: []
-maintenance_allow_interruption: "{{ __maintenance_managers | length < 3 }}"
 maintenance_wait_timeout: 300

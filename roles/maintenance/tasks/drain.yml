@@ -4,32 +4,8 @@
 ---
 - name: Drain the node, and wait for its tasks on other nodes
   block:
-    - name: Create the directory for the saved availability
-      ansible.builtin.file:
-        path: "{{ maintenance_file | dirname }}"
-        state: directory
-        mode: "0755"
-      run_once: true
-      delegate_to: "{{ maintenance_host }}"
-
-    # before the drain, so that the next run can restore the availability after an interruption
-    - name: Save the availability of the node
-      ansible.builtin.copy:
-        content: "{{ maintenance_availability }} {{ maintenance_node_id }}\n"
-        dest: "{{ maintenance_file }}"
-        mode: "0644"
-      run_once: true
-      delegate_to: "{{ maintenance_host }}"
-
-    - name: Drain the node
-      meshwork.swarm.nodes:
-        nodes:
-          - id: "{{ maintenance_node_id }}"
-            name: "{{ maintenance_host }}"
-            availability: drain
-        wait_timeout: "{{ maintenance_wait_timeout }}"
-      run_once: true
-      delegate_to: "{{ maintenance_manager }}"
+    - name: Save the availability, and drain the node
+      ansible.builtin.import_tasks: save_and_drain.yml
 
     - name: Wait until the services run all their tasks on other nodes
       ansible.builtin.include_tasks: services.yml

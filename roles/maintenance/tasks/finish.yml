@@ -6,8 +6,8 @@
 - name: Read the unlock key of a manager that is still locked
   ansible.builtin.include_tasks: key.yml
   when:
-    - (maintenance_key | default({})).unlock_key | default('', true) | length == 0
-    - (hostvars[maintenance_host].live_manager_info | default({})).membership.state | default('') == 'locked'
+    - not __maintenance_key
+    - hostvars[maintenance_host].live_manager_info.membership.state | default('') == 'locked'
 
 - name: Wait until the node is back in the swarm
   block:

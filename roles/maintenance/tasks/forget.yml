@@ -4,7 +4,10 @@
 ---
 - name: Delete the saved availability
   ansible.builtin.file:
-    path: "{{ maintenance_file }}"
+    path: "{{ __maintenance_path }}"
     state: absent
+  loop: "{{ maintenance_file | meshwork.swarm._stored_names }}"
+  loop_control:
+    loop_var: __maintenance_path
   run_once: true
   delegate_to: "{{ maintenance_host }}"

@@ -12,4 +12,4 @@
 
 - name: Read the unlock key
   ansible.builtin.import_tasks: key.yml
-  when: __maintenance_managers | selectattr('id', 'equalto', maintenance_node_id) | length > 0
+  when: __maintenance_node.manager

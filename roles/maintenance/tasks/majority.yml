@@ -11,9 +11,8 @@
 
 - name: Check that the managers keep their majority
   ansible.builtin.assert:
-    that: maintenance_allow_interruption | bool or __maintenance_reachable | length > __maintenance_managers | length // 2
+    that: not __maintenance_majority_lost
     fail_msg: >-
-      {{ maintenance_host }}: Docker must restart for {{ maintenance_reason }}, but the swarm would lose its majority. Without this node,
-      {{ __maintenance_reachable | length }} of {{ __maintenance_managers | length }} managers are reachable. Start the other managers, and run again.
+      {{ maintenance_host }}: Docker must restart for {{ maintenance_reason }}, but {{ __maintenance_majority_lost }}. Start the other managers, and run again.
     quiet: true
   run_once: true

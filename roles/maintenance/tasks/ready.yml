@@ -5,17 +5,17 @@
 - name: Unlock the manager
   meshwork.swarm.membership:
     role: manager
-    unlock_key: "{{ maintenance_key.unlock_key }}"
+    unlock_key: "{{ __maintenance_key }}"
     wait_timeout: "{{ maintenance_wait_timeout }}"
   run_once: true
   delegate_to: "{{ maintenance_host }}"
-  when: (maintenance_key | default({})).unlock_key | default('', true) | length > 0
+  when: __maintenance_key | length > 0
 
 - name: Wait until the node is ready, and reachable if it is a manager
   meshwork.swarm.cluster_info:
     gather: [nodes]
   register: maintenance_info
-  until: __maintenance_node.state == 'ready' and (__maintenance_node.role == 'worker' or __maintenance_node.reachability == 'reachable')
+  until: __maintenance_node.back
   retries: "{{ (__maintenance_wait | int / 3) | round(0, 'ceil') | int }}"
   delay: 3
   run_once: true

@@ -4,10 +4,7 @@
 ---
 # The modules daemon_config and gwbridge read this file, too.
 maintenance_file: /var/lib/meshwork-swarm/availability
-__maintenance_managers: "{{ (maintenance_info | default({})).nodes | default([]) | selectattr('role', 'equalto', 'manager') | list }}"
-# The other managers, and this node if it is a manager that is already lost.
-__maintenance_reachable: >-
-  {{ __maintenance_managers | selectattr('reachability', 'equalto', 'reachable') | rejectattr('id', 'equalto', maintenance_node_id) | list }}
-__maintenance_node: >-
-  {{ (maintenance_info | default({})).nodes | default([]) | selectattr('id', 'equalto', maintenance_node_id) | first
-  | default({'state': '', 'role': '', 'reachability': ''}) }}
+__maintenance_node: "{{ maintenance_info.nodes | default([]) | meshwork.swarm._node_status(maintenance_node_id) }}"
+__maintenance_allowed: "{{ maintenance_allow_interruption | default(none) }}"
+__maintenance_majority_lost: "{{ maintenance_info.nodes | meshwork.swarm._majority_lost(maintenance_node_id, __maintenance_allowed) }}"
+__maintenance_key: "{{ maintenance_key.unlock_key | default('', true) }}"

@@ -4,8 +4,7 @@
 ---
 - name: Restore the swarm state
   vars:
-    # relative to the current directory
-    __restore_source: "{{ restore_archive if restore_archive is abs else lookup('ansible.builtin.env', 'PWD') ~ '/' ~ restore_archive }}"
+    __restore_source: "{{ restore_archive | meshwork.swarm._controller_path(lookup('ansible.builtin.env', 'PWD')) }}"
   block:
     # other users could read a new file before it gets its mode
     - name: Create a file that only its owner can read
@@ -28,8 +27,7 @@
     - name: Restore the archive
       meshwork.swarm.restore:
         path: "{{ restore_host_path }}"
-        checksum: >-
-          {{ restore_checksum if restore_checksum else lookup('ansible.builtin.file', __restore_source ~ '.sha256').split() | first }}
+        checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source ~ '.sha256').split() | first }}"
         replace: "{{ restore_replace == restore_host }}"
         unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
         wait_timeout: "{{ restore_wait_timeout }}"
@@ -66,10 +64,5 @@
 
 - name: Show what to do before another manager joins
   ansible.builtin.debug:
-    msg: >-
-      Docker still gives other managers the old address of {{ inventory_hostname }}, {{ restore_info.host.manager_addr }}, and cannot change it now. Before
-      another manager joins, add this address to the host
-      (ip address add {{ restore_info.host.manager_addr | regex_replace(':[0-9]+$', '') }} dev
-      {{ restore_info.host.address_interface | default('eth0', true) }}), and follow "Restored at another address" in docs/backup-and-recovery.md. Until
-      then, site stops with a message about this address.
+    msg: "{{ restore_info.host | meshwork.swarm._old_address_advice(inventory_hostname) }}"
   when: restore_info.host.manager_addr_here is false

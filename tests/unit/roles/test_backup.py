@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.filter._backup import choose_manager, lost_with_the_job, old_address_advice
 
 Play = Callable[..., tuple[list[str], str]]
-ROLE = Path(__file__).resolve().parents[3] / "roles" / "backup"
 # runs the last argument on this machine, as the host would
 SSH = """#!/bin/sh
 for last; do :; done
@@ -49,7 +49,8 @@ def fetch(play: Play, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callab
         source.write_bytes(CONTENT)
         manifest: dict[str, Any] = {"cluster_id": "../x1", "created": "2026-01-02T03:04:05Z", "hostname": "one", "autolock": False}
         variables = {"backup_host_path": str(source), "backup_folder": str(tmp_path / "archives"), "backup_result": {"manifest": manifest}}
-        return play([{"ansible.builtin.import_tasks": str(ROLE / "tasks" / "fetch.yml")}], hosts={"one": host}, **variables)[1]
+        tasks = [{"ansible.builtin.import_role": {"name": "meshwork.swarm.backup", "tasks_from": "fetch"}}]
+        return play(tasks, hosts={"one": host}, **variables)[1]
 
     return run
 
@@ -71,3 +72,43 @@ def test_the_archive_is_not_printed_and_the_host_does_not_choose_the_folder(
 def test_a_failed_fetch_is_reported_with_its_reason(fetch: Callable[..., str], tmp_path: Path) -> None:
     output = fetch(tmp_path / "away")
     assert "this file differs from the archive on one (the remote file does not exist" in output
+
+
+@pytest.mark.parametrize(
+    ("variables", "environment"), [({"awx_job_id": 7}, {}), ({"tower_job_id": 7}, {}), ({}, {"AWX_PRIVATE_DATA_DIR": "/runner"})]
+)
+def test_the_default_folder_is_refused_under_awx(
+    variables: dict[str, Any], environment: dict[str, str], play: Play, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for name, value in environment.items():
+        monkeypatch.setenv(name, value)
+    done, output = play([{"ansible.builtin.include_role": {"name": "meshwork.swarm.backup"}}], **variables)
+    assert done == []
+    assert "/swarm-backups at the end of the job, and the archive with it. Set backup_folder" in " ".join(output.split())
+
+
+@pytest.mark.parametrize(
+    ("folder", "lost"),
+    [
+        ("/work/swarm-backups", True),
+        ("/work/swarm-backups/", True),
+        ("archives", True),
+        ("/runner/artifacts", True),
+        ("/runners/archives", False),
+        ("/mnt/archives", False),
+    ],
+)
+def test_only_folders_of_the_job_are_refused_and_only_under_awx(folder: str, lost: bool) -> None:
+    assert lost_with_the_job(folder, "/work", 7, "") == lost
+    assert not lost_with_the_job(folder, "/work", "", "")
+
+
+@pytest.mark.parametrize(("managers", "chosen"), [(["a", "b", "c"], "b"), (["b", "a"], "b"), (["a"], "a")])
+def test_the_leader_is_stopped_only_if_it_is_the_only_manager(managers: list[str], chosen: str) -> None:
+    nodes = [{"id": f"id-{host}", "leader": host == "a"} for host in "abc"]
+    assert choose_manager([{"membership": {"node_id": f"id-{host}"}, "nodes": nodes} for host in managers], managers) == chosen
+
+
+@pytest.mark.parametrize(("address", "bare"), [("10.0.0.11:2377", "10.0.0.11"), ("[fd00::11]:2377", "fd00::11")])
+def test_the_advice_after_a_restore_has_the_command_for_the_old_address(address: str, bare: str) -> None:
+    assert f"(ip address add {bare} dev ens3)" in old_address_advice({"manager_addr": address, "address_interface": "ens3"}, "one")

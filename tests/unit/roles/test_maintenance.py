@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.filter._maintenance import majority_lost, node_status
 
 Play = Callable[..., tuple[list[str], str]]
 TASKS = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.maintenance"}}]
@@ -29,7 +30,7 @@ def test_the_availability_is_saved_before_the_node_is_drained(play: Play, tmp_pa
     """If the run is killed then, the next one can only restore what is in the file."""
     done, output = play(TASKS, {"nodes": [MANAGER, WORKER]}, **VARIABLES)
     assert done == ["cluster_info nodes", "nodes drain", "cluster_info nodes"], output
-    assert (tmp_path / "state" / "availability").read_text() == "pause n1\n"
+    assert (tmp_path / "state" / "availability").read_text() == "pause n1 format_version=1\n"
 
 
 def test_the_availability_is_restored_if_the_tasks_do_not_start_on_other_nodes(play: Play, tmp_path: Path) -> None:
@@ -73,3 +74,33 @@ def test_docker_restarts_again_if_the_managers_miss_the_return_of_the_node(play:
     done, output = play(tasks, {"nodes": [MANAGER, {**WORKER, "state": state}]}, **VARIABLES)
     assert done.count("restart docker") == restarts, output
     assert ("nodes pause" in done) == (state == "ready")
+
+
+@pytest.mark.parametrize(("allowed", "lost"), [("true", False), ("false", True), (None, True)])
+def test_the_option_can_be_text(allowed: str | None, lost: bool) -> None:
+    nodes = [MANAGER, {**MANAGER, "id": "m2"}, {**MANAGER, "id": "m3", "reachability": "unreachable"}]
+    assert bool(majority_lost(nodes, "m1", allowed)) == lost
+    assert not majority_lost(nodes, "m3", allowed)
+
+
+@pytest.mark.parametrize(
+    ("node", "back"),
+    [(MANAGER, True), ({**MANAGER, "reachability": "unreachable"}, False), (WORKER, True), ({**WORKER, "state": "down"}, False)],
+)
+def test_a_manager_is_back_only_if_it_is_reachable(node: dict[str, str], back: bool) -> None:
+    assert node_status([node], node["id"])["back"] == back
+    assert not node_status([node], "removed")["back"]
+
+
+def test_the_role_drain_works_as_in_its_release_with_one_warning(play: Play, tmp_path: Path) -> None:
+    """It drained the only manager, too, and needed no reason."""
+    variables = {"drain_host": "one", "drain_node_id": "m1", "drain_manager": "one", "drain_availability": "pause"}
+    file = tmp_path / "state" / "availability"
+    exists = {"ansible.builtin.assert": {"that": f"'{file}' is file"}}
+    main, give_back, forget = (
+        {"ansible.builtin.include_role": {"name": "meshwork.swarm.drain", "tasks_from": name}} for name in ("main", "give_back", "forget")
+    )
+    done, output = play([main, exists, give_back, main, exists, forget], {"nodes": [MANAGER]}, **variables)
+    assert done == ["nodes drain", "nodes pause", "nodes drain"], output
+    assert "failed=0" in output and not file.exists()
+    assert " ".join(output.split()).count("The role drain (variables drain_*) was renamed to maintenance (variables maintenance_*).") == 1

@@ -1,0 +1,57 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Private filters with the decisions of the roles maintenance and drain."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import write_words
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.renames import ROLES, stored_names, warning
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.quorum import majority, tolerance
+
+Node = Mapping[str, Any]
+
+
+def node_status(nodes: Sequence[Node], node_id: str) -> dict[str, Any]:
+    """The `state` of one of the nodes of cluster_info, whether it is a `manager`, and whether it is `back` in the swarm."""
+    node = next((each for each in nodes if each["id"] == node_id), {"state": "", "role": ""})
+    manager = node["role"] == "manager"
+    back = node["state"] == "ready" and (not manager or node["reachability"] == "reachable")
+    return {"state": node["state"], "manager": manager, "back": back}
+
+
+def majority_lost(nodes: Sequence[Node], node_id: str, allow_interruption: object = None) -> str:
+    """Why a node must not stop now, "" if it can. One or two managers cannot keep a majority, so by default they can stop."""
+    managers = [node for node in nodes if node["role"] == "manager"]
+    remaining = sum(node["reachability"] == "reachable" and node["id"] != node_id for node in managers)
+    allowed = not tolerance(len(managers)) if allow_interruption is None else boolean(allow_interruption)
+    if allowed or remaining >= majority(len(managers)):
+        return ""
+    return f"the swarm would lose its majority. Without this node, {remaining} of {len(managers)} managers are reachable"
+
+
+def saved_availability(availability: str, node_id: str) -> str:
+    """The text of the file with the availability that a node gets back."""
+    return write_words("availability", (availability, node_id)) + "\n"
+
+
+def renamed_role(old: str) -> str:
+    """Today's name of a role. Shows the warning about the old one."""
+    new = ROLES[old]
+    Display().warning(warning("", f"The role {old} (variables {old}_*)", f"{new} (variables {new}_*)"))
+    return f"meshwork.swarm.{new}"
+
+
+class FilterModule:
+    """The filters of this file."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Filters by name."""
+        functions = (node_status, majority_lost, saved_availability, renamed_role)
+        return {"_stored_names": lambda name: list(stored_names(name)), **{f"_{each.__name__}": each for each in functions}}

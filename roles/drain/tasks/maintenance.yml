@@ -1,0 +1,19 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Show the new name of this role
+  ansible.builtin.set_fact:
+    __drain_role: "{{ 'drain' | meshwork.swarm._renamed_role }}"
+  run_once: true
+
+- name: Run the role maintenance
+  ansible.builtin.include_role:
+    name: "{{ __drain_role }}"
+    tasks_from: "{{ __drain_tasks }}"
+  vars:
+    maintenance_host: "{{ drain_host }}"
+    maintenance_node_id: "{{ drain_node_id }}"
+    maintenance_manager: "{{ drain_manager }}"
+    maintenance_availability: "{{ drain_availability }}"
+    maintenance_wait_timeout: "{{ drain_wait_timeout }}"
