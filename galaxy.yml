@@ -1,7 +1,7 @@
 ---
 namespace: meshwork
 name: swarm
-version: 1.0.0
+version: 1.1.0
 readme: README.md
 authors:
   - The meshwork.swarm founders
@@ -29,5 +29,6 @@ build_ignore:
   - .ruff_cache
   - .pytest_cache
   - .hypothesis
-  - tests/output
+  - tests
+  - molecule
   - "*.tar.gz"
