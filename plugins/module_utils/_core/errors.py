@@ -109,11 +109,12 @@ class NoControl(SwarmError):
 
 
 class MissingLibrary(SwarmError):
-    """The host does not have a Python library that the module needs; `library` is its name on PyPI."""
+    """The host does not have a Python library that the module needs, or it does not work. `library` is its name on PyPI."""
 
-    def __init__(self, library: str, package: str) -> None:
+    def __init__(self, library: str, package: str, message: str = "") -> None:
         super().__init__(
-            f"The Python library {library} is not installed on this host. Install the package {package}, "
+            message
+            or f"The Python library {library} is not installed on this host. Install the package {package}, "
             f"or run `pip install {library}` for the Python interpreter that Ansible uses on the host."
         )
         self.library = library

@@ -23,6 +23,7 @@ VERSIONS: Mapping[str, int] = {
     "lock": 1,
     "plan": 1,
     "readdress": 1,
+    "registry-auth": 1,
     "report": 1,
     "successor": 1,
     "suspended-ports": 1,

@@ -16,13 +16,14 @@ from typing import Any, Callable, TypeVar
 
 from ansible.module_utils import basic
 
-from .._system.controller import Controller
-from .._system.lock import locked
+from .apply_lock import locked
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
 from .plan import Problem, Step
 from .private import hide
 from .progress import Watch
+from .read_controller import Controller
 from .renames import renamed_options, with_old_results
+from .venv import use_venv
 from .work import Outcome, Reconciliation
 
 State = TypeVar("State")
@@ -48,6 +49,10 @@ class AnsibleModule(basic.AnsibleModule):
 
     params: dict[str, Any]
     _plugin = ""
+
+    def __init__(self, *positional: Any, **named: Any) -> None:
+        use_venv()
+        super().__init__(*positional, **named)
 
     def _load_params(self) -> None:
         """Give old options today's names, before Ansible validates and logs them."""

@@ -10,11 +10,11 @@ from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
 from typing import Any, Generic, TypeVar
 
-from .._system.controller import Controller
 from .lock_holder import Holder, Lock
 from .plan import Plan, Step
 from .private import hide
 from .progress import Watch
+from .read_controller import Controller
 
 State = TypeVar("State")
 

@@ -134,9 +134,17 @@ def _refused(call: str, status: int, message: str) -> EngineError:
     return (NoLeader if any(text in message for text in leaderless) else EngineError)(call, status, message)
 
 
-def _unreachable(host: str, error: Exception) -> EngineUnreachable:
+def _unreachable(host: str, error: Exception) -> EngineUnreachable | MissingLibrary:
     """The message for a failed connection. Its cause is only in the text of the nested exceptions."""
     text = str(error)
+    # docker before 7.1 with requests 2.32, and before 6.1 with urllib3 2
+    if "Not supported URL scheme http+docker" in text or "unexpected keyword argument 'chunked'" in text:
+        return MissingLibrary(
+            "docker",
+            "python3-docker",
+            "The Docker SDK of this host does not work with its version of requests. Run the playbook `site` or the role "
+            "meshwork.swarm.engine, which installs a working one in a virtual environment.",
+        )
     if "Permission denied" in text:
         return EngineUnreachable(
             f"No permission to access {host}. Run the task with `become: true`, or add the user to the group docker and log in again."

@@ -17,10 +17,10 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
+from .._core.apply_lock import has_ended
 from .._core.errors import EngineError, OutOfSequence, SwarmError
 from .._core.lock_holder import RESERVED_SECONDS, Holder
 from .._core.plan import Call
-from .._system.lock import has_ended
 from .client import Engine
 
 NAME = "meshwork.swarm.lock"

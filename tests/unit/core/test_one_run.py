@@ -15,16 +15,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core import apply_lock as host_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconcile
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.apply_lock import HostLock, this_process
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import Interrupted
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import RESERVED_SECONDS
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.read_controller import Controller
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import LOCK_SECONDS
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import lock as swarm_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.lock import NAME, STALE_SECONDS, SwarmLock
-from ansible_collections.meshwork.swarm.plugins.module_utils._system import lock as host_lock
-from ansible_collections.meshwork.swarm.plugins.module_utils._system.controller import Controller
-from ansible_collections.meshwork.swarm.plugins.module_utils._system.lock import HostLock, this_process
 from fakes.engine import Delays, FakeEngine
 from fakes.module import Clock, Runner
 
@@ -104,7 +104,7 @@ def test_the_lock_stays_reserved_between_two_tasks_of_a_playbook(file: Path) -> 
 def test_the_lock_is_released_if_the_process_is_killed(file: Path) -> None:
     program = (
         "import sys, time; sys.path.insert(0, sys.argv[1])\n"
-        "from ansible_collections.meshwork.swarm.plugins.module_utils._system import lock\n"
+        "from ansible_collections.meshwork.swarm.plugins.module_utils._core import apply_lock as lock\n"
         "lock.FILE = sys.argv[2]\n"
         "print(lock.HostLock(lock.this_process({'id': 'laptop/1', 'user': 'alice@laptop'}, 'services')).take(), flush=True)\n"
         "time.sleep(60)\n"

@@ -13,8 +13,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import Interrupted
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.read_controller import Controller
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._system.controller import Controller
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 from fakes.refusal import NO_LEADER

@@ -10,7 +10,7 @@ import select
 import signal
 from types import FrameType
 
-from .._core.errors import Interrupted
+from .errors import Interrupted
 
 SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)
 

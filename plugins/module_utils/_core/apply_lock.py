@@ -15,8 +15,8 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import Any
 
-from .._core.errors import SwarmError
-from .._core.lock_holder import OPTION, RESERVED_SECONDS, Holder
+from .errors import SwarmError
+from .lock_holder import OPTION, RESERVED_SECONDS, Holder
 
 FILE = "/run/meshwork-swarm.lock"
 BOOT_ID = "/proc/sys/kernel/random/boot_id"
