@@ -82,6 +82,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.rolling
     running_services,
     show_restarts,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 
 def restart_plan(
@@ -107,4 +108,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {"restart_plan": restart_plan}
+        return with_old_names({"restart_plan": restart_plan})

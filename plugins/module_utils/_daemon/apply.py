@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import re
 import shlex
@@ -16,15 +15,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .._core.commands import Command, Commands, Finished, RemoveFile, WriteFile
+from .._core.commands import Command, Commands, Finished, WriteFile
 from .._core.errors import CommandFailed
+from .._core.formats import read_json, write_json
 from .._core.lock_holder import run_option
 from .._core.plan import Plan, Step
 from .._core.venv import POINTER
 from .._core.work import Reconciliation
 from .._system.host import Host
 from .._system.packages import installed, libraries
-from .apply_start import PREVIOUS, RolledBack, find_reason, has_credentials, restart_or_roll_back, save_previous
+from .apply_start import RolledBack, find_reason, has_credentials, previous_file, remove_previous, restart_or_roll_back, save_previous
 from .certificates import certificate_files
 from .model import effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
@@ -99,7 +99,7 @@ class DaemonWork(Reconciliation[Daemon]):
             packages=installed(self._host, [name for each in self.requested.packages for name, _version in alternatives(each)]),
             libraries=libraries(tuple(LIBRARIES), sys.path) if self.requested.libraries else {},
             python=sys.executable,
-            has_previous=self._host.exists(PREVIOUS),
+            has_previous=self._host.exists(previous_file(self._host)),
             restarted=self._restarted,
         )
 
@@ -119,7 +119,7 @@ class DaemonWork(Reconciliation[Daemon]):
     def _read_marker(self) -> Marker:
         text = self._host.read(MARKER)
         try:
-            found = json.loads(text or "{}")
+            found = read_json("daemon-marker", text or "{}", MARKER)
             return Marker(str(found["engine"]), tuple(found["reload"]), tuple(found["restart"]))
         except (ValueError, KeyError, TypeError):
             return Marker()
@@ -128,7 +128,7 @@ class DaemonWork(Reconciliation[Daemon]):
         if not self._marker.engine:
             return
         document = {"engine": self._marker.engine, "reload": list(reload), "restart": list(restart)}
-        self._host.write(WriteFile(MARKER, json.dumps(document) + "\n"))
+        self._host.write(WriteFile(MARKER, write_json("daemon-marker", document) + "\n"))
 
     def _objection(self, settings: Mapping[str, Any], arguments: Sequence[str]) -> str:
         """Why dockerd refuses the settings, "" if it accepts them. For an old dockerd, only the names of the keys are checked."""
@@ -164,7 +164,7 @@ class DaemonWork(Reconciliation[Daemon]):
             self._host.output(Command(("systemctl", "reload", "docker.service")))
             self._write_marker((), after.restart)
         elif step.action == "delete_previous":
-            self._host.remove(RemoveFile(PREVIOUS))
+            remove_previous(self._host)
         elif step.action == "restart":
             self._restarted = True
             self._restart()

@@ -16,6 +16,7 @@ from typing import Any, Callable, NoReturn
 from .._core.commands import Command, RemoveFile
 from .._core.errors import CommandFailed, SwarmError, sentence
 from .._core.private import mask
+from .._core.renames import stored_name, stored_names
 from .._system.host import Host
 from .model import changes, read_settings, same_settings
 
@@ -35,6 +36,17 @@ _SECRET = re.compile(r"token|password|passwd|secret", re.IGNORECASE)
 
 class RolledBack(SwarmError):
     """The Engine did not start with the new settings. It runs again with the previous ones."""
+
+
+def previous_file(host: Host) -> str:
+    """The path of the saved file. An earlier release can have saved it under another name."""
+    return stored_name(PREVIOUS, host.exists)
+
+
+def remove_previous(host: Host) -> None:
+    """Delete the saved file, under each of its names."""
+    for path in stored_names(PREVIOUS):
+        host.remove(RemoveFile(path))
 
 
 def save_previous(text: str | None) -> None:
@@ -62,15 +74,15 @@ def restart_or_roll_back(host: Host, path: str, write: Callable[[str, str], None
     try:
         started = _restart(host)
     except CommandFailed as error:
-        if not host.exists(PREVIOUS):
+        if not host.exists(previous_file(host)):
             raise
         # a rollback would interrupt an Engine that is only slow
-        fix = f"If it does not start, restore the previous ones from {PREVIOUS} to {path}, and restart Docker."
+        fix = f"If it does not start, restore the previous ones from {previous_file(host)} to {path}, and restart Docker."
         raise SwarmError(f"{error}. Docker can still be starting with the new settings. {fix}") from None
     if started:
-        host.remove(RemoveFile(PREVIOUS))
+        remove_previous(host)
         return
-    current, previous = host.read(path), host.read(PREVIOUS)
+    current, previous = host.read(path), host.read(previous_file(host))
     reason = sentence(_read_reason(host, began, current, previous), False)
     new, old = read_settings(current, path) or {}, read_settings(previous, PREVIOUS) or {}
     if previous is None or same_settings(new, old):
@@ -93,7 +105,7 @@ def _restart_with_previous(host: Host, failure: str, *texts: str | None) -> NoRe
     if not started:
         reason = sentence(_read_reason(host, began, *texts), False)
         raise SwarmError(f"docker.service does not start {failure}, but Docker does not start with them either: {reason} {READ_JOURNAL}")
-    host.remove(RemoveFile(PREVIOUS))
+    remove_previous(host)
     raise RolledBack(
         f"docker.service did not start {failure}, and Docker runs again. Correct the settings, and run again. "
         "Other hosts can have them in their file, too: to remove a setting there, set it to null."

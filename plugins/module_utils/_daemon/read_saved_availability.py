@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from .._core.formats import read_words
+from .._core.renames import stored_name
 from .._system.host import Host
 
 FILE = "/var/lib/meshwork-swarm/availability"
@@ -27,4 +29,5 @@ class SavedAvailability:
 
 def read_saved_availability(host: Host) -> SavedAvailability:
     """Read the file. Raises CommandFailed."""
-    return SavedAvailability(*(host.read(FILE) or "").split()[:2])
+    path = stored_name(FILE, lambda each: host.read(each) is not None)
+    return SavedAvailability(*read_words("availability", host.read(path) or "", path)[:2])

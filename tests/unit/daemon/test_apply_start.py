@@ -61,7 +61,6 @@ class EngineHost(Host):
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> EngineHost:
     monkeypatch.setattr(apply_start, "PREVIOUS", str(tmp_path / "previous"))
-    monkeypatch.setattr(apply, "PREVIOUS", str(tmp_path / "previous"))
     monkeypatch.setattr(apply, "MARKER", str(tmp_path / "marker"))
     return EngineHost(tmp_path)
 
