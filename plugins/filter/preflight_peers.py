@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: preflight_peers
-short_description: The hosts that send test packets to each other before they join a swarm
+short_description: "Internal: The hosts that send test packets to each other before they join a swarm"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

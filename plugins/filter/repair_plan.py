@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: repair_plan
-short_description: Select the findings of a diagnosis that can be repaired
+short_description: "Internal: Select the findings of a diagnosis that can be repaired"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -36,6 +36,7 @@ _value:
     - C(repairs) has the option O(meshwork.swarm.repair#module:repairs) for each host, by its name.
     - C(restarts) has the hosts on which only a restart of Docker helps, with the reason.
     - C(summary) has one line of text for each finding, and C(remaining) one with its fix.
+    - C(removed) has the IDs of the containers that the repairs remove.
   type: dict
 """
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: repair_results
-short_description: Find out which repairs helped
+short_description: "Internal: Find out which repairs helped"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: verify_facts
-short_description: Select the facts that the module probe needs
+short_description: "Internal: Select the facts that the module probe needs"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

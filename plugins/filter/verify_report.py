@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: verify_report
-short_description: Combine the results of the module probe from all hosts
+short_description: "Internal: Combine the results of the module probe from all hosts"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: diagnosis
-short_description: Find the causes of problems in the evidence of all hosts
+short_description: "Internal: Find the causes of problems in the evidence of all hosts"
 version_added: 1.0.0
 description:
   - Compares the results of M(meshwork.swarm.evidence) of all hosts in the play, which must be in their variable C(doctor_evidence).

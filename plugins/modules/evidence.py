@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: evidence
-short_description: Read everything that a diagnosis needs from one host
+short_description: "Internal: Read everything that a diagnosis needs from one host"
 version_added: 1.0.0
 description:
   - Reads the Engine, the network namespaces of Docker, VXLAN, IPVS, iptables, IPsec, kernel parameters and known errors in the journal.
@@ -25,7 +25,7 @@ extends_documentation_fragment:
 options:
   peers:
     description:
-      - The addresses of the other hosts in the inventory. The module also uses the addresses of the nodes that the Engine knows.
+      - The addresses of the other hosts. Names are ignored. The module also uses the addresses of the nodes that the Engine knows.
       - With more than 64 nodes, each one tests the next 64 in the order of their addresses.
     type: list
     elements: str

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: preflight
-short_description: Check all hosts before they join a swarm
+short_description: "Internal: Check all hosts before they join a swarm"
 version_added: 1.0.0
 description:
   - Compares the results of M(meshwork.swarm.preflight_host) of all hosts in the play. They must be in the variable C(preflight_host), or

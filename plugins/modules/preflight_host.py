@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: preflight_host
-short_description: Read what a host has before it joins a swarm, and send test packets to the other hosts
+short_description: "Internal: Read what a host has before it joins a swarm, and send test packets to the other hosts"
 version_added: 1.0.0
 description:
   - Reads the kernel, the addresses, the clock and the installed Docker of this host. Docker can be missing.

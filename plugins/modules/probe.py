@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: probe
-short_description: Test a running swarm with real traffic from this node
+short_description: "Internal: Test a running swarm with real traffic from this node"
 version_added: 1.0.0
 description:
   - Sends test traffic from the network namespaces of this node's tasks, and from the node itself. At the same time, it captures the packets
@@ -19,7 +19,8 @@ description:
     mode. C(tasks.NAME) resolves to the addresses of the running tasks."
   - "C(vip): the running tasks of a service answer TCP connections to its VIP. If there are several tasks, more than one of them answers.
     With IPVS, the connection table of the kernel shows which task got a connection."
-  - "C(routing_mesh): each TCP port published in ingress mode answers at the address of every node."
+  - "C(routing_mesh): each TCP port published in ingress mode answers at the address of every node. The routing mesh does not serve
+    IPv6 clients, so a node with an IPv6 address tests its own ports at 127.0.0.1."
   - "C(host_mode): each TCP port published in host mode answers on the nodes that run a task of the service, and on no other node."
   - "C(ping): a task on each other node answers a small ping, and one that has the size of the MTU. This covers each overlay network and the
     ingress network."
@@ -68,7 +69,7 @@ notes:
     module closes its side of the connection, and the service must answer or close the other side.
   - Ports of other protocols than TCP are reported as skipped.
 requirements:
-  - pyroute2 on the host, to enter network namespaces and to read routes
+  - pyroute2 on the host, to look up routes
 seealso:
   - module: meshwork.swarm.cluster_info
 author:

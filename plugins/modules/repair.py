@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: repair
-short_description: Run the commands that repair a host
+short_description: "Internal: Run the commands that repair a host"
 version_added: 1.0.0
 description:
   - Runs the commands of findings of M(meshwork.swarm.diagnosis), all in one module run, without a shell.

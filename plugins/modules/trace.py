@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: trace
-short_description: Show the path of a packet through a swarm
+short_description: "Internal: Show the path of a packet through a swarm"
 version_added: 1.0.0
 description:
   - Follows a packet from a container, a host or a client to a service, a task, an address or a published port. Shows each hop with what the

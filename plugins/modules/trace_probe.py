@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: trace_probe
-short_description: Test the paths of a trace with real connections
+short_description: "Internal: Test the paths of a trace with real connections"
 version_added: 1.0.0
 description:
   - Opens TCP connections from network namespaces of this host, and reads how many packets interfaces and IPsec states have processed.

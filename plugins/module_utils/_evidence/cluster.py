@@ -19,6 +19,8 @@ GWBRIDGE = "docker_gwbridge"
 DEFAULT_ROUTE = "0.0.0.0/0"
 SETTLED_SECONDS = 30.0
 """The other nodes know a new endpoint after some seconds. Younger ones are not compared."""
+WAITING_SECONDS = 15.0
+"""How long a task can wait for a node, and how long it must run to count as stable."""
 SYNCHRONIZED_SECONDS = 15.0
 """Smaller differences between clocks are the time that the modules needed to start."""
 IPSEC = "ipsec"

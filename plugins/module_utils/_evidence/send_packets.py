@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import os
 import socket
 import struct
@@ -51,8 +52,12 @@ def _run(requests: Iterable[Request]) -> None:
 
 
 def next_peers(peers: Iterable[str], own: str) -> list[str]:
-    """The peers that this host tests."""
-    ordered = sorted(set(peers) - {own})
+    """The peers that this host tests. Names are left out: the Engines know the addresses of the other nodes, too."""
+    found = set()
+    for peer in peers:
+        with suppress(ValueError):
+            found.add(str(ipaddress.ip_address(peer)))
+    ordered = sorted(found - {own})
     turn = sum(peer < own for peer in ordered)
     return list(share([*ordered[turn:], *ordered[:turn]], MAX_PEERS, 0))
 

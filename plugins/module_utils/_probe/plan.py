@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TypeVar, Union
 
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
@@ -33,6 +33,7 @@ T = TypeVar("T")
 # A node sends at most this many probes of a kind. In larger clusters, the nodes share the probes.
 LIMIT = 200
 CONNECTIONS_LIMIT = 10
+LOOPBACK = "127.0.0.1"
 
 
 @dataclass(frozen=True)
@@ -82,6 +83,10 @@ class PortProbe:
     address: str
     port: int
     open: bool
+
+    @property
+    def is_mesh_over_ipv6(self) -> bool:
+        return self.test == ROUTING_MESH and ":" in self.address
 
 
 @dataclass(frozen=True)
@@ -144,7 +149,7 @@ def plan_probes(cluster: Cluster, here: Node, tcp_ports: Mapping[str, Sequence[i
         hostname=here.hostname,
         dns=tuple(share(_dns(cluster, sources), LIMIT, turn)),
         vips=tuple(share(_vips(cluster, sources, tcp_ports), LIMIT // 2, turn)),
-        ports=tuple(_own_first([each for each in _published_ports(cluster) if _allowed(each, here, limited_ports)], here, turn)),
+        ports=tuple(_ports_from(here, _published_ports(cluster), limited_ports, turn)),
         pings=tuple(pings),
         encryption=tuple(_encryption(cluster, pings)),
         known=tuple(_known(cluster, here.hostname, tcp_ports)) if cluster.manager_id in (here.id, "") else (),
@@ -248,14 +253,10 @@ def _is_tested(cluster: Cluster, service: Service, port: Port) -> bool:
     return port.protocol == "tcp" and port.published > 0 and bool(cluster.tasks_of(service.name))
 
 
-def _allowed(probe: PortProbe, here: Node, limited_ports: Sequence[int]) -> bool:
-    """Whether the firewall of the other node accepts the connection."""
-    return probe.address == here.address or probe.port not in limited_ports
-
-
-def _own_first(probes: Sequence[PortProbe], here: Node, turn: int) -> list[PortProbe]:
-    own = [probe for probe in probes if probe.address == here.address]
-    others = [probe for probe in probes if probe.address != here.address]
+def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence[int], turn: int) -> list[PortProbe]:
+    """The ports that a node can reach, its own ones first. The routing mesh only forwards IPv4, so an IPv6 node tests its own one."""
+    own = [replace(each, address=LOOPBACK) if each.is_mesh_over_ipv6 else each for each in probes if each.address == here.address]
+    others = [each for each in probes if each.address != here.address and each.port not in limited_ports and not each.is_mesh_over_ipv6]
     return [*share(own, LIMIT, turn), *share(others, max(LIMIT - len(own), LIMIT // 2), turn)]
 
 
@@ -297,6 +298,9 @@ def _known(cluster: Cluster, hostname: str, tcp_ports: Mapping[str, Sequence[int
         results.extend(_skipped_ports(service, hostname, tcp_ports))
     results.extend(_unallocated(network, hostname) for network in cluster.networks if network.driver == "overlay" and not network.vnis)
     results.extend(_skipped_encryption(cluster, hostname))
+    if any(probe.is_mesh_over_ipv6 for probe in _published_ports(cluster)):
+        reason = "the routing mesh does not serve IPv6 clients. Each node with an IPv6 address has tested its own ports over IPv4"
+        results.append(skip(ROUTING_MESH, "over IPv6", hostname, reason))
     return results
 
 

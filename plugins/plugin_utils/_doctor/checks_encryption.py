@@ -12,7 +12,7 @@ from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostStat
 from .._preflight.checks import engine_version
 from .cases import PATH, SIZE, TUNNEL, Case
 from .model import Finding, Repair
-from .repairs import RESTART, RESTART_FIX, repair, text
+from .repairs import REMOVE, RESTART, RESTART_FIX, repair, text
 
 
 def check_tunnels(cluster: Cluster) -> Iterator[Case]:
@@ -66,7 +66,7 @@ def _replace_containers(host: HostState, networks: Iterable[str]) -> Repair:
     # Only tasks of global services ("agent.NODE.TASK") start again on the same node. Others could lose their local volumes.
     containers = [each for each in host.evidence["containers"] if each["task"] and not each["name"].split(".")[1].isdigit()]
     chosen = [next((each["id"] for each in containers if network in each["networks"]), "") for network in sorted(networks)]
-    found = repair(*(("docker", "rm", "-f", each) for each in dict.fromkeys(chosen))) if all(chosen) else None
+    found = repair(*((*REMOVE, each) for each in dict.fromkeys(chosen))) if all(chosen) else None
     return found or RESTART
 
 

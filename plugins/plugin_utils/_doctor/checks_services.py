@@ -10,14 +10,14 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from ...module_utils._evidence.cluster import Cluster, Document
+from ...module_utils._evidence.cluster import WAITING_SECONDS, Cluster, Document
 from ...module_utils._secrets.use import IN_PROGRESS
 from .cases import TASKS, Case
 from .model import Finding
 
 WAITING = ("new", "pending")
-WAITING_SECONDS, STARTING_SECONDS = 15.0, 90.0
-"""How long a task can wait for a node, and how long it can start, which includes the download of its image."""
+STARTING_SECONDS = 90.0
+"""How long a task can start, which includes the download of its image."""
 LOOPBACK = frozenset(("127.0.0.1", "::1"))
 FAILURES = 2
 RECENT_SECONDS = 600.0

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from .repairs import REMOVE
+
 Finding = Mapping[str, Any]
 Result = Mapping[str, Any]
 RECREATED = frozenset(["F21", "F28", "F29", "F33", "F34", "F47", "F49", "F54", "F61", "F71", "F72", "F73", "F105", "F106", "F107", "F114"])
@@ -18,7 +20,8 @@ RECREATED = frozenset(["F21", "F28", "F29", "F33", "F34", "F47", "F49", "F54", "
 def plan_repairs(findings: Sequence[Finding]) -> dict[str, Any]:
     """The repairs of each host in `repairs`, and why Docker must restart on a host in `restarts`.
 
-    `summary` has a line for each of them, and `remaining` one with the fix for each finding.
+    `summary` has a line for each of them, and `remaining` one with the fix for each finding. `removed` has the IDs of the
+    containers that the repairs remove.
     """
     repairs: dict[str, list[dict[str, Any]]] = {}
     restarts: dict[str, str] = {}
@@ -35,7 +38,17 @@ def plan_repairs(findings: Sequence[Finding]) -> dict[str, Any]:
             restarts.setdefault(host, reason(finding))
             summary.append(f"{name(finding)}: restart Docker, if the other repairs do not help")
     remaining = [f"{name(finding)}: {finding['fix']}" for finding in findings]
-    return {"repairs": repairs, "restarts": restarts, "summary": summary, "remaining": remaining}
+    removed = [words[-1] for own in repairs.values() for entry in own for words in entry["commands"] if tuple(words[:-1]) == REMOVE]
+    return {"repairs": repairs, "restarts": restarts, "summary": summary, "remaining": remaining, "removed": removed}
+
+
+def mend_state(findings: Sequence[Finding], hosts: Iterable[Mapping[str, Any]] = ()) -> dict[str, Any]:
+    """The findings, with the test `results` and the `failures` of repairs from the variables of the hosts. `remaining` is what to fix."""
+    registered = [(host.get("mend_probe") or {}, host.get("mend_repaired") or {}) for host in hosts]
+    results = [result for probe, _repaired in registered for result in probe.get("results") or ()]
+    failures = [text for _probe, repaired in registered for text in repaired.get("failures") or ()]
+    remaining = plan_repairs(findings)["remaining"] or [*dict.fromkeys(result["detail"] for result in results if not result["ok"])]
+    return {"findings": findings, "results": results, "failures": failures, "remaining": remaining}
 
 
 def name(finding: Finding) -> str:

@@ -19,6 +19,7 @@ OPTIONS = frozenset(("-w", "-t", "-A", "-I", "-D", "-P", "-p", "-d", "-s", "-o",
 """The short options of sysctl, iptables and ipvsadm that repairs use. So no value of a host can become another option."""
 LONG_OPTIONS = frozenset(("--dport", "--set-mark", "--ipvs", "--to-source", "--to-ports"))
 
+REMOVE = ("docker", "rm", "-f")
 RESTART = Repair()
 """dockerd creates its state in the kernel again when it starts."""
 RESTART_FIX = "Restart Docker on this node: drain it, run `systemctl restart docker`, and set it active again"

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...module_utils._evidence.cluster import Cluster, Document, HostState
+from ...module_utils._evidence.cluster import Cluster, Document, HostState, addresses_of
 from .._doctor.cases import TASKS
 from .container import arrive
 from .inside import task_at, to_task
@@ -88,11 +88,14 @@ def _paths_through(cluster: Cluster, source: Source, host: HostState, port: Docu
 def _request(cluster: Cluster, source: Source, host: HostState, port: Document) -> Request | None:
     """The test connections to a published port. Another host of the swarm sends those of a client. None for UDP."""
     sender = source.host or next((each for each in cluster.active if each is not host), None)
-    if port["protocol"] != "tcp" or sender is None or not host.address:
+    own = [host.address, *addresses_of(host.links.get(host.interface, {}))]
+    # the routing mesh only forwards IPv4
+    address = next((each for each in own if port["mode"] == "host" or ":" not in each), "")
+    if port["protocol"] != "tcp" or sender is None or not address:
         return None
     found = sender.container_namespace(source.container.document) if source.container else None
     label = source.label if source.host else sender.name
-    return Request(sender.name, label, found[0] if found else "", host.address, port["published"], CONNECTIONS, published=True)
+    return Request(sender.name, label, found[0] if found else "", address, port["published"], CONNECTIONS, published=True)
 
 
 def _to_port(source: Source, host: HostState, port: Document) -> Steps[tuple[str, list[str]]]:

@@ -56,7 +56,7 @@ def enter(host: HostState, port: Document, from_outside: bool) -> Steps[None]:
     if found and found["denied"]:
         yield ends(host.name, "firewall", f"port {name} is closed: {found['denied']}", PORT, "Remove the rule")
     if found:
-        yield Hop(host.name, "firewall", f"port {name} is forwarded to {found['to']}")
+        yield Hop(host.name, "firewall", f"port {name} is forwarded to {found['to']}{', for IPv4 clients' if ':' in host.address else ''}")
     parameters = host.kernel.get("parameters") or {}
     closed = next((key.replace("/", ".") for key in FORWARDING if parameters.get(key) == "0"), "")
     if closed and from_outside:

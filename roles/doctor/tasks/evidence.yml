@@ -3,6 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 ---
+- name: Collect the addresses of all hosts
+  ansible.builtin.set_fact:
+    __doctor_peers: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='ansible_host', default='') }}"
+  run_once: true
+
 - name: Read the evidence of each host
   meshwork.swarm.evidence:
     peers: "{{ __doctor_peers }}"

@@ -10,9 +10,8 @@
 
 - name: Plan the repairs
   ansible.builtin.set_fact:
-    mend_findings: "{{ doctor_diagnosis.findings }}"
+    mend_state: "{{ doctor_diagnosis.findings | meshwork.swarm._mend_state }}"
     mend_plan: "{{ doctor_diagnosis.findings | meshwork.swarm.repair_plan }}"
-    mend_restarts: "{{ (doctor_diagnosis.findings | meshwork.swarm.repair_plan).restarts }}"
   run_once: true
 
 - name: Show the plan
@@ -27,16 +26,12 @@
 
 - name: Restart Docker where nothing else helps
   ansible.builtin.include_tasks: restart.yml
-  when: mend_restarts | length > 0 and mend_restart != 'never' and not ansible_check_mode
+  when: mend_plan.restarts | length > 0 and mend_restart != 'never' and not ansible_check_mode
 
 - name: Check that no problem remains
   ansible.builtin.assert:
-    that: mend_remaining | length == 0
-    fail_msg: "{{ mend_remaining }}"
+    that: mend_state.remaining | length == 0
+    fail_msg: "{{ mend_state.remaining }}"
     quiet: true
   run_once: true
-  vars:
-    mend_remaining: >-
-      {{ (doctor_diagnosis.findings | meshwork.swarm.repair_plan).remaining
-      or mend_results | default([]) | rejectattr('ok') | map(attribute='detail') | unique | list }}
   when: not ansible_check_mode

@@ -7,17 +7,10 @@
     name: meshwork.swarm.engine
     tasks_from: repair
   vars:
-    engine_repairs: "{{ mend_restarts }}"
+    engine_repairs: "{{ mend_plan.restarts }}"
     engine_restart: "{{ mend_restart }}"
     engine_allow_interruption: "{{ mend_allow_interruption }}"
     engine_wait_timeout: "{{ mend_wait_timeout }}"
 
-- name: Find the remaining problems
-  ansible.builtin.include_role:
-    name: meshwork.swarm.doctor
-  vars:
-    doctor_fail: false
-    doctor_report_path: ""
-
-- name: Test the swarm after the restarts
-  ansible.builtin.include_tasks: test.yml
+- name: Check the swarm after the restarts
+  ansible.builtin.include_tasks: check.yml

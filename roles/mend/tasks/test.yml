@@ -20,5 +20,5 @@
 
 - name: Combine the results of all hosts
   ansible.builtin.set_fact:
-    mend_results: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='mend_probe.results', default=[]) | flatten(1) }}"
+    mend_state: "{{ doctor_diagnosis.findings | meshwork.swarm._mend_state(ansible_play_hosts | map('extract', hostvars)) }}"
   run_once: true

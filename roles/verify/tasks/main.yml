@@ -35,10 +35,9 @@
 - name: Show the results
   ansible.builtin.assert:
     that: verify_report.failed | length == 0
-    # one cause can make dozens of tests fail
-    fail_msg: "{{ verify_report.incomplete if __verify_explained and ansible_verbosity == 0 else verify_report.failed }}"
-    success_msg: "{{ verify_report.summary + (verify_report.skipped + __verify_hidden) | map('regex_replace', '^', 'not tested - ') }}"
+    fail_msg: "{{ __verify_message }}"
+    success_msg: "{{ __verify_message }}"
   vars:
-    __verify_explained: "{{ doctor_diagnosis.findings | default([]) | length > 0 and verify_report.incomplete | length > 0 }}"
-    __verify_hidden: "{{ live_manager_view.hidden | map('regex_replace', '$', ': this node is excluded from the run') }}"
+    __verify_message: >-
+      {{ verify_report | meshwork.swarm._verify_message(live_manager_view.hidden, doctor_diagnosis.findings | default([]), ansible_verbosity) }}
   run_once: true

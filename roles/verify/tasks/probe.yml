@@ -14,7 +14,7 @@
   meshwork.swarm.probe:
     facts: "{{ hostvars[live_manager_host].live_manager_info | meshwork.swarm.verify_facts }}"
     tcp_ports: "{{ verify_tcp_ports }}"
-    limited_ports: "{{ swarm_published | default([], true) | rejectattr('sources', 'contains', 'peers') | map(attribute='port') }}"
+    limited_ports: "{{ swarm_published | default([]) | meshwork.swarm._limited_ports }}"
     retry_for: "{{ verify_retry_for }}"
     deadline: "{{ verify_deadline }}"
   register: verify_probe

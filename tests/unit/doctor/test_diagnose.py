@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_engine import read_networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
@@ -754,3 +755,10 @@ def test_a_new_container_repairs_ipsec_only_on_engines_that_then_write_it_again(
 def test_a_full_disk_of_containerd_is_found_beside_a_free_one_of_docker(hosts: Hosts) -> None:
     hosts["node2"]["disks"].append({"path": "/var/lib/containerd", "free_space": 0.1, "free_files": 50.0, "read_only": False})
     assert [(each.id, each.host, each.subject) for each in diagnose(hosts)] == [("F104", "node2", "disk of /var/lib/containerd")]
+
+
+def test_peers_are_addresses_in_their_usual_spelling() -> None:
+    assert next_peers(["10.0.0.2", "FD97:0::B", "fd97::b", "db.example.org", "cafe.de", "", "10.0.0.1"], "10.0.0.1") == [
+        "10.0.0.2",
+        "fd97::b",
+    ]

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Command
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._repair.apply import RepairWork, parse_repairs
+from ansible_collections.meshwork.swarm.plugins.module_utils._repair.read_tasks import unstable
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import check_repairs, plan_repairs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import check_repairs, mend_state, plan_repairs
 
 FORWARD = {"commands": [["sysctl", "-w", "ip_forward=1"]], "undo": [["sysctl", "-w", "ip_forward=0"]]}
 RESTART: dict[str, Any] = {"commands": [], "undo": []}
@@ -91,3 +93,40 @@ def test_a_failed_command_reverts_its_own_repair_only() -> None:
     failures = ["one: `false` failed (status 1): no output", "two: `false two` failed (status 1): no output"]
     assert work.apply_results() == {"failures": failures}
     assert [step.item for step in outcome.steps] == ["one", "two", "three"]
+
+
+def test_failed_tests_remain_only_if_no_finding_explains_them() -> None:
+    lost = {**result("web", False), "detail": "web does not answer"}
+    hosts = [{"mend_probe": {"results": [lost]}, "mend_repaired": {"failures": ["no ip"]}}, {"mend_probe": {"results": [lost]}}, {}]
+    assert mend_state([], hosts) == {"findings": [], "results": [lost, lost], "failures": ["no ip"], "remaining": ["web does not answer"]}
+    assert mend_state([finding("F01", "node3", None)], hosts)["remaining"] == ["F01 node3: it: Do it"]
+
+
+def test_the_plan_names_the_containers_that_it_removes() -> None:
+    removal = {"commands": [["docker", "rm", "-f", "c1"]], "undo": []}
+    assert plan_repairs([finding("F73", "node1", removal), finding("F28", "node1", FORWARD)])["removed"] == ["c1"]
+
+
+@pytest.mark.parametrize(
+    ("state", "desired", "age", "removed", "waits"),
+    [
+        ("running", "running", 16, [], False),
+        ("running", "running", 14, [], True),
+        ("running", "running", 16, ["other"], True),
+        ("running", "running", 31, ["other"], False),
+        ("running", "running", 900, ["c1"], True),
+        ("starting", "running", 900, [], True),
+        ("ready", "ready", 1, [], True),
+        ("running", "shutdown", 900, [], True),
+        ("failed", "shutdown", 1, ["c1"], False),
+        ("running", "complete", 1, [], False),
+    ],
+)
+def test_the_wait_ends_when_each_task_is_stable(state: str, desired: str, age: int, removed: list[str], waits: bool) -> None:
+    status = {"State": state, "Timestamp": "1970-01-01T00:00:00Z", "ContainerStatus": {"ContainerID": "c1abc"}}
+    assert any(unstable([], [{"ID": "t1", "Status": status, "DesiredState": desired}], removed, age)) is waits
+
+
+def test_the_wait_includes_nodes_that_are_down() -> None:
+    nodes = [{"ID": name, "Status": {"State": state}} for name, state in (("n1", "ready"), ("n2", "down"))]
+    assert [*unstable(nodes, [], [], 0.0)] == ["node n2 is down"]

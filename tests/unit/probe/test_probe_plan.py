@@ -316,3 +316,12 @@ def test_encryption_is_skipped_for_nodes_without_a_task_on_an_encrypted_network(
     assert untested([network("frontend", 4098)], []) == [], "no network is encrypted"
     mesh = [network("ingress", 4096, ingress=True, encrypted=True)]
     assert untested(mesh, [task("web", 1, "node1", {"ingress": "10.0.0.9"})]) == [], "each node sends pings from its ingress sandbox"
+
+
+def test_nodes_with_ipv6_addresses_test_their_own_routing_mesh_over_ipv4() -> None:
+    facts = {**CLUSTER, "nodes": [node(f"node{number}", address=f"fd97::{number}") for number in (1, 2, 3)]}
+    plan = planned("node1", facts)
+    assert [(each.to, each.address) for each in plan.ports if each.test == "routing_mesh"] == [("node1", "127.0.0.1")]
+    assert {each.address for each in plan.ports if each.test == "host_mode"} == {"fd97::1", "fd97::2", "fd97::3"}
+    assert "does not serve IPv6 clients" in skipped(plan)["over IPv6"]
+    assert "over IPv6" not in skipped(planned("node1"))

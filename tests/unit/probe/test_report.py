@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._probe.model import
     Result,
     skip,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import aligned, report
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import aligned, limited_ports, message, report
 
 FACTS: dict[str, Any] = {
     "nodes": [
@@ -123,3 +123,21 @@ def test_broken_ingress_sandbox_replaces_the_messages_about_single_ports() -> No
     found = report([{"node": {"hostname": "node1"}, "results": ports}, {"node": {"hostname": "node2"}, "results": [own]}], [], FACTS)
     assert found["failed"] == [f"routing_mesh: {suspicion}", f"routing_mesh: {cause}"]
     assert [result["detail"] for result in found["results"] if result["to"] == "node2"] == [cause] * 3
+
+
+def test_a_finding_of_the_doctor_replaces_the_lines_of_the_failed_tests() -> None:
+    shown = {"failed": ["one", "two"], "incomplete": ["table"]}
+    assert message(shown, [], [{"id": "F01"}], details=False) == ["table"]
+    assert message(shown, [], [{"id": "F01"}], details=True) == message(shown, [], [], details=False) == ["one", "two"]
+    assert message({**shown, "incomplete": []}, [], [{"id": "F01"}], details=False) == ["one", "two"]
+
+
+def test_a_run_that_passes_lists_what_it_did_not_test() -> None:
+    lines = message({"failed": [], "summary": ["table"], "skipped": ["vip api: no port"]}, ["node3"], [], details=False)
+    assert lines == ["table", "not tested - vip api: no port", "not tested - node3: this node is excluded from the run"]
+
+
+def test_only_tcp_ports_that_are_closed_for_the_peers_are_limited() -> None:
+    office = {"sources": ["10.1.0.0/16"]}
+    assert limited_ports([{"port": 1, **office}, {"port": 2, "sources": ["peers"]}, {"port": 3, "protocol": "udp", **office}]) == [1]
+    assert limited_ports(None) == []

@@ -6,8 +6,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
+import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Membership, show_membership
 
 Play = Callable[..., tuple[list[str], str]]
@@ -16,6 +18,14 @@ REPAIR = {"commands": [["ip", "link", "set", "eth9", "up"]], "undo": [["ip", "li
 HOST = {"clock": 1.0, "clock_offset": 0.0, "address_here": True, "address_interface": "", "manager_addr": "", "manager_addr_here": None}
 NODE = {"id": "a1", "hostname": "one", "address": "10.0.0.1", "role": "manager", "state": "ready", "reachability": "reachable"}
 MANAGER = Membership("active", "a1", "10.0.0.1", "c1", True, hostname="one", managers=(("a1", "10.0.0.1:2377"),))
+
+
+@pytest.fixture(autouse=True)
+def stable_tasks(tmp_path: Path) -> None:
+    """The wait for the tasks ends at once."""
+    modules = tmp_path / "ansible_collections" / "meshwork" / "swarm" / "plugins" / "modules"
+    modules.mkdir(parents=True, exist_ok=True)
+    (modules / "_wait_for_tasks.py").write_text('#!/usr/bin/python\n# WANT_JSON\nprint("{}")\n')
 
 
 def answers(identity: str) -> dict[str, Any]:
