@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.evidence import all_evidence
@@ -40,7 +41,8 @@ class ActionModule(ActionBase):
             Display().display(line, color=color or None)
         shown = [finding.shown() for finding in findings]
         if self._task.args.get("path"):
-            Path(self._task.args["path"]).write_text(json.dumps(shown, indent=2) + "\n", encoding="utf-8")
+            stored = [versioned("report", each) for each in shown]
+            Path(self._task.args["path"]).write_text(json.dumps(stored, indent=2) + "\n", encoding="utf-8")
         if findings and self._task.args.get("fail", True):
             # Ansible would print the findings again
             return {"failed": True, "msg": summary(findings, evidence)}

@@ -14,6 +14,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.model import Path as TracedPath
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.probe import plan_probe, with_counters
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.report import render, summary
@@ -56,7 +57,9 @@ class ActionModule(ActionBase):
             Display().display(line, color=color or None)
         shown = [path.shown() for path in paths]
         if options.get("path"):
-            Path(options["path"]).write_text(json.dumps({"paths": shown, "answers": answers}, indent=2) + "\n", encoding="utf-8")
+            Path(options["path"]).write_text(
+                json.dumps(versioned("report", {"paths": shown, "answers": answers}), indent=2) + "\n", encoding="utf-8"
+            )
         arrives = all(path.arrives for path in paths) and not any(answer["errors"] for answer in answers)
         if not arrives and options.get("fail", True):
             # Ansible would print the paths again

@@ -59,6 +59,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 
 def verify_report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: Mapping[str, Any]) -> dict[str, Any]:
@@ -76,4 +77,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {"verify_report": verify_report}
+        return with_old_names({"verify_report": verify_report})

@@ -15,6 +15,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from .._core.renames import stored_names
 from .._system.host import Host
 from .apply_iptables_boot import FOLDER, NOTE, UNITS
 from .model import Layer
@@ -25,7 +26,7 @@ OTHER_TABLES_FILE = f"{FOLDER}/other-tables.sh"
 UNIT = "meshwork-swarm-nftables.service"
 UNIT_FILE = f"{UNITS}/{UNIT}"
 LINKS = tuple(f"{UNITS}/{target}.wants/{UNIT}" for target in ("multi-user.target", "nftables.service"))
-PATHS = (UNIT_FILE, RULES_FILE, OTHER_TABLES_FILE)
+PATHS = (UNIT_FILE, RULES_FILE, *stored_names(OTHER_TABLES_FILE))
 
 
 def unit_text(other_tables: bool) -> str:

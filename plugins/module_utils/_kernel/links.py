@@ -12,7 +12,6 @@ from collections.abc import Iterable
 
 from .._core.errors import MissingLibrary
 from . import netlink
-from .host_network import interfaces as interfaces
 from .namespaces import DOCKER_NAMESPACES, Namespace
 
 

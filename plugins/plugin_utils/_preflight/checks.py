@@ -109,7 +109,7 @@ def _names(names: Sequence[str], everyone: int, what: str = "hosts") -> str:
 
 
 def path_mtu(preflight: Preflight) -> Iterator[Problem]:
-    """Whether the packets of the networks fit between the hosts. Networks without an MTU assume 1500 bytes."""
+    """Whether the packets of the networks fit between the hosts. A new network without an MTU gets one that fits the interfaces."""
     sizes: dict[tuple[str, str], int] = {}
     networks = preflight.networks or ({"name": "ingress"},)
     largest = max(underlay_mtu(int(each["mtu"]), bool(each.get("encrypted"))) if each.get("mtu") else DEFAULT_MTU for each in networks)
@@ -128,10 +128,11 @@ def path_mtu(preflight: Preflight) -> Iterator[Problem]:
         text = f"large packets from {pair[0]} to {pair[1]} are lost, although the interface of {pair[0]} can send them"
         yield Problem(text, "Set the same MTU on the hosts and on all networks between them")
         return
-    for network in preflight.networks or ({"name": "ingress"},):
+    fits_interfaces = smallest in preflight.facts[pair[0]]["addresses"]["mtus"].values()
+    for network in networks:
         encrypted = bool(network.get("encrypted"))
         needed = underlay_mtu(int(network["mtu"]), encrypted) if network.get("mtu") else DEFAULT_MTU
-        if needed > smallest:
+        if needed > smallest and (network.get("mtu") or network["name"] == "ingress" or not fits_interfaces):
             text = f"network {network['name']} sends packets of {needed} bytes, but {pair[0]} can send only {smallest} bytes to {pair[1]}"
             yield Problem(text, f"Set `mtu: {container_mtu(smallest, encrypted)}` for this network")
 

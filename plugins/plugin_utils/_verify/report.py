@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._core.formats import versioned
 from ...module_utils._probe.model import DNS, ENCRYPTION, HOST_MODE, INGRESS, NODES, OPEN, PING, ROUTING_MESH, TASKS, TESTS, VIP
 from ..text_table import text_table
 
@@ -28,7 +29,7 @@ def report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: 
     """
     results = _with_causes([{**result, "node": each["node"]["hostname"]} for each in probed for result in each["results"]])
     tests = _tests(results)
-    return {
+    shown = {
         "nodes": [_node(node, facts["tasks"]) for node in _by(facts["nodes"], "hostname")],
         "networks": [_network(network) for network in _by(facts["networks"], "name") if network.get("scope") == "swarm"],
         "services": [_service(service) for service in _by(facts["services"], "name")],
@@ -42,6 +43,7 @@ def report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: 
         "skipped": [f"{result['test']} {result['subject']}: {result['detail']}" for result in results if result["skipped"]],
         "results": results,
     }
+    return versioned("report", shown)
 
 
 def message(shown: Mapping[str, Any], excluded: Sequence[str], findings: Sequence[Any], details: bool) -> list[str]:
