@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: service_images
-short_description: List the images of services and stacks
+short_description: "Internal: List the images of services and stacks"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

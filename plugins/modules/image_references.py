@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: image_references
-short_description: Resolve the tags of images to digests, and find the nodes that need them
+short_description: "Internal: Resolve the tags of images to digests, and find the nodes that need them"
 version_added: 1.0.0
 description:
   - Returns the reference under which services should use each image, so that all nodes run the same version and a rollback restores the old
@@ -73,6 +73,7 @@ images:
   description:
     - The images, each with its C(reference) and the IDs of the C(nodes) on which services can use it.
     - The reference of a copied image has the first 12 characters of its ID at the end of its tag, such as C(shop:1.4-3fa2b1c0d9e8).
+    - C(pull) is false if the registry did not answer, and services keep their digest.
   returned: success
   type: list
   elements: dict

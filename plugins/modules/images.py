@@ -9,12 +9,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: images
-short_description: Pull, load and remove images on a host
+short_description: "Internal: Pull, load and remove images on a host"
 version_added: 1.0.0
 description:
   - Pulls the images that a host does not have, so that a later update of services does not wait for them. Docker needs no swarm for this.
   - Loads images that are in no registry from an archive on the controller. The archive is copied to the host without the layers that the
-    host already has.
+    host already has. If a copied image is built for another architecture than the host, the module fails before it sets the reference.
   - The role P(meshwork.swarm.images#role) runs this module for the images of all services and stacks.
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -51,6 +51,16 @@ options:
         type: list
         elements: str
         default: []
+      pull:
+        description: With V(false), the module does not get the image. O(prune) still applies to its other versions.
+        type: bool
+        default: true
+      constrained:
+        description:
+          - Whether all services of the image have placement constraints. On a host that is not in O(images[].nodes), another architecture
+            is then only a warning.
+        type: bool
+        default: false
   archive:
     description:
       - The path of an archive of C(docker image save) on the controller. It is required if the host does not have a copied image.
@@ -70,6 +80,7 @@ options:
     description:
       - Remove other versions of O(images) that no container on the host uses. Docker keeps the last stopped containers of a service, so it
         can still roll back. A new build that no service has used yet stays.
+      - If containerd stores the images, the module removes a version that was not copied only if its registry confirms that it has it.
     type: bool
     default: false
   used:

@@ -8,32 +8,45 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
-from .._core.plan import Call, Plan, Step
+from .._core.plan import Call, Plan, Problem, Step
 from .._services.image_references import ID_LENGTH
 from .._services.registry import familiar, registry_of, repository
 
-DEPLOYED = re.compile(f":.*-[0-9a-f]{{{ID_LENGTH}}}$")
+DEPLOYED = re.compile(f":.*-([0-9a-f]{{{ID_LENGTH}}})$")
 """The tag under which services use a copied image."""
+MACHINES = {"amd64": "x86_64", "arm64": "aarch64", "386": "i386", "loong64": "loongarch64"}
+"""The architectures of images for which the kernel and QEMU have other names."""
+ALSO_RUNS = {"x86_64": ("i386",), "aarch64": ("arm",), "armv7l": ("arm",), "armv6l": ("arm",), "i686": ("i386",)}
 
 
 @dataclass(frozen=True)
 class Image:
-    """A requested image. Services use it under its `reference`. `id` is its ID on the host from which it is `copied`."""
+    """A requested image. Services use it under its `reference`. `id` is its ID on the host from which it is `copied`.
+
+    `certain` is false if it is not known yet whether a service will run the image on this host.
+    """
 
     name: str
     reference: str
     copied: bool = False
     id: str = ""
+    certain: bool = True
 
 
 @dataclass(frozen=True)
 class Images:
-    """The images of a host: their IDs by tag ("nginx:1.27") and by digest ("nginx@sha256:..."), and the IDs that containers use."""
+    """The images of a host: their IDs by tag ("nginx:1.27") and by digest ("nginx@sha256:..."), and the IDs that containers use.
+
+    `architectures` has those of the copies that no service uses yet, by name. `machines` has the architecture of the host as in
+    `uname -m`, and then those that it emulates.
+    """
 
     ids: Mapping[str, str]
     used: frozenset[str] = frozenset()
+    architectures: Mapping[str, str] = field(default_factory=dict)
+    machines: tuple[str, ...] = ()
 
 
 def plan_images(
@@ -46,7 +59,7 @@ def plan_images(
     steps = [_pull(image.reference, credentials or {}) for image in missing if not image.copied]
     if loaded:
         names = ", ".join(image.name for image in loaded)
-        steps.append(Step("load", names, f"load {names}", Call("POST", "/images/load")))
+        steps.append(Step("load", names, f"load {names}", Call("POST", "/images/load"), awaits="loaded"))
     steps += [_tag(image) for image in available]
     steps += [Step("remove", name, f"remove the old image {name}", Call("DELETE", f"/images/{name}"), stage=2) for name in removed]
     after = {name: identity for name, identity in found.ids.items() if name not in removed}
@@ -56,7 +69,26 @@ def plan_images(
         for image in missing
         if image.copied and not image.id
     ]
-    return Plan(found, replace(found, ids=after), tuple(steps), warnings=tuple(warnings))
+    foreign = [(image.certain, _foreign(image, found)) for image in available if not _runs(found.architectures.get(image.name), found)]
+    warnings += [str(problem) for certain, problem in foreign if not certain]
+    return Plan(found, replace(found, ids=after), tuple(steps), tuple(problem for certain, problem in foreign if certain), tuple(warnings))
+
+
+def _runs(architecture: str | None, found: Images) -> bool:
+    """Whether the host can run an image of this architecture. True if one of the two is unknown."""
+    if not architecture or not found.machines:
+        return True
+    return MACHINES.get(architecture, architecture) in (*found.machines, *ALSO_RUNS.get(found.machines[0], ()))
+
+
+def _foreign(image: Image, found: Images) -> Problem:
+    machine = found.machines[0]
+    own = next((name for name, each in MACHINES.items() if each == machine), "arm" if machine.startswith("arm") else machine)
+    return Problem(
+        f"image {image.name}",
+        f"it is built for {found.architectures[image.name]}, and this host is {own}, so its tasks cannot start here",
+        f"build it with `--platform linux/{own}`, or give its services the constraint `node.platform.arch != {machine}`",
+    )
 
 
 def missing_copies(requested: Sequence[Image], found: Images) -> list[Image]:
@@ -87,21 +119,31 @@ def _tag(image: Image) -> Step:
     return Step("tag", image.reference, f"tag {image.name} as {image.reference}", call)
 
 
-def old_images(found: Images, images: Sequence[Image], used: Collection[str]) -> Iterator[str]:
+def old_images(found: Images, images: Sequence[Image], used: Collection[str]) -> Iterator[tuple[str, tuple[str, ...]]]:
     """The names of other versions of these images that no container on the host uses, and that are not in `used`.
 
-    Images that only this host can have are left out, such as a new build that is not deployed yet.
+    Each comes with its digests, unless it is a copy. Images that only this host can have are left out, such as a new build that is not
+    deployed yet.
     """
     kept = {listed_as(name) for name in (*used, *(name for image in images for name in (image.name, image.reference)))}
-    copied = {repository(image.name): image.copied for image in images}
+    requested = {repository(image.name.partition("@")[0]): image for image in images}
     for identity in dict.fromkeys(found.ids.values()):
         names = [name for name, each in found.ids.items() if each == identity]
         if identity in found.used or kept & {*names}:
             continue
-        deployed = any(map(DEPLOYED.search, names))
-        pulled = any("@" in name for name in names)
+        digests = tuple(name for name in names if "@" in name)
         # without its last tag, Docker removes the image with its digests
         for name in [name for name in names if "@" not in name] or names:
-            source = copied.get(repository(name.partition("@")[0]))
-            if source is not None and (deployed if source else pulled):
-                yield name
+            image = requested.get(repository(name.partition("@")[0]))
+            if image and (_deployed(names, identity, image, found) if image.copied else digests):
+                yield name, () if image.copied else digests
+
+
+def _deployed(names: Sequence[str], identity: str, image: Image, found: Images) -> bool:
+    """Whether one of the names is a reference that services have used for a copy, and not a tag that ends with a commit of Git.
+
+    The two image stores of Docker give an image different IDs. A host with another ID than the source has only copies.
+    """
+    endings = [match[1] for match in map(DEPLOYED.search, names) if match]
+    only_copies = bool(image.id) and found.ids.get(familiar(image.name), image.id) != image.id
+    return any(only_copies or identity.rpartition(":")[2].startswith(ending) for ending in endings)

@@ -6,9 +6,12 @@
 
 from __future__ import annotations
 
+import os
+import shutil
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from itertools import zip_longest
+from pathlib import Path
 from typing import Any, Callable
 
 from .._core.errors import EngineError, EngineUnreachable, OptionErrors, SwarmError
@@ -21,9 +24,12 @@ from .._services.image_references import reference
 from .._services.registry import credentials, familiar, registry_of
 from .._services.scheduling import Candidates
 from .archive import chain_ids
-from .plan import Images
+from .plan import Images, listed_as
 
+KEEP, DIFFER = "services keep the digest that they have", "the nodes can run different versions"
 IMAGE = ("TaskTemplate", "ContainerSpec", "Image")
+CONTAINERD_ROOT = "/var/lib/containerd"
+BINARY_FORMATS = Path("/proc/sys/fs/binfmt_misc")
 
 
 def read_images(engine: Engine, with_containers: bool) -> Images:
@@ -35,9 +41,26 @@ def read_images(engine: Engine, with_containers: bool) -> Images:
     return Images({name: identity for name, identity in ids.items() if "<none>" not in name}, used)
 
 
+def in_containerd(info: Mapping[str, Any]) -> bool:
+    """Whether containerd stores the images of the host, as on new installations of Engine 29."""
+    return any("containerd" in str(value) for _name, value in info.get("DriverStatus") or ())
+
+
+def read_machines(info: Mapping[str, Any]) -> tuple[str, ...]:
+    """The architecture of the host, and those that it emulates with QEMU."""
+    emulated = [path.name.partition("-")[2] for path in BINARY_FORMATS.glob("qemu-*")]
+    return (str(info["Architecture"]), *emulated) if info.get("Architecture") else ()
+
+
+def read_free_space(info: Mapping[str, Any]) -> int:
+    """The free space for images in bytes."""
+    folders = [str(info.get("DockerRootDir") or "/"), *([CONTAINERD_ROOT] if in_containerd(info) else [])]
+    return min(shutil.disk_usage(folder).free for folder in [*filter(os.path.isdir, folders)] or ["/"])
+
+
 def read_layers(engine: Engine, info: Mapping[str, Any]) -> list[str]:
     """The chain IDs of all layers of this host. Empty if Docker needs complete archives, because containerd stores its images."""
-    if any("containerd" in str(value) for _name, value in info.get("DriverStatus") or ()):
+    if in_containerd(info):
         return []
     found: dict[str, None] = {}
     for image in engine.get("/images/json") or ():
@@ -53,33 +76,36 @@ def read_references(engine: Engine, options: Mapping[str, Any], warn: Callable[[
     used = [str(dig(each, (spec, *IMAGE))) for each in services for spec in ("PreviousSpec", "Spec") if dig(each, (spec, *IMAGE))]
     candidates = Candidates(list_nodes(engine) if control else ())
     tags = [each["name"] for each in options["images"] if options["digests"] and not each["copied"] and "@" not in each["name"]]
-    digests = _read_digests(engine, tags, credentials(options["registries"]), warn)
+    digests, failures = read_digests(engine, tags, credentials(options["registries"]))
+    pinned = {familiar(name) for name, at, _digest in (str(dig(each, ("Spec", *IMAGE))).partition("@") for each in services) if at}
+    kept = [name for name in failures if familiar(name) in pinned]
+    for name, error in failures.items():
+        warn(f"image {name}: its digest is unknown, so {KEEP if name in kept else DIFFER}. {error}")
     images = []
     errors = OptionErrors()
     for image in options["images"]:
-        placements = zip_longest(image["constraints"], image["platforms"], fillvalue=())
+        placements = [*zip_longest(image["constraints"], image["platforms"], fillvalue=())]
         suitable = [candidates.suitable({"placement.constraints": one, "placement.platforms": other}) for one, other in placements]
         nodes = dict.fromkeys(node.id for group in suitable for node in group)
         with errors.collect():
             known = {name: image[name] for name in ("name", "copied", "id")}
+            known.update(pull=image["name"] not in kept, constrained=bool(placements) and all(map(any, placements)))
             images.append({**known, "reference": reference(image, digests, used), "nodes": [*nodes]})
     errors.check()
     return {"images": images, "used": [*dict.fromkeys(used)]}
 
 
-def _read_digests(engine: Engine, names: Sequence[str], auth: Mapping[str, str], warn: Callable[[str], None]) -> dict[str, str]:
-    """The digests of images in their registries, by name."""
+def read_digests(engine: Engine, names: Sequence[str], auth: Mapping[str, str]) -> tuple[dict[str, str], dict[str, SwarmError]]:
+    """The digests of images in their registries, and the errors for the others, by name."""
 
     def read(name: str) -> str | SwarmError:
         try:
-            answer = engine.do(Call("GET", f"/distribution/{familiar(name)}/json", auth=auth.get(registry_of(name), "")))
+            answer = engine.do(Call("GET", f"/distribution/{listed_as(name)}/json", auth=auth.get(registry_of(name), "")))
         except (EngineError, EngineUnreachable) as error:
             return error
         return str(answer["Descriptor"]["digest"])
 
     with ThreadPoolExecutor(PARALLEL_STEPS) as pool:
         found = dict(zip(names, pool.map(read, names)))
-    for name, digest in found.items():
-        if isinstance(digest, SwarmError):
-            warn(f"image {name}: its digest is unknown, so the nodes can run different versions. {digest}")
-    return {name: digest for name, digest in found.items() if isinstance(digest, str)}
+    digests = {name: each for name, each in found.items() if isinstance(each, str)}
+    return digests, {name: each for name, each in found.items() if not isinstance(each, str)}

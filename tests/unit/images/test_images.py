@@ -8,12 +8,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
+from types import SimpleNamespace
 from typing import IO, Any
 
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._images import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.image_references import requested_images
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -31,14 +33,18 @@ class Host(FakeEngine):
     registry: Mapping[str, str] = field(default_factory=dict)
     used: tuple[str, ...] = ()
     archives: list[bytes] = field(default_factory=list)
+    info: Mapping[str, Any] = field(default_factory=dict)
+    built_for: str = "amd64"
 
     def _read(self, call: Call) -> Any:
+        if call.path == "/info":
+            return {**super()._read(call), "Architecture": "x86_64", **self.info}
         if call.path == "/images/json":
             return [{"Id": each, "RepoTags": [name]} for name, each in self.images.items()]
         if call.path == "/containers/json":
             return [{"ImageID": each} for each in self.used]
         if call.path.startswith("/images/"):
-            return {"RootFS": {"Layers": ["sha256:base"]}}
+            return {"Architecture": self.built_for, "RootFS": {"Layers": ["sha256:base"]}}
         if call.path.startswith("/distribution/"):
             name = call.path.split("/")[2]
             if name not in self.registry:
@@ -117,6 +123,66 @@ def test_old_versions_are_removed_if_no_container_and_no_service_uses_them(run_m
     options = {"images": [SHOP], "used": ["shop:previous"]}
     assert steps(run_module("images", host, options)) == []
     assert steps(run_module("images", host, {**options, "prune": True})) == ["remove the old image shop:1-aaaaaaaaaaaa"]
+
+
+def test_a_build_that_was_never_pushed_stays_in_containerd(run_module: Runner) -> None:
+    """There, each tagged image has a digest."""
+    build = f"sha256:{'c' * 64}"
+    images = {"web:3": NEW, "web:2": OLD, f"web@{OLD}": OLD, "web:next": build, f"web@{build}": build}
+    info = {"DriverStatus": [["driver-type", "io.containerd.snapshotter.v1"]]}
+    options = {"images": [{"name": "web:3"}], "prune": True}
+    assert steps(run_module("images", Host(images=images, info=info), options, check=True)) == [], "the registry does not answer"
+    host = Host(images=images, info=info, registry={f"web@{OLD}": OLD})
+    assert steps(run_module("images", host, options, check=True)) == ["remove the old image web:2"]
+
+
+def test_a_build_with_a_commit_in_its_tag_stays(run_module: Runner) -> None:
+    images = {"shop:1": NEW, SHOP["reference"]: NEW, "shop:main-3fa2b1c0d9e8": OLD}
+    assert steps(run_module("images", Host(images=images), {"images": [SHOP], "prune": True})) == []
+
+
+def test_old_copies_are_removed_from_a_host_with_the_other_image_store(run_module: Runner) -> None:
+    other = f"sha256:{'c' * 64}"
+    host = Host(images={"shop:1": other, SHOP["reference"]: other, "shop:1-3fa2b1c0d9e8": OLD})
+    assert steps(run_module("images", host, {"images": [SHOP], "prune": True})) == ["remove the old image shop:1-3fa2b1c0d9e8"]
+
+
+def test_the_disk_of_containerd_counts(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setattr(read, "CONTAINERD_ROOT", str(tmp_path))
+    monkeypatch.setattr(read.shutil, "disk_usage", lambda folder: SimpleNamespace(free=5 if folder == str(tmp_path) else 900))
+    assert read.read_free_space({"DockerRootDir": "/"}) == 900
+    assert read.read_free_space({"DockerRootDir": "/", "DriverStatus": [["driver-type", "io.containerd.snapshotter.v1"]]}) == 5
+
+
+def test_a_copy_for_another_architecture_gets_no_reference(run_module: Runner, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(read, "BINARY_FORMATS", tmp_path)
+    (tmp_path / "images.tar").write_bytes(b"layers")
+    host, options = Host(built_for="arm64"), {"images": [SHOP], "archive": str(tmp_path / "images.tar")}
+    for check in (False, True):
+        assert run_module("images", host, options, check=check)["msg"] == (
+            "image shop:1: it is built for arm64, and this host is amd64, so its tasks cannot start here. "
+            "Build it with `--platform linux/amd64`, or give its services the constraint `node.platform.arch != x86_64`."
+        )
+    assert SHOP["reference"] not in host.images
+    tag = ["tag shop:1 as shop:1-bbbbbbbbbbbb"]
+    assert steps(run_module("images", host, {"images": [{**SHOP, "constrained": True}]}, check=True)) == tag, "the host has not joined yet"
+    assert steps(run_module("images", Host(images={"shop:1": NEW}, built_for="386"), options)) == tag
+    (tmp_path / "qemu-aarch64").touch()
+    assert steps(run_module("images", host, options)) == tag
+
+
+def test_a_registry_that_is_down_changes_nothing(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
+    """An image that was pulled by its digest has no tag on the host."""
+    warnings: list[str] = []
+    monkeypatch.setattr(AnsibleModule, "warn", lambda _module, warning: warnings.append(warning))
+    host = Host(images={f"nginx@{NEW}": NEW})
+    run_module("cluster", host, {})
+    run_module("services", host, {"services": [{"name": "web", "image": NGINX["reference"]}]})
+    (image,) = run_module("image_references", host, {"images": [{"name": "nginx"}], "digests": True})["images"]
+    assert warnings[0].startswith("image nginx: its digest is unknown, so services keep the digest that they have. ")
+    assert steps(run_module("images", host, {"images": [image]})) == []
+    options = {"services": [{"name": "web", "image": "nginx"}], "image_references": {"nginx": image["reference"]}}
+    assert steps(run_module("services", host, options)) == []
 
 
 def references(result: Mapping[str, Any]) -> list[str]:
