@@ -21,7 +21,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merg
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible, this_run
 
 MODULE = "meshwork.swarm.services"
-VARIABLE = "swarm_progress"
 ON_TERMINAL = sys.stdout.isatty()
 """Read when Ansible loads this file. The worker processes, which run the tasks, have no terminal."""
 TERMINAL_PAUSE, LOG_PAUSE = 1, 10
@@ -38,6 +37,7 @@ class ActionModule(ActionBase):
         """Run the module, with or without progress, and return its result."""
         super().run(tmp, task_vars)
         end_with_ansible()
+        self._logs: dict[str, list[str]] = {}
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
         if in_background or not self._shows_progress(task_vars or {}):
             result = self._module({}, task_vars, in_background)
@@ -49,10 +49,12 @@ class ActionModule(ActionBase):
 
     def _shows_progress(self, task_vars: Mapping[str, Any]) -> bool:
         """Whether to show the progress: always, unless swarm_progress is false."""
-        if self._task.check_mode or self._task.no_log:
-            return False
-        requested = self._templar.template(task_vars.get(VARIABLE))
-        return requested is None or bool(boolean(requested))
+        return not self._task.check_mode and self._switch("swarm_progress", task_vars, True)
+
+    def _switch(self, variable: str, task_vars: Mapping[str, Any], default: bool) -> bool:
+        """The value of a variable that turns some output on or off."""
+        requested = self._templar.template(task_vars.get(variable))
+        return not self._task.no_log and (default if requested is None else bool(boolean(requested)))
 
     def _run_with_progress(self, task_vars: dict[str, Any] | None) -> dict[str, Any]:
         """Run the module again after each progress. All runs share one timeout."""
@@ -70,8 +72,13 @@ class ActionModule(ActionBase):
         return result
 
     def _module(self, options: Mapping[str, Any], task_vars: dict[str, Any] | None, in_background: bool) -> dict[str, Any]:
-        arguments = {**self._task.args, **options, **this_run()}
+        logs = {"logs": True} if self._switch("swarm_task_logs", task_vars or {}, Display().verbosity > 0) else {}
+        arguments = {**logs, **self._task.args, **options, **this_run()}
         result: dict[str, Any] = self._execute_module(MODULE, arguments, task_vars=task_vars, wrap_async=in_background)
+        for name, lines in (result.get("logs") or {}).items():
+            if lines and lines != self._logs.get(name) and not self._task.no_log:
+                Display().display("\n".join([f"{name}: a task has exited. Its log ends with:", *(f"  | {line}" for line in lines)]))
+                self._logs[name] = lines
         return result
 
 

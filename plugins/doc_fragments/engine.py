@@ -88,6 +88,12 @@ options:
       identity_token:
         description: A token in place of user name and password.
         type: str
+      resend:
+        description:
+          - Also send the credentials to services that have no record of theirs, such as those of version 1.0 or of the docker CLI. This
+            is one update of each, which replaces no running task. Otherwise they get the credentials with their next update.
+        type: bool
+        default: false
 """
 
     ADDRESSES = r"""

@@ -249,7 +249,7 @@ options:
                 type: raw
               options:
                 description:
-                  - Mount options, such as V(noexec) or V(uid=1000). Needs Docker 27.0.
+                  - V(exec) or V(noexec), the only mount options that Docker supports for services. Needs Docker 27.0.
                 type: list
                 elements: str
       secrets:
@@ -658,7 +658,17 @@ options:
             type: str
           pids:
             description:
-              - The number of processes. V(0) means no limit.
+              - The number of processes. V(0) or V(-1) means no limit.
+            type: int
+          swap:
+            description:
+              - The swap space in addition to O(services[].limits.memory), which must be set, such as V(1G). V(0) means no swap, and V(-1)
+                no limit. Needs Docker 29.0.
+            type: str
+          memory_swappiness:
+            description:
+              - How readily the kernel swaps the memory of a task, from V(0) to V(100). V(-1) means the default of the node.
+                Needs Docker 29.0.
             type: int
       reservations:
         description:

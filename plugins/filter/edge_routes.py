@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: edge_routes
-short_description: Plan the routes of a reverse proxy for a swarm
+short_description: "Internal: Plan the routes of a reverse proxy for a swarm"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -80,6 +80,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import plan_edge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 
 def edge_routes(
@@ -105,4 +106,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {"edge_routes": edge_routes}
+        return with_old_names({"edge_routes": edge_routes})

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: used_ports
-short_description: Find the TCP ports that other programs on a host use
+short_description: "Internal: Find the TCP ports that other programs on a host use"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -19,12 +19,13 @@ description:
   - Waits until all tasks of each service run, and until all tasks of a job have completed. If this does not happen, the module fails with
     the errors, nodes and exit codes of the tasks. A new task counts only after it has run for the time in
     O(services[].update_config.monitor), by default five seconds, because many tasks fail soon after their start.
+  - The wait ends early if the tasks can never run, for example because no node can get the image.
   - The module shows the progress of each service, such as C(web 3/5 running, 1 starting (node2)), in a log only every 10 seconds. To hide
     it, set the variable C(swarm_progress) to V(false). There is no progress in check mode, with C(async) and with C(no_log).
   - The swarm passes the credentials in O(registries) to the nodes that pull an image, as with
-    C(docker service create --with-registry-auth). Docker never returns credentials. So new credentials alone are no change. To send them
-    without another change, use O(services[].force).
-  - New credentials alone do not replace running tasks. Together with a change of O(services[].placement) they do.
+    C(docker service create --with-registry-auth). Docker never returns credentials, so a label of the service has their salted digest.
+  - New credentials are an update that replaces no running task, unless O(services[].placement) changes, too. A completed job gets them
+    when it runs again.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -38,6 +39,11 @@ options:
       - Wait until the tasks of the services run. With V(false), O(services[].on_failure) has no effect.
     type: bool
     default: true
+  logs:
+    description:
+      - Show the last lines of the log of a task that exits. Logs can contain secrets.
+      - The default is the variable C(swarm_task_logs). Without it, the module shows them with C(-v).
+    type: bool
   exclusive:
     description:
       - Remove services that this collection created and that are not in the list.
@@ -199,6 +205,11 @@ ports:
   returned: always
   type: dict
   sample: {"web": [{"target_port": 80, "published_port": 30000, "protocol": "tcp", "mode": "ingress"}]}
+logs:
+  description: The last lines of the log of a task that has exited, for up to five services that do not run.
+  returned: with O(logs), if a task has exited
+  type: dict
+  sample: {"web": ["cannot open /etc/web.conf"]}
 steps:
   description: The applied steps. In check mode, the planned steps.
   returned: always

@@ -166,13 +166,24 @@ class FakeEngine:
     pending: int = 0
     local: dict[str, Json] = field(default_factory=documents.local_networks)
     containers: dict[str, Json] = field(default_factory=dict)
+    log: list[bytes] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         self.hosts[self.address] = self
 
+    @property
+    def services_api(self) -> tuple[int, int]:
+        """As Engine.services_api."""
+        return self.api
+
     def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
         """As Engine.get."""
         return self.do(Call("GET", path, query or {}))
+
+    def raw(self, call: Call, timeout: float) -> bytes:
+        """As Engine.raw, for the log of a task."""
+        assert timeout > 0 and call.path.split("/")[2] in [task["ID"] for task in self.managed().tasks]
+        return b"".join(b"\2\0\0\0" + len(line).to_bytes(4, "big") + line for line in self.log[-call.query["tail"] :])
 
     def do(self, call: Call) -> Any:
         """As Engine.do."""

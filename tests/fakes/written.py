@@ -108,7 +108,7 @@ def mount_lists(draw: st.DrawFn) -> list[dict[str, Any]]:
             "driver_opts": MAPPING,
             "subpath": st.just("a/b"),
         },
-        "tmpfs": {"size": st.just("1M"), "mode": st.just("0700"), "options": st.just(["noexec", "uid=1"])},
+        "tmpfs": {"size": st.just("1M"), "mode": st.just("0700"), "options": st.just(["noexec"])},
     }
     entries = []
     for target in draw(st.lists(st.sampled_from(["/a", "/b", "/c"]), unique=True)):
@@ -173,6 +173,9 @@ FILES = {"target": st.none(), "uid": st.just("33"), "gid": st.just("33"), "mode"
 BY_OPTION: dict[str, st.SearchStrategy[Any]] = {
     "networks": entry_lists("name", ["front", "back", "store"], aliases=st.lists(WORD, max_size=2, unique=True), driver_opts=MAPPING),
     "mounts": mount_lists(),
+    "limits.pids": st.integers(-1, 10**6),
+    "limits.swap": st.sampled_from(["-1", "0", "512M"]),
+    "limits.memory_swappiness": st.integers(-1, 100),
     "secrets": entry_lists("source", ["key", "token"], **FILES),
     "configs": entry_lists("source", ["site", "rules"], **FILES),
     "credential_spec": st.sampled_from(["", "config://account", "file://x.json", "registry://x"]),
@@ -222,6 +225,8 @@ def sensible(values: dict[str, Any]) -> dict[str, Any]:
         refused.add("healthcheck.test")
     if values.get("seccomp.mode") != "custom":
         refused.add("seccomp.profile")
+    if values.get("limits.memory", "0") == "0":
+        refused.add("limits.swap")
     if values.get("config_only"):
         refused.add("scope")
     if values.get("publish"):

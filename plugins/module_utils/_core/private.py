@@ -19,8 +19,8 @@ _WITHOUT_CREDENTIALS = re.compile(
     r"com\.docker\.network\..+|parent|macvlan_mode|ipvlan_mode|ipvlan_flag|type|device|max-size|max-file|max-buffer-size|compress|mode|tag"
 )
 """Options of Docker's drivers for networks, volumes (local) and logs (local, json-file) that never contain credentials."""
-_LOGIN = re.compile(r"//[^\s\"]*@")
-_USERINFO = re.compile(rf"{_LOGIN.pattern}|^[^/@\s:]+:(?!//)[^\s]*@")
+_URL = re.compile(r"//[^\s\"]*")
+_USERINFO = re.compile(rf"{_URL.pattern}@|^[^/@\s:]+:(?!//)[^\s]*@")
 """The URL of a proxy can be without a scheme. In other options, this pattern would match the digest of an image."""
 _PLACE = re.compile(rf"\.({'|'.join(sorted(PRIVATE))})(?:\[(.+)\])?$")
 
@@ -33,7 +33,13 @@ def hide(value: Any, before: Any = None) -> Any:
     if isinstance(value, (list, tuple)):
         known = {_name(each): each for each in before} if isinstance(before, (list, tuple)) else {}
         return [hide(each, known.get(_name(each))) for each in value]
-    return _LOGIN.sub("//***@", value) if isinstance(value, str) else value
+    return _URL.sub(_without_login, value) if isinstance(value, str) else value
+
+
+def _without_login(url: re.Match[str]) -> str:
+    """A pattern with the @ would need quadratic time for a text of slashes."""
+    _login, at, rest = url[0].rpartition("@")
+    return f"//***@{rest}" if at else rest
 
 
 def mask(value: Any) -> Any:

@@ -93,17 +93,32 @@ def content_of(family: Family, item: Item, entry: Mapping[str, Any]) -> bytes | 
     where = f"{item.where}.{given[0]}"
     if item.values.get("driver.name"):
         raise SwarmError(f"{where}: the driver {item.values['driver.name']} provides the content. Remove {given[0]} or the driver.")
-    content = _read(where, given[0], entry[given[0]])
+    check_size(family, item.where, entry)
+    content = _read(where, given[0], entry[given[0]], family.limit)
     if not 0 < len(content) < family.limit:
-        size = f"the content has {len(content)} bytes" if content else "the content is empty"
-        raise SwarmError(f"{where}: {size}. Docker accepts 1 to {family.limit - 1} bytes for a {family.noun}.")
+        raise _wrong_size(family, where, len(content))
     return content
 
 
-def _read(where: str, source: str, value: str) -> bytes:
+def check_size(family: Family, where: str, entry: Mapping[str, Any]) -> None:
+    """Raises SwarmError for an entry whose text is too long for Docker, without decoding or copying it."""
+    for source, share in (("content", 1), ("content_base64", 0.75)):
+        # base64 has up to two characters of padding
+        if isinstance(entry.get(source), str) and len(entry[source]) * share >= family.limit + 2:
+            raise _wrong_size(family, f"{where}.{source}", family.limit)
+
+
+def _wrong_size(family: Family, where: str, size: int) -> SwarmError:
+    found = f"the content has {family.limit // 1024} KiB or more" if size else "the content is empty"
+    fix = " Put larger files into an image or a volume." if size else ""
+    return SwarmError(f"{where}: {found}. Docker accepts 1 to {family.limit - 1} bytes for a {family.noun}.{fix}")
+
+
+def _read(where: str, source: str, value: str, limit: int) -> bytes:
     if source == "src":
         try:
-            return Path(value).read_bytes()
+            with Path(value).open("rb") as file:
+                return file.read(limit)
         except OSError as error:
             reason = f"cannot read the file {value} on this host ({error.strerror})"
             raise SwarmError(f"{where}: {reason}. For a file on the Ansible controller, use `content` with the lookup `file`.") from None

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import secrets
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -16,11 +17,14 @@ from .._core.progress import Watch
 from .._core.table import argument_spec, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork
+from .._secrets.digest import SALT_BYTES
 from .check import check_service
-from .convergence import Progress, not_started, unfinished
+from .convergence import Progress, not_started, unfinished, with_attempts
 from .image_references import with_references
 from .impact import tasks_text
+from .logins import Logins
 from .model import SERVICE, forced_updates
+from .mounts import without_defaults
 from .on_failure import (
     ROLLED_BACK,
     plan_rollback,
@@ -29,8 +33,11 @@ from .on_failure import (
 )
 from .plan import RequestedServices, Services, plan_services, updating
 from .ports import read_ports, show_ports
-from .read import ServiceList, tasks_held
-from .registry import credentials, registry_of, registry_options
+from .read import ServiceList, read_log, tasks_held
+from .registry import credentials, host, registry_of, registry_options
+
+SHOWN_LOGS = 5
+"""For how many services the module reads a log."""
 
 
 class ServicesWork(ManagerWork[Services]):
@@ -43,18 +50,14 @@ class ServicesWork(ManagerWork[Services]):
         for item in items:
             check_service(item)
         self._credentials = credentials(module.params["registries"])
+        self._logs = bool(module.params["logs"])
         self.waits = bool(module.params["wait"])
         self.only_possible = bool(module.params["only_possible"])
         self.awaited: list[str] = [item.name for item in items if item.state == "present"] if self.waits else []
         self.listed: ServiceList | None = None
         self.watch = Watch.read(module.params["_progress"])
-        kept = self.watch.kept if self.watch else {}
         continued = bool(self.watch and self.watch.until is not None)
-        self.removed: list[str] = kept.setdefault("removed", [])
-        self.updated: list[str] = kept.setdefault("updated", [])
-        self.created: list[str] = kept.setdefault("created", [])
-        self.replacing: dict[str, float | None] = kept.setdefault("replacing", {})
-        self.counts: dict[str, int] = kept.setdefault("forced", {})
+        self._continue(self.watch.kept if self.watch else {})
         self.requested = RequestedServices(
             items,
             module.params["exclusive"],
@@ -64,7 +67,7 @@ class ServicesWork(ManagerWork[Services]):
             supersede=module.params["supersede_updates"],
             force=self.counts,
             wait_timeout=float(module.params["wait_timeout"]) if self.waits else None,
-            registries=frozenset(self._credentials),
+            logins=Logins(self._credentials, {host(each["server"]) for each in module.params["registries"] if each["resend"]}),
             **_planned(module.params["planned"] if module.check_mode else {}),
         )
         # after the removal of a service, the module must create it again
@@ -74,8 +77,19 @@ class ServicesWork(ManagerWork[Services]):
         self.found: list[Progress] = []
         self._ids: dict[str, str] = {}
         super().__init__(module, "services")
+        # in the plan for a new host, no Engine is installed yet
+        api = getattr(self.engine, "services_api", client.SERVICES_API)
         for item in items:
-            check_api(SERVICE, item.values, self.engine.api, item.where)
+            check_api(SERVICE, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, api, item.where)
+
+    def _continue(self, kept: dict[str, Any]) -> None:
+        """The state that the runs of one wait share."""
+        self.removed: list[str] = kept.setdefault("removed", [])
+        self.updated: list[str] = kept.setdefault("updated", [])
+        self.created: list[str] = kept.setdefault("created", [])
+        self.replacing: dict[str, float | None] = kept.setdefault("replacing", {})
+        self.attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
+        self.counts: dict[str, int] = kept.setdefault("forced", {})
 
     def read(self) -> Services:
         if not self.on_manager():
@@ -84,7 +98,9 @@ class ServicesWork(ManagerWork[Services]):
         services = self.listed.services(self.requested)
         self._ids.update({item.name: item.id for item in services.items})
         former = {item.name: item for item in services.items if item.name in self.requested.recreate}
-        self.requested = replace(self.requested, former={**self.requested.former, **former})
+        present = [item for item in self.requested.items if item.state == "present"]
+        logins = self.requested.logins.with_labels(present, {item.name: item for item in services.items}, secrets.token_bytes(SALT_BYTES))
+        self.requested = replace(self.requested, former={**self.requested.former, **former}, logins=logins)
         if self.forced:
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
@@ -119,6 +135,7 @@ class ServicesWork(ManagerWork[Services]):
         if running:
             return [f"{tasks_text(running)} of removed services still running"]
         self.found = self.listed.progress(self.awaited, self.clock, self.only_possible) if self.listed else []
+        self.found = [with_attempts(each, self.attempts) for each in self.found]
         since = {name: self.clock if seen is None else seen for name, seen in self.replacing.items()} if self.waits else {}
         self.replacing.update(since)
         waiting = not_started(found.items, since, self.clock)
@@ -136,6 +153,10 @@ class ServicesWork(ManagerWork[Services]):
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
         return plan_rollback(found.items, self.found, self.on_failure, self.updated, self.created)
+
+    def apply_results(self) -> Mapping[str, Any]:
+        exited = [each for each in self.found if self._logs and each.exited and not each.done]
+        return {"logs": {each.name: read_log(self.engine, each.exited) for each in exited[:SHOWN_LOGS]}} if exited else {}
 
     def show(self, state: Services) -> Mapping[str, Any]:
         return {item.name: show(SERVICE, item.values) for item in state.items}
@@ -194,5 +215,6 @@ def options() -> dict[str, Any]:
         },
         "wait": {"type": "bool", "default": True},
         "only_possible": {"type": "bool", "default": False},
+        "logs": {"type": "bool"},
         "_progress": {"type": "dict"},
     }

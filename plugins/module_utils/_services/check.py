@@ -84,5 +84,7 @@ def _port_conflicts(values: Values) -> Iterator[Conflict]:
 def _container_conflicts(values: Values) -> Iterator[Conflict]:
     if values.get("healthcheck.disable") and values.get("healthcheck.test"):
         yield Conflict("healthcheck", "either `test` or `disable: true`", list(values["healthcheck.test"]))
+    if "limits.swap" in values and values.get("limits.memory") == 0:
+        yield Conflict("limits.swap", "this option only together with limits.memory", values["limits.swap"])
     if values.get("seccomp.profile") and values.get("seccomp.mode", "custom") != "custom":
         yield Conflict("seccomp.mode", "custom, or remove the profile", values["seccomp.mode"])

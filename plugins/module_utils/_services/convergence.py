@@ -7,24 +7,34 @@
 from __future__ import annotations
 
 import math
+import re
 from collections import Counter
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from .._core.errors import NotReady
 from .._core.item import Item
 from .._membership.model import instant
 from .._secrets.use import IN_PROGRESS
-from .model import DEFAULT_UPDATE, JOBS, MONITOR, is_job
+from .model import DEFAULT_UPDATE, is_job
 from .suspended_ports import mesh_ports
 
+Document = Mapping[str, Any]
 FAILED_STATES = frozenset({"failed", "rejected", "orphaned"})
 ENDED_STATES = FAILED_STATES | {"complete", "shutdown", "remove"}
 STOPPED_UPDATES = frozenset({"paused", "rollback_paused"})
 SECOND = 10**9
 STARTS_WITHIN = 5.0
 """Seconds within which Docker starts an update that replaces tasks."""
+SHOWN_TASKS = 10
+ATTEMPTS = 3
+"""How often, and on how many nodes if there are that many, a task must be refused before the wait ends."""
+LASTING = re.compile(
+    "No such image|pull access denied|manifest unknown|no matching manifest|failed to resolve reference.*(not found|authorization failed)"
+    "|unauthorized|no basic auth credentials|invalid mount config|executable file not found|exec: .*: no such file|unable to find user"
+)
+"""Errors of tasks that repeat on the same node. Before Engine 29, each failed pull ends in "No such image"."""
 _ENDLESS = "; Docker restarts the job without end, in spite of its restart_policy. To stop it, change or remove the job"
 _STAGES = {
     **dict.fromkeys(("new", "allocated", "pending"), "pending"),
@@ -39,9 +49,11 @@ _DESIRED_STATES = ("ready", "running", "complete")
 class Progress:
     """The progress of one service: its running and requested tasks, the state of its update, and the last error of a task.
 
-    `running` counts only tasks of the newest spec. For a job, it counts the completed tasks, and `ended` is set if no more will complete.
+    `running` counts only tasks of the newest spec. For a job, it counts the completed tasks, and `ended` is set if no more will.
     `stages` describes the tasks that start. `failed` is the number of slots (or nodes) with a failed task and no running one.
-    `monitored` tasks run, but count only after at most `monitor_left` seconds.
+    `monitored` tasks run, but count only after at most `monitor_left` seconds. `waiting` has the state and the node of each task
+    that starts. `exited` is the last task whose container has ended. `refused` has the node of each task that could not start for a
+    lasting reason, by ID, if no task has started. `nodes` is the number of nodes on which Docker can try it.
     """
 
     name: str
@@ -55,6 +67,10 @@ class Progress:
     ended: bool = False
     monitored: int = 0
     monitor_left: float = 0
+    waiting: tuple[str, ...] = ()
+    exited: Document = field(default_factory=dict)
+    refused: Mapping[str, str] = field(default_factory=dict)
+    nodes: int = 0
 
     @property
     def done(self) -> bool:
@@ -63,7 +79,7 @@ class Progress:
 
     @property
     def stopped(self) -> bool:
-        """Whether Docker has stopped the update or the job, so that the tasks will never run."""
+        """Whether Docker has stopped the update or the job, or the tasks will never run for another reason."""
         return not self.done and (self.ended or self.updating in STOPPED_UPDATES)
 
     @property
@@ -84,6 +100,8 @@ class Progress:
             text += f", update {self.updating}"
         if self.monitored:
             text += f", {self.monitored} started and monitored for another {math.ceil(self.monitor_left)} s (update_config.monitor)"
+        text += "".join(f", {each}" for each in self.waiting[:SHOWN_TASKS])
+        text += f" and {len(self.waiting) - SHOWN_TASKS} more" if len(self.waiting) > SHOWN_TASKS else ""
         return f"{text} ({self.failure})" if self.failure else text
 
 
@@ -97,8 +115,22 @@ def unfinished(found: Sequence[Progress], updated: Container[str] | None = None)
     left = [str(each) for each in found if not each.done or each in stopped]
     if not stopped or len(left) > len(stopped):
         return left
-    reason = "The job failed" if all(each.ended for each in stopped) else "The update failed"
+    ended = "The job failed" if all(each.job for each in stopped) else "The tasks cannot run"
+    reason = ended if all(each.ended for each in stopped) else "The update failed"
     raise NotReady(f"{reason}: {'; '.join(left)}.")
+
+
+def with_attempts(found: Progress, attempts: dict[str, dict[str, str]]) -> Progress:
+    """The progress, `ended` if the tasks can never start. `attempts` collects the refused tasks of each service during one wait.
+
+    Docker tries other nodes, and one of them can have the image. Tasks that were refused before the wait do not count: the cause can be
+    gone, for example after the image was copied.
+    """
+    seen = attempts.setdefault(found.name, dict.fromkeys(found.refused, ""))
+    seen.update({task: node for task, node in found.refused.items() if task not in seen})
+    tried = Counter(node for node in seen.values() if node)
+    hopeless = found.refused and len(tried) >= min(found.nodes, ATTEMPTS) and sum(tried.values()) >= ATTEMPTS * max(1, found.failed)
+    return replace(found, ended=True) if hopeless else found
 
 
 def not_started(services: Iterable[Item], since: Mapping[str, float | None], clock: float | None) -> list[str]:
@@ -120,8 +152,8 @@ def _rolled_back(found: Progress, updated: Container[str] | None) -> bool:
 
 
 def progress(
-    service: Mapping[str, Any],
-    tasks: Sequence[Mapping[str, Any]],
+    service: Document,
+    tasks: Sequence[Document],
     hostnames: Mapping[str, str],
     mesh: str | None = None,
     clock: float | None = None,
@@ -132,8 +164,8 @@ def progress(
 
     A task counts if it runs, should run, and is not an old one, since old tasks still run right after an update. `mesh` is the ID of the
     ingress network (see `_newest`). If `clock` is given (the time of the Engine in seconds since 1970), a task counts only after the
-    monitor time of the service's updates. `eligible_nodes` is the number of nodes that get a task of a global service: Docker creates these
-    tasks some time after the service. Old tasks on `paused` nodes (IDs) are not waited for.
+    monitor time of the service's updates. `eligible_nodes` is the number of nodes that can run a task. Docker creates the tasks of
+    a global service on them some time after the service. Old tasks on `paused` nodes (IDs) are not waited for.
     """
     if is_job(service):
         return _job_progress(service, tasks, hostnames, clock, eligible_nodes)
@@ -141,9 +173,9 @@ def progress(
     desired = [task for task in newest if task.get("DesiredState") == "running"]
     up = [task for task in desired if task["Status"]["State"] == "running"]
     running = [task for task in up if not _monitor_left(task, service, clock)]
-    status: Mapping[str, Any] = service.get("ServiceStatus") or {}
+    status: Document = service.get("ServiceStatus") or {}
     remaining = sum(1 for task in tasks_on_paused_nodes(service, tasks, paused) if task not in newest)
-    requested = max(int(status.get("DesiredTasks") or 0) - remaining, eligible_nodes)
+    requested = max(int(status.get("DesiredTasks") or 0) - remaining, eligible_nodes if _is_global(service) else 0)
     updating = str((service.get("UpdateStatus") or {}).get("State") or "")
     relevant = tasks if updating.startswith("rollback") else newest
     return Progress(
@@ -156,10 +188,58 @@ def progress(
         failed=len(_slots(service, filter(_failed, newest)) - _slots(service, running)),
         monitored=len(up) - len(running),
         monitor_left=max((_monitor_left(task, service, clock) for task in up), default=0),
+        ended=len(running) < requested and updating not in IN_PROGRESS and _given_up(service, newest, running, clock),
+        **_attempts(service, newest, relevant, hostnames, eligible_nodes),
     )
 
 
-def _newest(service: Mapping[str, Any], tasks: Sequence[Mapping[str, Any]], mesh: str | None) -> list[Mapping[str, Any]]:
+def _attempts(
+    service: Document, own: Sequence[Document], logged: Sequence[Document], hostnames: Mapping[str, str], nodes: int
+) -> dict[str, Any]:
+    """The fields of Progress about single tasks. `own` are the tasks of the newest spec, `logged` those whose log can explain a failure."""
+    refused = [task for task in own if _refused(task)]
+    started = [task for task in own if task["Status"]["State"] in ("running", "complete")]
+    if _is_global(service):
+        # such a task cannot move to another node
+        refused, nodes = [task for task in refused if task.get("NodeID") not in _slots(service, started)], 1
+    elif started:
+        refused = []
+    ends = ("failed",) if is_job(service) else ("failed", "complete")
+    exited = [task for task in logged if task["Status"]["State"] in ends and not _refused(task)]
+    waiting = [task for task in own if _stage(task) not in ("", "started")]
+    return {
+        "waiting": tuple(_waiting(task, hostnames) for task in sorted(waiting, key=lambda task: int(task.get("Slot") or 0))),
+        "exited": max(exited, key=lambda task: str(task["Status"].get("Timestamp")), default={}),
+        "refused": {str(task.get("ID")): str(task.get("NodeID")) for task in refused},
+        "nodes": nodes,
+    }
+
+
+def _refused(task: Document) -> bool:
+    return _failed(task) and bool(LASTING.search(str(task["Status"].get("Err") or "")))
+
+
+def _waiting(task: Document, hostnames: Mapping[str, str]) -> str:
+    """The state and the node of a task: "task 2 preparing on node3"."""
+    node = f"on {hostnames.get(str(task['NodeID']), 'a removed node')}" if task.get("NodeID") else "without a node"
+    return " ".join(filter(None, ("task", str(task.get("Slot") or ""), task["Status"]["State"], node)))
+
+
+def _given_up(service: Document, tasks: Sequence[Document], running: Sequence[Document], clock: float | None) -> bool:
+    """Whether tasks have ended that the restart policy does not replace.
+
+    Docker shuts a task down and creates the next one in one transaction. After an update of the service, it tries again.
+    """
+    policy = service["Spec"]["TaskTemplate"].get("RestartPolicy") or {}
+    limited = policy.get("Condition") in ("none", "on-failure") or (policy.get("MaxAttempts") and not policy.get("Window"))
+    changed = instant(str(service.get("UpdatedAt") or ""))
+    if not limited or clock is None or changed is None or clock - changed < STARTS_WITHIN:
+        return False
+    others = [task for task in tasks if task not in running]
+    return bool(others) and all(task.get("DesiredState") == "shutdown" and task["Status"]["State"] in ENDED_STATES for task in others)
+
+
+def _newest(service: Document, tasks: Sequence[Document], mesh: str | None) -> list[Document]:
     """The tasks with the newest template of the service.
 
     Their placement does not matter, since a change of the placement does not replace suitable tasks (swarmkit: IsTaskDirty). Tasks do not
@@ -171,16 +251,14 @@ def _newest(service: Mapping[str, Any], tasks: Sequence[Mapping[str, Any]], mesh
     return [task for task in tasks if _comparable(task["Spec"]) == template and (mesh is None or ingress_networks(task) == needed)]
 
 
-def tasks_on_paused_nodes(
-    service: Mapping[str, Any], tasks: Sequence[Mapping[str, Any]], paused: Container[str]
-) -> list[Mapping[str, Any]]:
+def tasks_on_paused_nodes(service: Document, tasks: Sequence[Document], paused: Container[str]) -> list[Document]:
     """The tasks of a global service on `paused` nodes. Docker replaces them only when the node is active (swarmkit: reconcileServices)."""
     candidates = tasks if _is_global(service) else ()
     return [task for task in candidates if task.get("NodeID") in paused and task.get("DesiredState") == "running"]
 
 
 def _job_progress(
-    service: Mapping[str, Any], tasks: Sequence[Mapping[str, Any]], hostnames: Mapping[str, str], clock: float | None, eligible_nodes: int
+    service: Document, tasks: Sequence[Document], hostnames: Mapping[str, str], clock: float | None, eligible_nodes: int
 ) -> Progress:
     """The progress of a job: the tasks of its newest iteration (JobStatus.JobIteration). Each update starts a new iteration.
 
@@ -206,10 +284,11 @@ def _job_progress(
         failed=len(failed),
         job=True,
         ended=bool(endless) or (bool(failed) and not active and not any(_monitor_left(task, service, clock) for task in own)),
+        **_attempts(service, own, own, hostnames, eligible_nodes),
     )
 
 
-def _beyond_policy(service: Mapping[str, Any], failures: Iterable[Mapping[str, Any]]) -> set[str]:
+def _beyond_policy(service: Document, failures: Iterable[Document]) -> set[str]:
     """The slots of a job that have failed more often than its restart policy allows. Empty if it has no limit, or a window."""
     policy = service["Spec"]["TaskTemplate"].get("RestartPolicy") or {}
     attempts, window = int(policy.get("MaxAttempts") or 0), int(policy.get("Window") or 0)
@@ -221,26 +300,26 @@ def _beyond_policy(service: Mapping[str, Any], failures: Iterable[Mapping[str, A
     return {slot for slot, count in failed.items() if count > 1 + attempts}
 
 
-def _iteration(document: Mapping[str, Any]) -> int:
+def _iteration(document: Document) -> int:
     """The number of a job's iteration. Go omits the first one, 0."""
     return int((document.get("JobIteration") or {}).get("Index") or 0)
 
 
-def _slots(service: Mapping[str, Any], tasks: Iterable[Mapping[str, Any]]) -> set[str]:
+def _slots(service: Document, tasks: Iterable[Document]) -> set[str]:
     """The slots of the tasks, or the nodes for a global service. The slots of jobs begin with 0, which Go omits."""
     key = "NodeID" if _is_global(service) else "Slot"
     return {str(task.get(key) or "") for task in tasks}
 
 
-def _is_global(service: Mapping[str, Any]) -> bool:
+def _is_global(service: Document) -> bool:
     return bool({"Global", "GlobalJob"} & set(service["Spec"].get("Mode") or {}))
 
 
-def _failed(task: Mapping[str, Any]) -> bool:
+def _failed(task: Document) -> bool:
     return task["Status"]["State"] in FAILED_STATES
 
 
-def _monitor_left(task: Mapping[str, Any], service: Mapping[str, Any], clock: float | None) -> float:
+def _monitor_left(task: Document, service: Document, clock: float | None) -> float:
     """How many more seconds an update would monitor a task (UpdateConfig.Monitor), because it can fail soon after its start.
 
     Docker does this only in updates. The clocks of two managers can differ, so a task from the future is not monitored.
@@ -253,23 +332,28 @@ def _monitor_left(task: Mapping[str, Any], service: Mapping[str, Any], clock: fl
     return max(0, (DEFAULT_UPDATE["Monitor"] if monitor is None else int(monitor)) / SECOND - age) if age >= 0 else 0
 
 
-def _stages(tasks: Sequence[Mapping[str, Any]], hostnames: Mapping[str, str]) -> tuple[str, ...]:
+def _stage(task: Document) -> str:
+    """Empty for a task that has ended, or must end."""
+    return _STAGES.get(task["Status"]["State"], "") if task.get("DesiredState") in _DESIRED_STATES else ""
+
+
+def _stages(tasks: Sequence[Document], hostnames: Mapping[str, str]) -> tuple[str, ...]:
     """The tasks that start, in the order of their stages: "1 starting (node2)"."""
     texts = []
     for stage in dict.fromkeys(_STAGES.values()):
-        members = [task for task in tasks if _STAGES.get(task["Status"]["State"]) == stage and task.get("DesiredState") in _DESIRED_STATES]
+        members = [task for task in tasks if _stage(task) == stage]
         nodes = sorted({hostnames.get(str(task["NodeID"]), "removed node") for task in members if task.get("NodeID")})
         texts += [f"{len(members)} {stage}" + (f" ({', '.join(nodes)})" if nodes else "")] if members else []
     return tuple(texts)
 
 
-def ingress_networks(task: Mapping[str, Any]) -> set[str]:
+def ingress_networks(task: Document) -> set[str]:
     """The IDs of the ingress networks of a task."""
     networks = [each["Network"] for each in task.get("NetworksAttachments") or ()]
     return {str(network["ID"]) for network in networks if (network.get("Spec") or {}).get("Ingress")}
 
 
-def _comparable(template: Mapping[str, Any]) -> dict[str, Any]:
+def _comparable(template: Document) -> dict[str, Any]:
     """The parts of a task's spec that decide whether it is replaced, without empty values."""
     kept = {key: value for key, value in template.items() if key not in ("Placement", "Networks", "Runtime")}
     networks = {
@@ -286,10 +370,10 @@ def _filled(value: Any) -> Any:
     return value
 
 
-def _last_failure(tasks: Sequence[Mapping[str, Any]], hostnames: Mapping[str, str]) -> str:
+def _last_failure(tasks: Sequence[Document], hostnames: Mapping[str, str]) -> str:
     """The newest error of the tasks, with the node: "node2: No such image: shop:2"."""
-    failures: list[Mapping[str, Any]] = [task for task in tasks if _failed(task) or task["Status"].get("Err")]
-    last: Mapping[str, Any] | None = max(failures, key=lambda task: str(task["Status"].get("Timestamp")), default=None)
+    failures: list[Document] = [task for task in tasks if _failed(task) or task["Status"].get("Err")]
+    last: Document | None = max(failures, key=lambda task: str(task["Status"].get("Timestamp")), default=None)
     if last is None:
         return ""
     status = last["Status"]
@@ -301,28 +385,9 @@ def _last_failure(tasks: Sequence[Mapping[str, Any]], hostnames: Mapping[str, st
     return f"{node}: {error}" if node else error
 
 
-def tasks_by_service(tasks: Sequence[Mapping[str, Any]]) -> dict[str, list[Mapping[str, Any]]]:
+def tasks_by_service(tasks: Sequence[Document]) -> dict[str, list[Document]]:
     """The tasks of each service, by the ID of the service."""
-    found: dict[str, list[Mapping[str, Any]]] = {}
+    found: dict[str, list[Document]] = {}
     for task in tasks:
         found.setdefault(str(task.get("ServiceID")), []).append(task)
     return found
-
-
-def monitor_warnings(present: Iterable[Item], after: Mapping[str, Item], changed: Container[str], wait_timeout: float | None) -> list[str]:
-    """Warnings for services whose monitor time is longer than the wait: the run would fail although the new tasks run.
-
-    `wait_timeout` is in seconds, None if the run does not wait.
-    """
-    if wait_timeout is None:
-        return []
-    warnings = []
-    for item in present:
-        values = after[item.name].values
-        monitor = int(values.get("update_config.monitor") or 0)
-        if item.name in changed and values["mode"] not in JOBS and monitor >= wait_timeout * SECOND:
-            warnings.append(
-                f"{item.where}: Docker monitors new tasks for {MONITOR.show(monitor)} (update_config.monitor), but the run waits only "
-                f"{wait_timeout:g} s (wait_timeout) and will fail. Set a longer wait_timeout."
-            )
-    return warnings

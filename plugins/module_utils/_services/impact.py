@@ -6,19 +6,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Sequence
+from collections.abc import Sequence
 
 from .._core.item import Item
 from .._core.table import Difference
+from .logins import Logins
 from .model import JOBS
-from .registry import registry_of
 
 TASK_OPTIONS = frozenset({"mode", "replicas", "labels", "update_config", "rollback_config", "placement"})
 """Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""
 
 
-def update_impact(changes: Sequence[Difference], current: Item, image: str, tasks: int, registries: Container[str]) -> str:
-    """What users notice of an update. `image` is the image after the update, `registries` are those with credentials in this run.
+def update_impact(changes: Sequence[Difference], current: Item, tasks: int, logins: Logins, registry: str) -> str:
+    """What users notice of an update. `registry` is that of the image after the update.
 
     New credentials alone do not replace running tasks, but together with a change of the placement they do: swarmkit ignores
     credentials only after it has checked that nothing but the placement differs (IsTaskDirty).
@@ -30,8 +30,7 @@ def update_impact(changes: Sequence[Difference], current: Item, image: str, task
         return ""
     if not options or options - TASK_OPTIONS:
         return f"replaces {tasks_text(tasks)}"
-    registry = registry_of(image)
-    if "placement" in options and registry in registries:
+    if "placement" in options and logins.may_differ(registry, current):
         return f"replaces {tasks_text(tasks)} if the credentials of {registry} have changed"
     if any(change.option == "placement.constraints" for change in changes):
         return "replaces the tasks on nodes that do not meet the new constraints"

@@ -12,7 +12,7 @@ from typing import Any
 from .._core.item import Item
 from .._core.stack import labels_row
 from .._core.table import Json, Kind, Row, Table, dig, get, nested, read
-from .._core.values import COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, TEXT, choice
+from .._core.values import COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
 from . import container
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
 from .ports import ATTACHMENTS, PUBLISH, put_ports
@@ -103,6 +103,22 @@ def _rolling(section: str) -> Table:
     )
 
 
+def _pids(value: Any) -> int:
+    """For Docker, -1 is no limit, as is 0."""
+    return max(0, limit(value))
+
+
+def _swap(value: Any) -> int:
+    """A size, or -1 for no limit."""
+    return -1 if str(value).strip() == "-1" else int(SIZE.parse(value))
+
+
+def _swappiness(value: Any) -> int:
+    if limit(value) > 100:
+        raise ValueError("a whole number from 0 to 100, or -1 for the default of the node")
+    return limit(value)
+
+
 def _get_generic(document: Mapping[str, Any]) -> dict[str, int]:
     resources = [raw.get("DiscreteResourceSpec") for raw in dig(document, GENERIC.split("/")) or ()]
     return {str(raw["Kind"]): int(raw.get("Value") or 0) for raw in resources if raw}
@@ -138,7 +154,9 @@ SERVICE: Table = (
     Row("placement.replicas_max_per_node", TASK + "Placement/MaxReplicas", INTEGER, absent=0),
     Row("limits.cpus", TASK + "Resources/Limits/NanoCPUs", CPUS, absent=0),
     Row("limits.memory", TASK + "Resources/Limits/MemoryBytes", MEMORY, absent=0),
-    Row("limits.pids", TASK + "Resources/Limits/Pids", INTEGER, absent=0),
+    Row("limits.pids", TASK + "Resources/Limits/Pids", Kind("int", _pids, read=_pids), absent=0),
+    Row("limits.swap", TASK + "Resources/SwapBytes", Kind("str", _swap, SIZE.show), since=(1, 52)),
+    Row("limits.memory_swappiness", TASK + "Resources/MemorySwappiness", Kind("int", _swappiness), since=(1, 52)),
     Row("reservations.cpus", TASK + "Resources/Reservations/NanoCPUs", CPUS, absent=0),
     Row("reservations.memory", TASK + "Resources/Reservations/MemoryBytes", MEMORY, absent=0),
     Row("reservations.generic_resources", GENERIC, COUNTS, absent={}, get=_get_generic, put=_put_generic),

@@ -16,17 +16,23 @@ from typing import Any
 
 from .._core.records import Entry, Records
 from .._core.table import Kind, Row, Table, Unfit
-from .._core.values import BOOLEAN, LABELS, PERMISSIONS, SIZE, TEXT, choice, words
+from .._core.values import BOOLEAN, LABELS, SIZE, TEXT, choice, words
+from .file_mode import FILE_MODE
 
 TYPES = ("bind", "volume", "tmpfs", "npipe", "cluster")
 SECTIONS = {"bind_options": "bind", "volume_options": "volume", "tmpfs_options": "tmpfs"}
+TMPFS_DEFAULT = ("noexec",)
 PROPAGATIONS = ("private", "rprivate", "shared", "rshared", "slave", "rslave")
 
 PROPAGATION = replace(choice(*PROPAGATIONS), same=lambda requested, found: (requested or "rprivate") == (found or "rprivate"))
 
 
 def _tmpfs_words(value: Any) -> tuple[str, ...]:
-    """Options of mount(8): "exec" or "uid=1000"."""
+    """The Engine accepts any option for a service, but rejects its tasks (moby daemon/volume/mounts: validTmpfsOptions)."""
+    for word in words(value):
+        if word not in ("exec", "noexec"):
+            others = "A tmpfs is always nosuid and nodev. Set `size` and `mode` beside `options`, such as `mode: '1777'` for all users"
+            raise Unfit(f"exec or noexec, since Docker starts no task with another option. {others}", "", [word])
     return tuple(sorted(words(value)))
 
 
@@ -38,7 +44,16 @@ def _write_tmpfs(value: Sequence[str]) -> list[list[str]]:
     return [word.split("=", 1) for word in value]
 
 
-TMPFS_OPTIONS = Kind("list", _tmpfs_words, list, _read_tmpfs, _write_tmpfs, elements="str")
+def _same_tmpfs(requested: Sequence[str], found: Any) -> bool:
+    return (tuple(requested) or TMPFS_DEFAULT) == (tuple(found or ()) or TMPFS_DEFAULT)
+
+
+def without_defaults(mounts: Sequence[Entry]) -> list[dict[str, Any]]:
+    """The mounts without `noexec`, which also an Engine without options for a tmpfs applies."""
+    return [{option: value for option, value in mount.items() if value != TMPFS_DEFAULT} for mount in mounts]
+
+
+TMPFS_OPTIONS = Kind("list", _tmpfs_words, list, _read_tmpfs, _write_tmpfs, _same_tmpfs, elements="str")
 ROWS: Table = (
     Row("target", "Target", TEXT),
     Row("type", "Type", choice(*TYPES)),
@@ -52,7 +67,7 @@ ROWS: Table = (
     Row("volume_options.driver_opts", "VolumeOptions/DriverConfig/Options", LABELS, absent={}),
     Row("volume_options.subpath", "VolumeOptions/Subpath", TEXT, absent="", since=(1, 45)),
     Row("tmpfs_options.size", "TmpfsOptions/SizeBytes", SIZE, absent=0),
-    Row("tmpfs_options.mode", "TmpfsOptions/Mode", PERMISSIONS, absent=0),
+    Row("tmpfs_options.mode", "TmpfsOptions/Mode", FILE_MODE, absent=0),
     Row("tmpfs_options.options", "TmpfsOptions/Options", TMPFS_OPTIONS, absent=(), since=(1, 46)),
 )
 

@@ -6,11 +6,10 @@
 
 from __future__ import annotations
 
-import difflib
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from .._core.item import STACK_LABEL, Item, owned
+from .._core.item import Item, owned
 from .._core.plan import Call, Plan, Problem, Step, Wait, empty_exclusive_list
 from .._core.stack import stack_problems, stack_warnings
 from .._core.table import Difference, Json, differences, dig, merged
@@ -19,18 +18,25 @@ from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
 from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
-from .check import conflicts
-from .convergence import monitor_warnings
 from .impact import tasks_text, update_impact
-from .model import SERVICE, forced_updates, with_forced
+from .logins import Logins, registry_for
+from .model import SERVICE, forced_updates, is_job, with_forced
 from .port_order import order_updates
-from .ports import Port, describe_ports_change, ports_text, ranges, with_chosen
-from .references import config_names, secret_names, with_ids, with_names
+from .ports import Port, describe_ports_change, ports_text
+from .problems import (
+    immutable_options,
+    missing_image,
+    missing_objects,
+    monitor_warnings,
+    option_conflicts,
+    ports_of_several_services,
+    suspended_ports,
+)
+from .references import with_ids, with_names
 from .scheduling import Candidates, check_placement, depends_on_nodes, task_count
 from .spec import all_options, exact_spec, predicted_service, service_from_spec, service_spec, updated_spec, without_old_platforms
 from .suspended_ports import has_suspended_ports
 
-SHOWN_NAMES = 10
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""
 
@@ -53,6 +59,11 @@ class Services:
     configs: Mapping[str, Named] = field(default_factory=dict)
     parallel: Mapping[str, str] = field(default_factory=dict)
 
+    @property
+    def names(self) -> Mapping[str, Collection[str]]:
+        """The names of the objects that services can use, by kind."""
+        return {"network": self.networks, "secret": self.secrets, "config": self.configs}
+
 
 @dataclass(frozen=True)
 class RequestedServices:
@@ -62,8 +73,7 @@ class RequestedServices:
     `former` has them as this run has found them: if one is gone, it is created from there. `stacks` has the stack in an entry, by service.
     `supersede` replaces an update in progress; otherwise the plan waits for its end. `planned` has the names of networks, secrets and
     configs that an earlier task creates, and `newest` the names of their newest objects, both only in check mode. `force` has the number of
-    forced updates that a service should have. `wait_timeout` is in seconds, None if the run does not wait. `registries` are those with
-    credentials.
+    forced updates that a service should have. `wait_timeout` is in seconds, None if the run does not wait.
     """
 
     items: tuple[Item, ...]
@@ -76,7 +86,7 @@ class RequestedServices:
     newest: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     force: Mapping[str, int] = field(default_factory=dict)
     wait_timeout: float | None = None
-    registries: frozenset[str] = frozenset()
+    logins: Logins = field(default_factory=Logins)
     former: Mapping[str, Item] = field(default_factory=dict)
 
 
@@ -99,7 +109,9 @@ def updating(item: Item) -> bool:
 
 @dataclass
 class _Draft:
-    """The parts of the plan, while it is built. `changed` has the services that the plan creates or updates."""
+    """The parts of the plan, while it is built. `changed` has the services that the plan creates or updates, `resent` those
+    that only get new registry credentials.
+    """
 
     after: dict[str, Item]
     problems: list[Problem] = field(default_factory=list)
@@ -110,6 +122,7 @@ class _Draft:
     creations: list[Step] = field(default_factory=list)
     changed: set[str] = field(default_factory=set)
     immutable: set[str] = field(default_factory=set)
+    resent: set[str] = field(default_factory=set)
 
 
 def plan_services(requested: RequestedServices, found: Services, assumed: bool = False) -> Plan[Services]:
@@ -133,23 +146,24 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
             draft.problems += stack_problems(item, by_name.get(item.name), requested.stacks.get(item.name, ""), ())
     for item in present:
         if not assumed:
-            draft.problems += _missing_objects(item, found, requested.planned)
+            draft.problems += missing_objects(item, found.names, requested.planned)
         if item.name in by_name:
             _plan_existing(draft, item, by_name[item.name], requested, found)
         elif item.name in requested.former:
             _plan_recreation(draft, item, requested.former[item.name], requested, found)
         else:
             _plan_new(draft, item, requested, found)
-    draft.problems += _option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
-    draft.problems += _ports_of_several_services(draft.after)
+    draft.problems += option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
+    draft.problems += ports_of_several_services(draft.after)
     draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout)
     draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
+    unchanged = [draft.after[item.name] for item in present if item.name not in draft.changed and item.name not in draft.resent]
+    draft.warnings += requested.logins.warnings(unchanged)
     if found.nodes:
         _check_capacity(draft, present, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
-    draft.problems += problems
     steps = (*draft.waits, *draft.removals, *updates, *draft.creations)
-    return Plan(found, replace(found, items=tuple(draft.after.values())), steps, tuple(draft.problems), tuple(draft.warnings))
+    return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
 
 
 def _unlisted(requested: RequestedServices, found: Services) -> list[Item]:
@@ -160,8 +174,8 @@ def _unlisted(requested: RequestedServices, found: Services) -> list[Item]:
 
 def _plan_new(draft: _Draft, item: Item, requested: RequestedServices, found: Services) -> None:
     """Plan an entry for a service that does not exist yet."""
-    draft.problems += _missing_image(item) + stack_problems(item, None, requested.stacks.get(item.name, ""), ())
-    draft.creations.append(_create(item, found, item.name in requested.exact))
+    draft.problems += missing_image(item) + stack_problems(item, None, requested.stacks.get(item.name, ""), ())
+    draft.creations.append(_create(item, requested.logins.labeled(service_spec(item, item.name in requested.exact)), found))
     draft.after[item.name] = predicted_service(item)
     draft.changed.add(item.name)
 
@@ -199,7 +213,7 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     immutable = any(not change.mutable for change in changes)
     draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes)
     if has_suspended_ports(current.document.get("Spec") or {}):
-        problem = _suspended_ports(item)
+        problem = suspended_ports(item)
         # a service that fails can stop the change of the ingress network, so its other options can change
         refused = bool(changes) and (exact or immutable or any(change.option in ("publish", "endpoint_mode") for change in changes))
         if refused:
@@ -208,6 +222,7 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
         draft.warnings.append(str(problem))
     forced = max(forced_updates(current.document), requested.force.get(item.name, 0))
     if not changes and forced == forced_updates(current.document):
+        _plan_credentials(draft, current, requested, found)
         return
     draft.changed.add(item.name)
     if immutable and item.name in requested.recreate:
@@ -216,7 +231,7 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
         return
     if immutable:
         draft.immutable.add(item.name)
-        draft.problems += _immutable_options(item, changes, found.desired_tasks.get(current.id, 0))
+        draft.problems += immutable_options(item, changes, found.desired_tasks.get(current.id, 0))
     current = without_old_platforms(item, current)
     after = replace(current, values=merged(SERVICE, values, current.values), document=with_forced(current.document, forced))
     draft.after[item.name] = after
@@ -224,7 +239,20 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
         draft.waits.append(_wait(current))
     current = replace(current, document=after.document)
     spec = exact_spec(item, current) if exact else updated_spec(item, current, changes)
-    draft.updates.append(_update(item, current, changes, spec, found, requested.registries))
+    draft.updates.append(_update(item, current, changes, spec, found, requested.logins))
+
+
+def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices, found: Services) -> None:
+    """Plan new registry credentials for a service without other changes. Its spec stays as it is, so that its tasks stay, too."""
+    registry = registry_for(current, None)
+    if not requested.logins.outdated(registry, current):
+        return
+    if updating(current) and not requested.supersede:
+        draft.waits.append(_wait(current))
+    step = _update(current, current, (), dict(current.document["Spec"]), found, requested.logins)
+    description = f"update service {current.name}: new credentials of {registry}"
+    draft.updates.append(replace(step, description=description, impact=step.impact if is_job(current.document) else ""))
+    draft.resent.add(current.name)
 
 
 def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
@@ -232,105 +260,15 @@ def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: Reques
     old, current = current.document["Spec"], without_old_platforms(item, current)
     exact = item.name in requested.exact
     spec = exact_spec(item, current) if exact else updated_spec(item, current, differences(SERVICE, item.values, current.values))
-    creation = _recreate(item, spec, old, found)
+    creation = _recreate(item, requested.logins.labeled(spec), old, found)
     draft.changed.add(item.name)
     draft.creations.append(creation)
     names = {identity: name for named in (found.secrets, found.configs) for name, (identity, _object) in named.items()}
     draft.after[item.name] = service_from_spec(item.name, with_names({"Spec": creation.call.body}, names)["Spec"])
 
 
-def _missing_objects(item: Item, found: Services, planned: Mapping[str, frozenset[str]]) -> list[Problem]:
-    """Networks, secrets and configs of the entry that do not exist in the swarm."""
-    references = {
-        "network": ([entry["name"] for entry in item.values.get("networks") or ()], found.networks),
-        "secret": (sorted(secret_names(item.values)), found.secrets),
-        "config": (sorted(config_names(item.values)), found.configs),
-    }
-    return [
-        _missing_object(item, kind, name, sorted(existing))
-        for kind, (names, existing) in references.items()
-        for name in names
-        if name not in existing and name not in planned.get(f"{kind}s", ())
-    ]
-
-
-def _missing_object(item: Item, kind: str, name: str, existing: Sequence[str]) -> Problem:
-    if (kind, name) == ("network", "none"):
-        return Problem(item.where, "a service cannot use the network none", "use host, bridge or a network of the swarm")
-    similar = difflib.get_close_matches(name, existing, 1)
-    fix = "create it first"
-    if similar:
-        fix = f"use {similar[0]}, or create {name} first"
-    elif existing:
-        others = f" and {len(existing) - SHOWN_NAMES} more" if len(existing) > SHOWN_NAMES else ""
-        fix = f"create it first, or use an existing {kind}: {', '.join(existing[:SHOWN_NAMES])}{others}"
-    return Problem(item.where, f"{kind} {name!r} does not exist in the swarm", fix)
-
-
-def _missing_image(item: Item) -> list[Problem]:
-    if item.values.get("image"):
-        return []
-    return [Problem(item.where, "the service does not exist yet, and the entry has no image", "set `image`")]
-
-
-def _immutable_options(item: Item, changes: Sequence[Difference], tasks: int) -> list[Problem]:
-    impact = f". This stops its {tasks_text(tasks)} first" if tasks else ""
-    fix = "set `recreate: true` to remove the service and create it again"
-    if STACK_LABEL in (item.values.get("labels") or {}):
-        fix = f"remove the service (`docker service rm {item.name}` on a manager), and run again"
-    return [
-        Problem(
-            item.where,
-            f"{change.option} is {change.found!r} and cannot be changed to {change.requested!r} on an existing service",
-            fix + impact,
-        )
-        for change in changes
-        if not change.mutable
-    ]
-
-
-def _suspended_ports(item: Item) -> Problem:
-    """An update would publish the ports before their network exists again."""
-    reason = "its published ports are off, because a change of the ingress network was interrupted"
-    return Problem(item.where, reason, "run the playbook `site` with `--tags ingress` to publish them again")
-
-
-def _option_conflicts(present: Sequence[Item], after: Mapping[str, Item], before: Mapping[str, Item]) -> list[Problem]:
-    """Requested options that conflict with options which the service keeps. Conflicts that the service already has are ignored."""
-    problems = []
-    for item in present:
-        known = conflicts(before[item.name].values) if item.name in before else ()
-        for conflict in conflicts({**after[item.name].values, **item.values}):
-            if conflict not in known:
-                reason = f"{conflict.found!r} conflicts with the other options of the service"
-                problems.append(Problem(f"{item.where}.{conflict.option}", reason, f"use {conflict.expected}"))
-    return problems
-
-
-def _ports_of_several_services(services: Mapping[str, Item]) -> list[Problem]:
-    """Ports that two services publish, at least one of them in ingress mode. The swarm refuses them."""
-    publishers: dict[tuple[int, str], list[tuple[str, str]]] = {}
-    for item in services.values():
-        for port in with_chosen(item.values.get("publish") or (), item.document):
-            if port.published:
-                publishers.setdefault((port.published, port.protocol), []).append((item.name, port.mode))
-    shared: dict[tuple[tuple[str, ...], str], list[int]] = {}
-    for (number, protocol), entries in publishers.items():
-        names = tuple(sorted({name for name, _mode in entries}))
-        if len(names) > 1 and any(mode == "ingress" for _name, mode in entries):
-            shared.setdefault((names, protocol), []).append(number)
-    return [
-        Problem(
-            ("port " if len(numbers) == 1 else "ports ") + f"{ranges(numbers)}/{protocol}",
-            f"services {' and '.join(names)} publish the same port" + ("" if len(numbers) == 1 else "s"),
-            "use different ports",
-        )
-        for (names, protocol), numbers in shared.items()
-    ]
-
-
-def _create(item: Item, found: Services, exact: bool) -> Step:
-    call = Call("POST", "/services/create", body=with_ids(service_spec(item, exact), found.secrets, found.configs))
+def _create(item: Item, spec: Json, found: Services) -> Step:
+    call = Call("POST", "/services/create", body=with_ids(spec, found.secrets, found.configs))
     return Step("create", f"service {item.name}", f"create {describe(item)}", call, stage=STAGES["create"], name=item.name)
 
 
@@ -349,10 +287,10 @@ def _wait(current: Item) -> Step:
     return Step("wait", f"service {current.name}", description, wait, awaits=f"updated:{current.name}", name=current.name)
 
 
-def _update(item: Item, current: Item, changes: Sequence[Difference], spec: Json, found: Services, registries: frozenset[str]) -> Step:
+def _update(item: Item, current: Item, changes: Sequence[Difference], spec: Json, found: Services, logins: Logins) -> Step:
+    spec = logins.labeled(spec)
     call = Call("POST", f"/services/{current.id}/update", {"version": current.version}, with_ids(spec, found.secrets, found.configs))
-    image = str(item.values.get("image") or current.values.get("image") or "")
-    impact = update_impact(changes, current, image, found.desired_tasks.get(current.id, 0), registries)
+    impact = update_impact(changes, current, found.desired_tasks.get(current.id, 0), logins, registry_for(item, current))
     description = f"force an update of service {item.name}"
     if changes:
         description = f"update service {item.name}: {', '.join(map(_describe_change, changes))}"

@@ -7,12 +7,16 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
+from .._core.errors import SwarmError
 from .._core.item import Item
+from .._core.plan import Call
+from .._core.private import HIDDEN
+from .._core.table import read
 from .._engine.client import Engine
 from .._networks.capacity import NetworkSpace
 from .._networks.model import Networks, read_network
@@ -23,7 +27,7 @@ from .._nodes.model import Nodes, hostname, paused
 from .._nodes.read import HELD_STATES, is_up, list_nodes
 from .._secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
 from .convergence import Progress, progress, tasks_by_service
-from .model import PREDEFINED, named_networks, read_service
+from .model import PREDEFINED, SERVICE, named_networks, read_service
 from .plan import RequestedServices, Services, lists_needed
 from .references import config_names, secret_names, with_names
 from .scheduling import Candidates
@@ -32,6 +36,30 @@ from .suspended_ports import has_suspended_ports, restore_ports
 Document = Mapping[str, Any]
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
+PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
+LOG_LINES, LOG_WIDTH, LOG_SECONDS = 10, 500, 10.0
+SHORTEST_CREDENTIAL = 4
+
+
+def read_log(engine: Engine, task: Document) -> list[str]:
+    """The last lines of the log of a task, without the values of its environment, and without control characters."""
+    container = task["Spec"].get("ContainerSpec") or {}
+    try:
+        raw = engine.raw(Call("GET", f"/tasks/{task['ID']}/logs", {"stdout": 1, "stderr": 1, "tail": LOG_LINES}), LOG_SECONDS)
+    except SwarmError as error:
+        return [f"(the log cannot be read: {error})"]
+    text = (raw if container.get("TTY") else b"".join(_frames(raw))).decode(errors="replace")
+    for value in sorted((each.partition("=")[2] for each in container.get("Env") or ()), key=len, reverse=True):
+        text = text.replace(value, HIDDEN) if len(value) >= SHORTEST_CREDENTIAL else text
+    return ["".join(each if each.isprintable() else " " for each in line[:LOG_WIDTH]) for line in text.splitlines()[-LOG_LINES:]]
+
+
+def _frames(stream: bytes) -> Iterator[bytes]:
+    """Without a terminal, each part of a log begins with eight bytes, of which the last four are its length."""
+    while stream:
+        end = 8 + int.from_bytes(stream[4:8], "big")
+        yield stream[8:end]
+        stream = stream[end:]
 
 
 def tasks_held(engine: Engine, services: Sequence[str]) -> int:
@@ -90,6 +118,10 @@ class ServiceList:
     def _nodes(self) -> Nodes:
         return list_nodes(self._engine)
 
+    @cached_property
+    def _candidates(self) -> Candidates:
+        return Candidates(self._nodes)
+
     def _spaces(self) -> dict[str, NetworkSpace]:
         """The networks by name, with the number of addresses that containers outside of services use."""
         held = attachments(self._engine)
@@ -145,13 +177,12 @@ class ServiceList:
     def _possible(self, found: Progress, document: Document) -> Progress:
         """The progress without the tasks that no active node can run now, because of constraints, host-mode ports or a maximum."""
         values = read_service(document).values
-        nodes = len(Candidates(self._nodes).active(values))
+        nodes = len(self._candidates.active(values))
         in_host_mode = any(port.mode == "host" and port.published for port in values["publish"] or ())
         limit = 1 if in_host_mode else int(values["placement.replicas_max_per_node"] or 0)
         room = nodes * limit if limit or not nodes else found.requested
         return replace(found, requested=max(found.running, min(found.requested, room)))
 
     def _eligible_nodes(self, document: Document) -> int:
-        """How many nodes get a task of a global service; 0 for other services."""
-        values = read_service(document).values
-        return len(Candidates(self._nodes).active(values)) if values["mode"].startswith("global") else 0
+        """How many nodes can run a task of the service."""
+        return len(self._candidates.active(read(PLACEMENT, document)))

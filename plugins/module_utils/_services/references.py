@@ -17,8 +17,9 @@ from typing import Any
 
 from .._core.records import Entries, Entry, Records
 from .._core.table import Json, Kind, Row
-from .._core.values import PERMISSIONS, TEXT
+from .._core.values import TEXT
 from .._secrets.model import Named
+from .file_mode import FILE_MODE
 
 CONTAINER = "Spec/TaskTemplate/ContainerSpec/"
 FRESH = {"File": {"UID": "0", "GID": "0", "Mode": 0o444}}
@@ -42,7 +43,7 @@ def _references(noun: str, place: str) -> Records:
         Row("target", "File/Name", TEXT),
         Row("uid", "File/UID", TEXT),
         Row("gid", "File/GID", TEXT),
-        Row("mode", "File/Mode", PERMISSIONS),
+        Row("mode", "File/Mode", FILE_MODE),
     )
     return Records(rows, ("target",), fresh=FRESH, required=("source",), complete=complete)
 

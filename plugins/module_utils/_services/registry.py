@@ -26,6 +26,7 @@ def registry_options() -> dict[str, Any]:
         "username": {"type": "str"},
         "password": {"type": "str", "no_log": True},
         "identity_token": {"type": "str", "no_log": True},
+        "resend": {"type": "bool", "default": False},
     }
 
 

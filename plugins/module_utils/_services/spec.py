@@ -14,6 +14,9 @@ from .._core.item import Item, of_ours, owner_label
 from .._core.table import Difference, Json, differences, read, write
 from .model import SERVICE, with_defaults
 
+WITHOUT_DEFAULT = ("init", "limits.swap", "limits.memory_swappiness")
+"""Options for which the node decides if they are not set."""
+
 
 def service_spec(item: Item, exact: bool = False) -> Json:
     """The body of POST /services/create: the requested options, and the label of this collection.
@@ -35,7 +38,7 @@ def all_options(item: Item) -> dict[str, Any]:
 
     `placement.platforms` stays unmanaged: clients that resolve the digest of an image add its platforms.
     """
-    values = {option: value for option, value in predicted_service(item).values.items() if value is not None or option == "init"}
+    values = {option: value for option, value in predicted_service(item).values.items() if value is not None or option in WITHOUT_DEFAULT}
     if "placement.platforms" not in item.values:
         del values["placement.platforms"]
     return values

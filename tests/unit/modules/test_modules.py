@@ -307,7 +307,8 @@ def test_no_newer_api_is_used_than_the_tested_one(offered: str, used: str, monke
 
 
 def test_the_tested_api_has_every_option() -> None:
-    assert max(row.since for table, _option in TABLES.values() for row in table) <= client.TESTED_API
+    for name, (table, _option) in TABLES.items():
+        assert max(row.since for row in table) <= (client.SERVICES_API if name == "services" else client.TESTED_API)
 
 
 def test_pyroute2_is_required_only_for_addresses(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -33,6 +33,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._engine import clie
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership import read as read_membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._rotation import apply as apply_secrets
 from ansible_collections.meshwork.swarm.plugins.module_utils._rotation.plan import Move
+from ansible_collections.meshwork.swarm.plugins.module_utils._services import apply as apply_services
 from fakes.module import simulate_host
 
 from .observed import read_observed
@@ -55,7 +56,7 @@ OBJECTS = {
 class StoredEngine:
     """An Engine that returns stored answers, and refuses all changes."""
 
-    api = (1, 41)
+    api = services_api = (1, 41)
     calls = 0
     on_this_host = True
 
@@ -99,7 +100,8 @@ def planned(name: str, folder: Path, check: bool, monkeypatch: pytest.MonkeyPatc
     observed = read_observed(folder)
     options = yaml.safe_load((folder / "desired.yml").read_text())
     monkeypatch.setattr(client, "Engine", lambda _host, _timeout: StoredEngine(observed))
-    monkeypatch.setattr(apply_secrets, "secrets", SimpleNamespace(token_bytes=bytes))
+    for salted in (apply_secrets, apply_services):
+        monkeypatch.setattr(salted, "secrets", SimpleNamespace(token_bytes=bytes))
     monkeypatch.setattr(read_membership, "joined_with", lambda _info: observed.get("docker-state.json", {}))
     monkeypatch.setattr(read_membership, "answering", lambda known: tuple(each for each in known if each in observed.get("answering", ())))
     monkeypatch.setattr(read_membership, "ELECTION", 0)

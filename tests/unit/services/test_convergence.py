@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import NotReady
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import instant
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.convergence import Progress, progress, unfinished
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.convergence import Progress, progress, unfinished, with_attempts
 
 NODES = {"n1": "node1", "n2": "node2"}
 STARTED, NOW = "2026-11-28T19:01:33.789448635Z", instant("2026-11-28T19:01:36.844174267Z")
@@ -61,7 +61,7 @@ def test_task_counts_after_the_monitor_time() -> None:
     assert (started.done, started.line) == (False, "web 0/2 running, 2 started (node1)")
     assert str(started) == "service web: 0 of 2 tasks running, 2 started and monitored for another 2 s (update_config.monitor)"
     starting = progress(service(), [task("starting", 1), task("ready", 2)], NODES, clock=NOW)
-    assert str(starting) == "service web: 0 of 2 tasks running"
+    assert str(starting) == "service web: 0 of 2 tasks running, task 1 starting on node1, task 2 ready on node1"
     assert progress(service(), tasks, NODES, clock=(NOW or 0) + 3).done
     assert progress(service(), tasks, NODES, clock=(NOW or 0) - 60).done, "a clock that is behind does not delay the run"
     monitored = service()
@@ -191,3 +191,54 @@ def test_job_has_ended_if_it_fails_more_often_than_its_policy_allows(policy: dic
     assert ("Docker restarts the job without end, in spite of its restart_policy" in found_progress.failure) is ended
     complete = task("complete", 0, requested="complete", JobIteration={})
     assert not progress(found, [*tasks, complete], NODES, clock=(NOW or 0) + 3).ended, "this slot has completed in the end"
+
+
+def refusals(*nodes: str, error: str = "No such image: shop:2") -> list[dict[str, Any]]:
+    return [task("rejected", 1, node, "shutdown", error, ID=f"t{number}") for number, node in enumerate(nodes)]
+
+
+def after_polls(found: dict[str, Any], *polls: list[dict[str, Any]], nodes: int = 2) -> Progress:
+    attempts: dict[str, dict[str, str]] = {}
+    return [with_attempts(progress(found, tasks, NODES, eligible_nodes=nodes), attempts) for tasks in polls][-1]
+
+
+def test_wait_ends_when_no_node_can_start_the_task() -> None:
+    with pytest.raises(NotReady) as raised:
+        unfinished([after_polls(service(desired=1), [], refusals("n1", "n2", "n1"))])
+    assert str(raised.value) == "The tasks cannot run: service web: 0 of 1 tasks running (node1: No such image: shop:2)."
+    tasks = refusals("n2", "n1", "n1")
+    assert after_polls(service(desired=1), [], tasks[:1], tasks[1:]).ended, "Docker keeps only some old tasks"
+    assert after_polls(service({"Global": {}}), [], [task("running", node="n2"), *refusals("n1", "n1", "n1")]).ended
+
+
+@pytest.mark.parametrize(
+    "polls",
+    [
+        [[], refusals("n1", "n1", "n1", "n1")],
+        [[], refusals("n1", "n2")],
+        [refusals("n1", "n2", "n1")] * 2,
+        [[], refusals("n1", "n2", "n1", error="network sandbox join failed")],
+        [[], [*refusals("n1", "n2", "n1"), task("running", 2)]],
+    ],
+    ids=["a node was not tried", "a short outage", "before the wait", "another error", "one task runs"],
+)
+def test_wait_continues_while_the_task_can_start(polls: list[list[dict[str, Any]]]) -> None:
+    assert not after_polls(service(), *polls).ended
+
+
+def test_wait_ends_when_the_restart_policy_starts_no_more_tasks() -> None:
+    policy = {"RestartPolicy": {"Condition": "none"}}
+    found = service(UpdatedAt=STARTED)
+    found["Spec"]["TaskTemplate"].update(policy)
+    running, failed, next_one = (
+        {**each, "Spec": {**TEMPLATE, **policy}} for each in (task("running", 1), task(slot=2, **FAILED), task("new", 2))
+    )
+    later = (NOW or 0) + 10
+    assert progress(found, [running, failed], NODES, clock=later).ended
+    assert not progress(found, [running, failed, next_one], NODES, clock=later).ended
+    assert not progress(found, [failed], NODES, clock=NOW).ended, "after an update, Docker tries again"
+
+
+def test_each_waiting_task_is_named_with_its_state_and_node() -> None:
+    found = progress(service(), [task("preparing", 2, "n2"), task("pending", 1, "", error="no suitable node")], NODES)
+    assert str(found) == "service web: 0 of 2 tasks running, task 1 pending without a node, task 2 preparing on node2 (no suitable node)"

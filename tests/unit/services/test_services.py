@@ -430,3 +430,59 @@ def test_recreated_service_with_an_exact_entry_has_only_its_options(run_module: 
     assert not result["failed"], result
     (service,) = engine.managed().services.values()
     assert (list(service["Spec"]["Mode"]), service["Spec"]["TaskTemplate"]["ContainerSpec"].get("Env")) == (["Global"], None)
+
+
+def test_log_of_an_exited_task_is_returned_on_request(run_module: Runner) -> None:
+    engine = new_swarm()
+    engine.log = [b"start\n", b"\x1b[2Jcannot log in with hunter22\n"]
+    options = {"services": [{"name": "web", "image": BROKEN, "env": {"PASSWORD": "hunter22", "DEBUG": "t"}}], "wait_timeout": 5}
+    assert "logs" not in run_module("services", engine, options)
+    assert run_module("services", engine, {**options, "logs": True})["logs"] == {"web": ["start", " [2Jcannot log in with (hidden)"]}
+
+
+def tmpfs(**options: Any) -> dict[str, Any]:
+    return {"services": [{**WEB, "mounts": [{"type": "tmpfs", "target": "/run", "tmpfs_options": options}]}]}
+
+
+@pytest.mark.parametrize("word", ["uid=1000", "nosuid", "size=1m"])
+def test_tmpfs_option_with_which_no_task_starts_is_refused(run_module: Runner, word: str) -> None:
+    message = run_module("services", new_swarm(), tmpfs(options=["noexec", word]))["msg"]
+    assert message.startswith(f"services[0] (web).mounts[0].tmpfs_options.options: {[word]} is not valid. Use exec or noexec")
+
+
+def test_noexec_is_the_default_of_every_engine(run_module: Runner) -> None:
+    engine = running(run_module, *tmpfs()["services"])
+    result = run_module("services", engine, tmpfs(options=["noexec"]))
+    assert (result["failed"], result["changed"]) == (False, False)
+    assert "needs API 1.46" in run_module("services", engine, tmpfs(options=["exec"]))["msg"]
+
+
+@pytest.mark.parametrize("number", [400, 440, 444, 500, 550, 555, 600, 640, 644, 660, 700, 750, 755, 777, 1777, 2775])
+def test_mode_without_its_leading_zero_is_refused(run_module: Runner, number: int) -> None:
+    for options in (tmpfs(mode=number), {"services": [{**WEB, "secrets": [{"source": "key", "mode": number}]}]}):
+        assert f"mode: {number} is not valid. Use '{number:04d}' in quotes." in run_module("services", new_swarm(), options)["msg"]
+    octal = int(str(number), 8)
+    (shown,) = run_module("services", new_swarm(), tmpfs(mode=octal), check=True)["services"]
+    assert shown["mounts"][0]["tmpfs_options"]["mode"] == f"{number:04d}", "YAML reads 0644 as the number 420"
+
+
+def test_swap_needs_engine_29_and_a_memory_limit(run_module: Runner) -> None:
+    engine = new_swarm()
+    limits = {"memory": "64M", "swap": "0", "memory_swappiness": 0}
+    options = {"services": [{**WEB, "limits": limits}]}
+    assert "limits.swap: this option needs API 1.52 (Docker 29.0)" in run_module("services", engine, options)["msg"]
+    engine.api = (1, 52)
+    assert "only together with limits.memory" in run_module("services", engine, {"services": [{**WEB, "limits": {"swap": "1G"}}]})["msg"]
+    assert run_module("services", engine, options)["changed"]
+    assert engine.done[-1].body["TaskTemplate"]["Resources"] == {"Limits": {"MemoryBytes": 64 << 20}, "SwapBytes": 0, "MemorySwappiness": 0}
+    assert not run_module("services", engine, options)["changed"]
+    exact = run_module("services", engine, {"services": [{**WEB, "limits": {"memory": "64M"}, "exact": True}]})
+    assert not exact["failed"] and "SwapBytes" not in engine.done[-1].body["TaskTemplate"]["Resources"]
+
+
+def test_both_spellings_of_no_process_limit_are_the_same(run_module: Runner) -> None:
+    engine = running(run_module, WEB)
+    (service,) = engine.managed().services.values()
+    service["Spec"]["TaskTemplate"]["Resources"] = {"Limits": {"Pids": -1}}
+    for pids in (0, -1):
+        assert run_module("services", engine, {"services": [{**WEB, "limits": {"pids": pids}}]}, check=True)["steps"] == []

@@ -10,6 +10,7 @@ steps:
       Labels:
         io.meshwork.swarm.owned: 'true'
         tier: '1'
+        io.meshwork.swarm.registry-auth: 1:scrypt$14$8$5$AAAAAAAAAAAAAAAAAAAAAA==$eccOnGfcsITJfyzhI2DT1QQ9eXkDbLop/AfzJpMpzF8=
       TaskTemplate:
         ContainerSpec:
           Image: registry.lab:5000/nginx:1.27@sha256:abababababababababababababababababababababababababababababababab
