@@ -112,7 +112,7 @@ def test_nothing_is_blocked_while_no_manager_can_list_the_nodes(applied: Any, re
 
 
 def test_the_rules_load_at_boot_from_their_own_files(applied: Any, requested: dict[str, Any]) -> None:
-    assert set(applied.files) == set(apply_nftables_boot.PATHS)
+    assert set(applied.files) == {apply_nftables_boot.UNIT_FILE, apply_nftables_boot.RULES_FILE, apply_nftables_boot.OTHER_TABLES_FILE}
     unit = applied.files[apply_nftables_boot.UNIT_FILE].splitlines()
     for line in ("PartOf=nftables.service", "ReloadPropagatedFrom=nftables.service", "WantedBy=multi-user.target nftables.service"):
         assert line in unit
