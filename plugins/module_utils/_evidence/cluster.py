@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -78,6 +79,7 @@ class HostState:
         self.node_id = str(self.membership.get("node_id") or "")
         self.address = str(self.membership.get("node_addr") or "")
         self.vtep = str(self.membership.get("data_path_addr") or self.address)
+        self.version = engine_version(str(self.engine.get("version") or ""))
         self.skew = skew
         self.now = float(evidence.get("clock") or 0.0) - skew
 
@@ -122,6 +124,12 @@ class HostState:
     def created(self) -> dict[str, float]:
         """When each container was created, by its name, in common time."""
         return {container["name"]: container["created"] - self.skew for container in self.evidence.get("containers") or ()}
+
+
+def engine_version(text: str) -> tuple[int, ...]:
+    """The numbers of a version such as 28.5.2+dfsg1. Empty without an Engine."""
+    found = re.match(r"(\d+)\.(\d+)\.(\d+)", text)
+    return tuple(map(int, found.groups())) if found else ()
 
 
 def addresses_of(link: Document) -> list[str]:

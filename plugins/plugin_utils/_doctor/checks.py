@@ -53,6 +53,7 @@ CAUSES: tuple[Check, ...] = (
     checks_hosts.check_parameters,
     checks_overlay.check_stale_interfaces,
     checks_overlay.check_interfaces,
+    checks_services.check_listeners,
     checks_hosts.check_docker_rules,
     checks_encryption.check_tunnels,
 )
@@ -69,7 +70,6 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_nodes.check_nodes,
     checks_nodes.check_hostnames,
     checks_nodes.check_gossip_keys,
-    checks_services.check_listeners,
     checks_services.check_services,
     checks_services.check_programs,
 )

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
-from .._preflight.checks import engine_version
 from .cases import PATH, SIZE, TUNNEL, Case
 from .model import Finding, Repair
 from .repairs import REMOVE, RESTART, RESTART_FIX, repair, text
@@ -60,8 +59,7 @@ def _replace_containers(host: HostState, networks: Iterable[str]) -> Repair:
     When a container joins an encrypted network, dockerd writes the IPsec states and policies for all other nodes on the network (moby,
     libnetwork/drivers/overlay/joinleave.go). Engine 29, and 25.0 from 25.0.13, only write them when they learn of a remote container.
     """
-    version = engine_version(str(host.engine.get("version") or ""))
-    if version >= (29,) or (25, 0, 13) <= version < (26,):
+    if host.version >= (29,) or (25, 0, 13) <= host.version < (26,):
         return RESTART
     # Only tasks of global services ("agent.NODE.TASK") start again on the same node. Others could lose their local volumes.
     containers = [each for each in host.evidence["containers"] if each["task"] and not each["name"].split(".")[1].isdigit()]

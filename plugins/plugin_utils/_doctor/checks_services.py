@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from ...module_utils._evidence.cluster import WAITING_SECONDS, Cluster, Document
 from ...module_utils._secrets.use import IN_PROGRESS
-from .cases import TASKS, Case
+from .cases import BALANCER, RULES, TASKS, Case
 from .model import Finding
 
 WAITING = ("new", "pending")
@@ -135,6 +135,8 @@ def check_listeners(cluster: Cluster) -> Iterator[Case]:
             # from before the last restart of Docker
             continue
         listening = host.evidence.get("listening") or ()
+        # Engine 29.8 then creates neither the rules nor the IPVS service for the port
+        causes = frozenset((TASKS, RULES, BALANCER) if host.version >= (29, 8) else (TASKS,))
         for port in found["values"]:
             if port in published and (f"{port}/tcp" in listening or f"{port}/udp" in listening):
                 finding = Finding(
@@ -144,10 +146,10 @@ def check_listeners(cluster: Cluster) -> Iterator[Case]:
                     seen=f"dockerd cannot listen on the published port of {published[port]}",
                     expected="no other program uses it",
                     cause="another program listens on this port",
-                    impact=f"programs on this host reach the other program, and not {published[port]}",
+                    impact=f"connections to this host can reach the other program, and not {published[port]}",
                     fix=f"Stop the program that `ss -ltnp 'sport = :{port}'` shows, or publish another port",
                 )
-                yield Case(finding, TASKS, frozenset((host.name,)), causes=frozenset((TASKS,)))
+                yield Case(finding, TASKS, frozenset((host.name,)), causes=causes)
 
 
 def check_services(cluster: Cluster) -> Iterator[Case]:

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -14,6 +13,7 @@ from typing import Any
 
 from ...module_utils._core.clocks import clock_skews
 from ...module_utils._core.errors import SwarmError
+from ...module_utils._evidence.cluster import engine_version
 from ...module_utils._host.model import FEATURES
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._networks.address_plan import collect_host_addresses
@@ -240,12 +240,6 @@ def engine_vulnerable(preflight: Preflight) -> Iterator[Problem]:
         if hosts and (preflight.encrypted or not each.only_encrypted):
             text = f"{each.id} on {_names(hosts, len(versions))}: {each.impact}"
             yield Problem(text, f"Upgrade Docker to {_text(each.affected[-1][1])} or newer", warning=True)
-
-
-def engine_version(text: str) -> Version:
-    """The numbers of a version such as 28.5.2+dfsg1. Empty without an Engine."""
-    found = re.match(r"(\d+)\.(\d+)\.(\d+)", text)
-    return tuple(map(int, found.groups())) if found else ()
 
 
 def _versions(preflight: Preflight) -> dict[str, Version]:

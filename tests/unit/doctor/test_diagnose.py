@@ -762,3 +762,13 @@ def test_peers_are_addresses_in_their_usual_spelling() -> None:
         "10.0.0.2",
         "fd97::b",
     ]
+
+
+@pytest.mark.parametrize(("version", "found"), [("29.8.0", ["F55"]), ("29.7.2", ["F55", "F61"])])
+def test_a_port_in_use_explains_its_missing_rule_from_29_8_on(hosts: Hosts, version: str, found: list[str]) -> None:
+    host = hosts["node2"]
+    host["engine"]["version"] = version
+    host["journal"]["port_in_use"] = {"count": 1, "last": host["clock"], "values": ["8080"]}
+    host["listening"] = ["8080/tcp"]
+    host["firewall"]["published"]["8080/tcp"]["to"] = ""
+    assert [each.id for each in diagnose(hosts)] == found

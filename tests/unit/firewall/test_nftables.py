@@ -119,7 +119,7 @@ def test_the_rules_load_at_boot_from_their_own_files(applied: Any, requested: di
     assert "After=local-fs.target systemd-modules-load.service nftables.service" in unit
     starts, reloads = ([line.partition("=")[2] for line in unit if line.startswith(f"Exec{kind}=")] for kind in ("Start", "Reload"))
     assert starts == reloads == [f"nft -f {apply_nftables_boot.RULES_FILE}", f"-/bin/sh {apply_nftables_boot.OTHER_TABLES_FILE}"]
-    for path in apply_nftables_boot.PATHS:
+    for path in list(applied.files):
         whole = applied.files[path]
         applied.files[path] = whole.replace("10.9.0.11", "10.9.0.66") if "10.9.0.11" in whole else f"{whole}# more\n"
         (kept,) = planned(applied, requested)
