@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, Step
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import module_runs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merge_results, without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import COMMON, load_stacks, readable, stack_options
@@ -28,7 +29,7 @@ def options() -> dict[str, Any]:
     """The options of the task."""
     return {
         "stacks": {"type": "list", "elements": "dict", "required": True, "options": stack_options()},
-        "registries": {"type": "list", "elements": "dict", "default": [], "no_log": True},
+        "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "image_references": {"type": "dict", "default": {}},
         "wait_timeout": {"type": "int", "default": 300},
         "docker_host": {"type": "str", "default": "unix:///var/run/docker.sock"},

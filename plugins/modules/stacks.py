@@ -26,6 +26,7 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine
+  - meshwork.swarm.engine.registries
 attributes:
   check_mode:
     support: full
@@ -68,7 +69,9 @@ options:
         type: dict
         default: {}
       profiles:
-        description: The active profiles. Services with other profiles are not deployed.
+        description:
+          - The active profiles. Services with other profiles are not deployed.
+          - If the list is empty, the variable C(COMPOSE_PROFILES) has the active profiles.
         type: list
         elements: str
         default: []
@@ -117,11 +120,6 @@ options:
             so the module cannot compare it.
         type: bool
         default: false
-  registries:
-    description: Credentials for the registries of the images, with the options of C(registries) in M(meshwork.swarm.services).
-    type: list
-    elements: dict
-    default: []
   image_references:
     description: The references to use in place of the images in the files, as in M(meshwork.swarm.services).
     type: dict

@@ -10,18 +10,19 @@ import os
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import JOBS
 
+from ..module_utils._core.errors import SwarmError
 from ..module_utils._services.image_references import with_references
+from ..module_utils._services.model import JOBS
 from ._compose.convert import Stack, convert_project
+from ._compose.convert_service import normalized
+from ._compose.limits import Tally
 from ._compose.load import load_project
-from ._compose.model import UNSET
 from ._compose.plan import plan_entries
+from ._compose.read_files import read_bytes, read_text
 from ._compose.unsupported import DANGEROUS, DANGEROUS_VALUES
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
@@ -59,12 +60,12 @@ def load_stacks(options: Mapping[str, Any], planned: Mapping[str, Sequence[str]]
     """Load the files of the module `stacks`. `planned` has the names of networks, secrets and configs that an earlier plan creates."""
     stacks, problems, pruned = [], [], []
     for given in options["stacks"]:
-        warnings: list[str] = []
+        tally = Tally()
         try:
             entry = _validated(given)
-            stack = _load(entry, options.get("image_references") or {}, warnings)
+            stack = _load(entry, options.get("image_references") or {}, tally)
         except SwarmError as error:
-            problems += [*str(error).splitlines(), *(warning for warning in warnings if UNSET in warning)]
+            problems += [*str(error).splitlines(), *tally.unset]
             continue
         stacks.append(stack)
         problems += stack.problems
@@ -82,14 +83,21 @@ def readable(message: str) -> str:
 
 def _validated(entry: Mapping[str, Any]) -> dict[str, Any]:
     """The options of a stack with their types. An inventory can have a string in place of a list."""
-    validated = ArgumentSpecValidator(stack_options()).validate(entry)
+    validated = ArgumentSpecValidator(stack_options()).validate(_plain(entry))
     if validated.error_messages:
         raise SwarmError("\n".join(f"stack {entry.get('name', '')}: {message}" for message in validated.error_messages))
     found: dict[str, Any] = validated.validated_parameters
     return found
 
 
-def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], warnings: list[str]) -> Stack:
+def _plain(value: Any) -> Any:
+    """The value in Python's own lists and mappings. Those of Ansible refer to its plugin loaders, which the validator would copy."""
+    if isinstance(value, Mapping):
+        return {name: _plain(each) for name, each in value.items()}
+    return [_plain(each) for each in value] if isinstance(value, (list, tuple)) else value
+
+
+def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], tally: Tally) -> Stack:
     name = str(entry["name"])
     if entry.get("state") == "absent":
         return Stack(name)
@@ -97,22 +105,15 @@ def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], warning
         raise SwarmError(f"stack {name}: files is empty. Add the Compose file, or set `state: absent` to remove the stack.")
     environment = {**os.environ, **{str(variable): _text(value) for variable, value in (entry.get("env") or {}).items()}}
     files = [os.path.abspath(os.path.expanduser(str(file))) for file in entry["files"]]
-    project = load_project(files, _read_text, environment, entry.get("profiles") or (), name, warnings)
-    stack = convert_project(project, _read_bytes, entry.get("ignore") or ())
+    project = load_project(files, read_text, environment, entry.get("profiles") or (), name, tally)
+    stack = convert_project(project, read_bytes, entry.get("ignore") or ())
+    references = {**{normalized(image): each for image, each in image_references.items()}, **image_references}
     return replace(
         stack,
         networks=_with_option(stack.networks, entry, "replace"),
         secrets=_with_option(stack.secrets, entry, "force"),
-        services=_with_option(with_references(stack.services, image_references), entry, "on_failure"),
+        services=_with_option(with_references(stack.services, references), entry, "on_failure"),
     )
-
-
-def _read_text(path: str) -> str:
-    return Path(path).read_text(encoding="utf-8")
-
-
-def _read_bytes(path: str) -> bytes:
-    return Path(path).read_bytes()
 
 
 def _with_option(objects: Sequence[Mapping[str, Any]], entry: Mapping[str, Any], option: str) -> tuple[dict[str, Any], ...]:

@@ -11,7 +11,7 @@ can manage the same stack.
 from __future__ import annotations
 
 import base64
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from graphlib import TopologicalSorter
 from typing import Any, Callable
@@ -19,9 +19,11 @@ from typing import Any, Callable
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.item import STACK_LABEL
 from ...module_utils._networks.model import ENCRYPTED_OPTION, MANAGED_OPTIONS, MTU_OPTION, VNI_OPTION, container_mtu
+from ...module_utils._secrets.model import CONFIG, SECRET, Family
 from .convert_service import service_options
+from .limits import OverLimit, Tally
 from .model import Json, Project
-from .names import object_name
+from .names import object_name, used_names
 from .unsupported import find_unsupported
 
 BRIDGE_OPTION = "com.docker.network.bridge."
@@ -51,20 +53,24 @@ def convert_project(project: Project, read: Callable[[str], bytes], ignored: Col
 
     `ignored` has the options that are dangerous to ignore, and that the user allows to ignore. The others are problems.
     """
-    warnings, problems = find_unsupported(project, ignored)
     jobs = frozenset(name for service in project.services.values() for name in _completing(service))
+    warnings, problems = find_unsupported(project, ignored, jobs)
     waves = _waves(project)
-    services = tuple(service_options(name, project, name in jobs, ignored) for wave in waves for name in wave)
-    return Stack(
-        project.name,
-        tuple(_networks(project)),
-        tuple(_content(project, "secrets", name, read) for name, each in project.secrets.items() if not each.get("external")),
-        tuple(_content(project, "configs", name, read) for name, each in project.configs.items() if not each.get("external")),
-        services,
-        tuple(tuple(f"{project.name}_{name}" for name in wave) for wave in waves),
-        (*project.warnings, *warnings),
-        problems,
-    )
+    tally = Tally()
+    try:
+        services = tuple(_counted(service_options(name, project, name in jobs, ignored), tally) for wave in waves for name in wave)
+        secrets, configs = (tuple(_counted(each, tally) for each in _contents(project, family, read, tally)) for family in (SECRET, CONFIG))
+    except OverLimit as error:
+        raise SwarmError(str(error)) from None
+    names = tuple(tuple(f"{project.name}_{name}" for name in wave) for wave in waves)
+    all_warnings = (*project.warnings, *warnings, *tally.warnings)
+    return Stack(project.name, tuple(_networks(project)), secrets, configs, services, names, all_warnings, problems)
+
+
+def _counted(options: Json, tally: Tally) -> Json:
+    """The options of an object. They repeat the options of volumes, and the content of files."""
+    tally.count_copy(options["name"], options)
+    return options
 
 
 def _completing(service: Mapping[str, Any]) -> list[str]:
@@ -79,12 +85,15 @@ def _waves(project: Project) -> list[list[str]]:
     wave: dict[str, int] = {}
     for name in TopologicalSorter(dependencies).static_order():
         wave[name] = max((wave[other] + (each["condition"] in CONDITIONS) for other, each in dependencies[name].items()), default=0)
-    return [[name for name in project.services if wave[name] == number] for number in range(max(wave.values(), default=-1) + 1)]
+    found: list[list[str]] = [[] for _number in range(max(wave.values(), default=-1) + 1)]
+    for name in project.services:
+        found[wave[name]].append(name)
+    return found
 
 
 def _networks(project: Project) -> list[Json]:
     """The networks that the services use. Docker creates no others."""
-    used = {name for service in project.services.values() for name in service.get("networks") or ()}
+    used = used_names(project, "networks")
     return [_network(project, name, options) for name, options in project.networks.items() if name in used and not options.get("external")]
 
 
@@ -115,30 +124,40 @@ def _driver_options(given: Mapping[str, str]) -> Json:
     found: Json = {}
     if ENCRYPTED_OPTION in given:
         found["encrypted"] = True
-    if given.get(MTU_OPTION, "").isdigit():
+    if int(given.get(MTU_OPTION) or 0):
         found["mtu"] = container_mtu(int(given[MTU_OPTION]), ENCRYPTED_OPTION in given)
     if given.get(VNI_OPTION):
-        found["vnis"] = [int(number) for number in given[VNI_OPTION].split(",") if number.strip().isdigit()]
+        found["vnis"] = [int(number) for number in given[VNI_OPTION].split(",") if number]
     others = {name: value for name, value in given.items() if name not in MANAGED_OPTIONS and not name.startswith(BRIDGE_OPTION)}
     return {**found, **({"driver_opts": others} if others else {})}
 
 
-def _content(project: Project, section: str, name: str, read: Callable[[str], bytes]) -> Json:
-    """The options of a secret or config, with its content."""
-    options = (project.secrets if section == "secrets" else project.configs)[name]
-    found = {
-        "name": object_name(project, section, name),
-        "labels": {**options.get("labels", {}), STACK_LABEL: project.name},
-    }
-    if "template_driver" in options:
-        found["template_driver"] = options["template_driver"]
+def _contents(project: Project, family: Family, read: Callable[[str], bytes], tally: Tally) -> Iterator[Json]:
+    """The options of the secrets or configs. Docker also creates those that no service uses, so other stacks can use them."""
+    section, used = family.plural, used_names(project, family.plural)
+    for name, options in getattr(project, section).items():
+        if options.get("external"):
+            continue
+        where = f"stack {project.name}: {section}.{name}"
+        found = {"name": object_name(project, section, name), "labels": {**options.get("labels", {}), STACK_LABEL: project.name}}
+        if "template_driver" in options:
+            found["template_driver"] = options["template_driver"]
+        try:
+            yield {**found, **_content(options, family, read, where)}
+        except OSError as error:
+            problem = f"{where}.file: cannot read {options['file']} on the controller ({error.strerror})."
+            if name in used or not isinstance(error, FileNotFoundError):
+                raise SwarmError(f"{problem} {'Create the file' if isinstance(error, FileNotFoundError) else 'Check its path'}.") from None
+            tally.warn(f"{problem} No service uses this {family.noun}, and it is ignored.")
+
+
+def _content(options: Mapping[str, Any], family: Family, read: Callable[[str], bytes], where: str) -> Json:
     if "driver" in options:
-        return {**found, "driver": {"name": options["driver"], "options": options.get("driver_opts", {})}}
-    if "content" in options:
-        return {**found, "content": options["content"]}
-    try:
-        content = read(options["file"])
-    except OSError as error:
-        where = f"stack {project.name}: {section}.{name}.file"
-        raise SwarmError(f"{where}: cannot read {options['file']} on the controller ({error.strerror}). Create the file.") from None
-    return {**found, "content_base64": base64.b64encode(content).decode()}
+        return {"driver": {"name": options["driver"], "options": options.get("driver_opts", {})}}
+    content = options["content"] if "content" in options else read(options["file"])
+    if len(content) >= family.limit:
+        fix = "Put large files into the image or a volume"
+        raise SwarmError(
+            f"{where}: the content is too large, since a {family.noun} must be smaller than {family.limit // 1024} KiB. {fix}."
+        )
+    return {"content": content} if "content" in options else {"content_base64": base64.b64encode(content).decode()}

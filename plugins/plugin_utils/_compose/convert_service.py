@@ -9,12 +9,14 @@ Docker replaces the tasks of a service if the order in a list differs. So all li
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from ...module_utils._core.item import STACK_LABEL
 from ...module_utils._core.values import capabilities
 from ...module_utils._services.model import JOBS, PREDEFINED
+from ...module_utils._services.registry import familiar
 from .model import Json, Project
 from .names import defined_volume, object_name
 
@@ -49,7 +51,6 @@ SECURITY: Mapping[str, Json] = {
     "apparmor:unconfined": {"apparmor": "disabled"},
     "label:disable": {"selinux": {"disable": True}},
 }
-TMPFS_NUMBERS = ("size", "mode")
 
 
 def service_options(name: str, project: Project, completes: bool = False, ignored: Collection[str] = ()) -> Json:
@@ -60,7 +61,7 @@ def service_options(name: str, project: Project, completes: bool = False, ignore
     found: Json = {
         "name": f"{project.name}_{name}",
         "exact": True,
-        "image": image,
+        "image": normalized(image),
         "labels": {**deploy.get("labels", {}), STACK_LABEL: project.name, IMAGE_LABEL: image},
         "container_labels": {**service.get("labels", {}), STACK_LABEL: project.name},
         **{option: service[written] for written, option in SAME.items() if service.get(written) is not None},
@@ -83,6 +84,15 @@ def service_options(name: str, project: Project, completes: bool = False, ignore
 def image_name(name: str, project: Project) -> str:
     """The image of a service. An image without a name gets the name that `docker compose build` gives to it."""
     return str(project.services[name].get("image") or f"{project.name}-{name}")
+
+
+def normalized(image: str) -> str:
+    """An image as the docker CLI sends it: `nginx:latest` for `docker.io/library/nginx`. Docker replaces the tasks if the text differs."""
+    name, at, digest = image.partition("@")
+    if re.fullmatch("[0-9a-f]{64}", image):
+        return image
+    # with a digest, the CLI adds no tag
+    return (familiar(name).removesuffix(":latest") if at and not name.endswith(":latest") else familiar(name)) + at + digest
 
 
 def _mode(service: Mapping[str, Any], deploy: Mapping[str, Any], completes: bool) -> Json:
@@ -136,7 +146,7 @@ def _references(service: Mapping[str, Any], project: Project) -> Json:
                 "target": each.get("target") or each["source"],
                 "uid": each.get("uid", "0"),
                 "gid": each.get("gid", "0"),
-                "mode": each.get("mode", 0o444),
+                "mode": f"{each.get('mode', 0o444):04o}",
             }
             for each in service.get(section) or ()
         ]
@@ -149,7 +159,7 @@ def _references(service: Mapping[str, Any], project: Project) -> Json:
 def _healthcheck(healthcheck: Mapping[str, Any]) -> Json:
     if healthcheck.get("disable") or healthcheck.get("test") == ["NONE"]:
         return {"disable": True}
-    return {option: value for option, value in healthcheck.items() if option != "disable" and not option.startswith("x-")}
+    return {option: value for option, value in healthcheck.items() if option != "disable" and value != []}
 
 
 def _privileges(service: Mapping[str, Any]) -> Json:
@@ -185,7 +195,7 @@ def _resources(service: Mapping[str, Any], resources: Mapping[str, Any]) -> Json
     found = {}
     for section, names in (("limits", ("cpus", "memory", "pids")), ("reservations", ("cpus", "memory"))):
         given = {**older[section], **(resources.get(section) or {})}
-        found[section] = {name: given[name] for name in names if given.get(name) is not None}
+        found[section] = {name: given[name] for name in names if given.get(name) not in (None, -1)}
     generic = [each.get("discrete_resource_spec") for each in (resources.get("reservations") or {}).get("generic_resources") or ()]
     if generic:
         found["reservations"]["generic_resources"] = {each["kind"]: each["value"] for each in generic if each}
@@ -208,7 +218,7 @@ def _mounts(service: Mapping[str, Any], project: Project) -> Iterator[Json]:
             propagation = {"propagation": bind["propagation"]} if bind.get("propagation") else {}
             found["bind_options"] = {**propagation, "non_recursive": bind.get("recursive") == "disabled"}
         if kind == "tmpfs" and volume.get("tmpfs"):
-            found["tmpfs_options"] = {name: volume["tmpfs"][name] for name in TMPFS_NUMBERS if name in volume["tmpfs"]}
+            found["tmpfs_options"] = _tmpfs_options(volume["tmpfs"])
         yield found
 
 
@@ -226,11 +236,12 @@ def _volume(mount: Mapping[str, Any], project: Project) -> Json:
 
 
 def _tmpfs(service: Mapping[str, Any]) -> Iterator[Json]:
-    """The mounts of the option `tmpfs`: a path, and options of mount(8) after a colon."""
-    for written in service.get("tmpfs") or ():
-        target, _colon, words = written.partition(":")
-        given = [word for word in words.split(",") if word]
-        numbers = dict(word.split("=", 1) for word in given if word.partition("=")[0] in TMPFS_NUMBERS and "=" in word)
-        others = [word for word in given if word.partition("=")[0] not in TMPFS_NUMBERS]
-        options = {**numbers, **({"options": others} if others else {})}
-        yield {"type": "tmpfs", "target": target, **({"tmpfs_options": options} if options else {})}
+    """The mounts of the option `tmpfs`."""
+    for each in service.get("tmpfs") or ():
+        optional = {"read_only": each.get("read_only"), "tmpfs_options": _tmpfs_options(each)}
+        if each["target"]:
+            yield {"type": "tmpfs", "target": each["target"], **{name: value for name, value in optional.items() if value}}
+
+
+def _tmpfs_options(given: Mapping[str, Any]) -> Json:
+    return {name: f"{given[name]:04o}" if name == "mode" else given[name] for name in ("size", "mode", "options") if name in given}

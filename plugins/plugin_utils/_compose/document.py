@@ -2,128 +2,141 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""YAML documents of Compose files: their values with variables replaced, and the places of `!reset` and `!override`.
-
-The nodes come from PyYAML. Their scalars have the values that Docker's YAML library gives them (github.com/yaml/go-yaml, resolve.go).
-So `22:22`, `yes` and dates are strings.
-"""
+"""YAML documents of Compose files: their values with variables replaced, and the places of `!reset` and `!override`."""
 
 from __future__ import annotations
 
-import re
+import base64
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from .interpolate import substitute
-from .model import Place
+from .limits import MAX_NAME
+from .model import Json, Place
+from .scalars import NULLS, Plain
 
-PLAIN = "!plain"
-"""The tag of scalars without quotes and without a tag in the file."""
-STRING = "tag:yaml.org,2002:str"
-MAX_VALUES = 200_000
-"""Aliases can refer to aliases, so that a short file contains billions of values."""
+_YAML = "tag:yaml.org,2002:"
+_RESOLVED = ("", "!", "!override", *(_YAML + name for name in ("int", "float", "bool", "null", "timestamp")))
+"""The tags of scalars that need not be strings."""
 _RESET = object()
-_WORDS = {"null": None, "true": True, "false": False}
-_CONSTANTS = {"": None, "~": None, **{form: _WORDS[word] for word in _WORDS for form in (word, word.upper(), word.capitalize())}}
-_INTEGER = re.compile(r"([-+]?)(?:(0|[1-9][0-9]*)|0o?([0-7]+)|0x([0-9a-f]+)|0b([01]+))", re.IGNORECASE)
-_FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
-Path = tuple[str, ...]
+
+
+@dataclass
+class Node:
+    """A scalar with its text, or a sequence or mapping with its `children`. In a mapping, each name is followed by its value.
+
+    `size` is the number of values and `height` the number of levels, with aliases expanded.
+    """
+
+    kind: str
+    line: int
+    tag: str = ""
+    text: str = ""
+    quoted: bool = False
+    children: tuple[Node, ...] = ()
+    size: int = 1
+    height: int = 0
+
+    def items(self) -> Iterator[tuple[Node, Node]]:
+        """The names and values of a mapping."""
+        return zip(self.children[::2], self.children[1::2]) if self.kind == "mapping" else iter(())
 
 
 @dataclass(frozen=True)
 class Document:
-    """One YAML document. The values at the paths in `replaced` are not merged: they replace what earlier files set."""
+    """One YAML document. `replaced` has the shape of the values, with True for each value that replaces what earlier files set."""
 
     place: Place
     values: Any
-    replaced: tuple[Path, ...]
+    replaced: Json
 
 
-def read_document(node: Any, place: Place, variables: Mapping[str, str]) -> Document:
+def read_document(node: Node, place: Place, variables: Mapping[str, str]) -> Document:
     """The document with this root node. Raises InvalidFile."""
+    if node.tag in ("!reset", "!override"):
+        raise place.error(f"{node.tag} is not valid for a whole file. Put it before the value of an option.")
     reader = _Reader(place, variables)
-    return Document(place, reader.value(node, place, ()), tuple(reader.replaced))
+    return Document(place, reader.value(node, place, ()), reader.replaced)
 
 
-def name_in(node: Any) -> str:
+def name_in(node: Node) -> str:
     """The text of the top-level option `name`, which is needed before the other values: they can use it as ${COMPOSE_PROJECT_NAME}."""
-    options = node.value if node.id == "mapping" else []
-    return next((str(value.value) for name, value in options if name.value == "name" and value.id == "scalar"), "")
+    return next((value.text for name, value in node.items() if name.text == "name"), "")
+
+
+def without(values: Any, replaced: Any) -> Any:
+    """The values without those that a later document replaces. The given values stay unchanged."""
+    if replaced is True:
+        return {}
+    if not replaced or not isinstance(values, dict):
+        return values
+    return {name: without(each, replaced.get(name)) for name, each in values.items() if replaced.get(name) is not True}
+
+
+def within(replaced: Any, *path: str) -> Any:
+    """The part of `replaced` at a path."""
+    for name in path:
+        replaced = replaced if replaced is True else replaced.get(name, {})
+    return replaced
 
 
 class _Reader:
     def __init__(self, root: Place, variables: Mapping[str, str]) -> None:
-        self.replaced: list[Path] = []
+        self.replaced: Json = {}
         self._root = root
         self._variables = variables
-        self._open: list[Any] = []
-        self._count = 0
 
-    def value(self, node: Any, place: Place, path: Path) -> Any:
-        self._count += 1
-        if self._count > MAX_VALUES:
-            raise self._root.error(f"the file has more than {MAX_VALUES} values, with aliases expanded. Remove nested aliases.")
-        if any(node is each for each in self._open):
-            raise place.error("the alias refers to the value that contains it. Remove the alias.")
-        if node.tag in ("!reset", "!override"):
-            self.replaced.append(path)
+    def value(self, node: Node, place: Place, path: tuple[str, ...]) -> Any:
+        if node.tag in ("!reset", "!override") and path:
+            level = self.replaced
+            for name in path[:-1]:
+                level = {} if level.get(name) is True else level.setdefault(name, {})
+            level[path[-1]] = True
         if node.tag == "!reset":
             return _RESET
-        if node.id == "scalar":
+        if node.kind == "scalar":
             return self._scalar(node, place)
-        self._open.append(node)
-        found = self._mapping(node, place, path) if node.id == "mapping" else self._sequence(node, place, path)
-        self._open.pop()
-        return found
-
-    def _scalar(self, node: Any, place: Place) -> Any:
-        # a quoted or block scalar has a style
-        value = node.value if node.style or node.tag == STRING else resolve(node.value)
-        if not isinstance(value, str):
-            return value
-        try:
-            return substitute(value, self._variables, self._root.unset)
-        except ValueError as error:
-            raise place.error(str(error)) from None
-
-    def _sequence(self, node: Any, place: Place, path: Path) -> list[Any]:
-        found = [self.value(each, place.entry(index), (*path, str(index))) for index, each in enumerate(node.value)]
+        if node.kind == "mapping":
+            return self._mapping(node, place, path)
+        found = [self.value(each, place.entry(index), (*path, str(index))) for index, each in enumerate(node.children)]
         return [each for each in found if each is not _RESET]
 
-    def _mapping(self, node: Any, place: Place, path: Path) -> dict[str, Any]:
-        own: dict[str, Any] = {}
-        inherited: dict[str, Any] = {}
-        for key, each in node.value:
-            if key.id != "scalar":
-                raise place.error(f"line {key.start_mark.line + 1} has a list or a mapping as the name of an option. Use a string.")
-            if key.value == "<<":
+    def _scalar(self, node: Node, place: Place) -> Any:
+        try:
+            written = base64.b64decode(node.text).decode() if node.tag == _YAML + "binary" else node.text
+        except ValueError:
+            raise place.error("the value of !!binary is not a text in Base64. Write the text without !!binary.") from None
+        try:
+            value = substitute(written, self._variables, self._root.unset)
+        except ValueError as error:
+            raise place.error(str(error)) from None
+        place.tally.count(place, characters=max(len(value), len(written)))
+        if "$" in written or node.tag not in _RESOLVED or (node.quoted and not node.tag.startswith(_YAML)):
+            return value
+        return None if value in NULLS else Plain(value)
+
+    def _mapping(self, node: Node, place: Place, path: tuple[str, ...]) -> Json:
+        own: Json = {}
+        inherited: Json = {}
+        for key, each in node.items():
+            if key.kind != "scalar":
+                raise place.error(f"line {key.line} has a list or a mapping as the name of an option. Put a value with braces in quotes.")
+            if len(key.text) > MAX_NAME:
+                raise place.error(f"line {key.line} has a name with more than {MAX_NAME} characters. Use a shorter name.")
+            place.tally.count(place, characters=len(key.text))
+            if key.text == "<<":
                 for merged in self._merged(each, place, path):
-                    inherited = {**merged, **inherited}
-            elif key.value in own:
-                raise place.option(key.value).error(f"the option is set again in line {key.start_mark.line + 1}. Remove one of them.")
+                    inherited.update({name: value for name, value in merged.items() if name not in inherited})
+            elif key.text in own:
+                raise place.option(key.text).error(f"the option is set again in line {key.line}. Remove one of them.")
             else:
-                own[key.value] = self.value(each, place.option(key.value), (*path, key.value))
+                own[key.text] = self.value(each, place.option(key.text), (*path, key.text))
         return {name: each for name, each in {**inherited, **own}.items() if each is not _RESET}
 
-    def _merged(self, node: Any, place: Place, path: Path) -> Iterator[dict[str, Any]]:
+    def _merged(self, node: Node, place: Place, path: tuple[str, ...]) -> Iterator[Json]:
         """The mappings of a merge key (`<<: *name` or `<<: [*first, *second]`)."""
-        for each in node.value if node.id == "sequence" else [node]:
-            if each.id != "mapping":
+        for each in node.children if node.kind == "sequence" else [node]:
+            if each.kind != "mapping" or each.tag == "!reset":
                 raise place.option("<<").error("only a mapping can be merged. Use an alias of a mapping.")
             yield self.value(each, place, path)
-
-
-def resolve(text: str) -> Any:
-    """The value of a scalar without quotes."""
-    if text in _CONSTANTS:
-        return _CONSTANTS[text]
-    number = text.replace("_", "")
-    if not text[0].isdigit() and text[0] not in "+-.":
-        return text
-    found = _INTEGER.fullmatch(number)
-    if found:
-        sign, *digits = found.groups()
-        value = next(int(each, base) for each, base in zip(digits, (10, 8, 16, 2)) if each)
-        return -value if sign == "-" else value
-    return float(number) if _FLOAT.fullmatch(number) else text

@@ -4,77 +4,121 @@
 
 """Files with environment variables: `.env`, and those of the options `env_file` and `label_file`.
 
-Source: "Env_file format" in 05-services.md of the Compose specification.
+Docker has two parsers: that of `docker compose` (compose-go, dotenv/parser.go), and that of `docker stack deploy` (docker/cli, pkg/kvfile),
+which the Compose specification calls `raw`. Messages have the number of a line, and never its content, which can be a secret.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Callable
+from collections import ChainMap
+from collections.abc import Iterator, Mapping
+from typing import Any
 
 from .interpolate import substitute
+from .model import NOT_TEXT, Place
 
-_STATEMENT = re.compile(
-    r"""\s* (?: \#[^\n]* | (?:export[ \t]+)? (?P<name>[\w.\-\[\]]+) [ \t]* (?P<given>[=:])? (?(given)
-        [ \t]* (?: '(?P<single>(?:\\.|[^'\\])*)' [ \t]*(?:\#[^\n]*)? (?=\n|$)
-                 | "(?P<double>(?:\\.|[^"\\])*)" [ \t]*(?:\#[^\n]*)? (?=\n|$)
-                 | (?P<plain>(?![ \t]*['"])[^\n]*) )
-        | [ \t]*(?=\n|$) ) )""",
-    re.VERBOSE | re.DOTALL,
-)
-_COMMENT = re.compile(r"(?:^|\s)#.*")
-_ESCAPE = re.compile(r"\\([abfnrtv\"\\$]|0[0-7]{0,3})")
+_BLANK = "[ \t\v\f\x85\xa0]"
+_BETWEEN = re.compile(r"[\s\ufeff]+|#[^\n]*")
+_NAME = re.compile(rf"(?:export{_BLANK}+(?![=:]))?([\w.\-\[\]]*){_BLANK}*(?:([=:]){_BLANK}*|$)", re.MULTILINE)
+_QUOTE_OR_ESCAPE = {quote: re.compile(rf"\\.|({quote})", re.DOTALL) for quote in "'\""}
+_ESCAPE = re.compile(r"\\([abfnrtv\"\\$]|0[0-9]{0,3})")
 _ESCAPED = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v", '"': '"', "\\": "\\", "$": "$$"}
 
 
-def parse_env_file(text: str, variables: Mapping[str, str], unset: Callable[[str], None]) -> dict[str, str]:
-    """The variables that a file defines. A name without a value takes it from `variables`, or is left out.
+def parse_env_file(text: str, variables: Mapping[str, str], found: dict[str, str], place: Place) -> None:
+    """Add the variables of a file to `found`, as `docker compose` reads them. Values can use `variables`, and then those in `found`.
 
-    Raises ValueError with the number of the line, and without its content, which can be a secret.
+    A name without a value takes it from `variables`, or is left out. Raises InvalidFile.
     """
-    text = text.lstrip("\ufeff").replace("\r\n", "\n").rstrip()
-    found: dict[str, str] = {}
-    position = 0
+    known: Mapping[str, str] = ChainMap[str, Any](variables, found)  # type: ignore[arg-type]
+    for line, name, quote, written in _statements(text, place):
+        if written is None and name not in variables:
+            continue
+        try:
+            value = variables[name] if written is None else _value(quote, written, known, place)
+        except ValueError as error:
+            raise place.error(f"line {line}: {error}") from None
+        place.tally.count(place, characters=len(value))
+        found[name] = _checked(value, line, place)
+
+
+def _statements(text: str, place: Place) -> Iterator[tuple[int, str, str, str | None]]:
+    """The line, name, quote and text of each variable."""
+    position, counted, line, last = 0, 0, 1, -1
     while position < len(text):
-        statement = _STATEMENT.match(text, position)
-        if statement is None:
-            raise ValueError(f"line {_line(text, position)} is not valid. Use NAME=value, with the same quote before and after the value.")
-        position = statement.end()
-        name = statement["name"]
-        if name and statement["given"]:
-            try:
-                found[name] = _value(statement, {**found, **variables}, unset)
-            except ValueError as error:
-                raise ValueError(f"line {_line(text, statement.start())}: {error}") from None
-        elif name in variables:
-            found[name] = variables[name]
-    return found
+        if skipped := _BETWEEN.match(text, position):
+            position = skipped.end()
+            continue
+        line, counted = line + text.count("\n", counted, position), position
+        start = _NAME.match(text, position)
+        if start is None:
+            raise place.error(f"line {line} is not valid. Use NAME=value, with the same quote before and after the value.")
+        if last >= 0 and text.find("\n", last, position) < 0:
+            place.tally.count(place, 1)
+            place.warn(f"line {line}: the text after the closing quote is not a part of the value. Put the whole value in quotes.")
+        quote, written, position = _written(text, start.end(), line, place) if start[2] else ("", None, start.end())
+        last = position
+        if start[1]:
+            yield line, start[1], quote, written
+        else:
+            place.warn(f"line {line} has no name, and is ignored. Use NAME=value, or begin a comment with #.")
 
 
-def parse_raw_file(text: str, variables: Mapping[str, str]) -> dict[str, str]:
-    """The variables of a file with `format: raw`: the value is everything after the equal sign."""
-    found = {}
-    for line in text.lstrip("\ufeff").replace("\r\n", "\n").split("\n"):
-        name, equals, value = line.lstrip().partition("=")
-        if not name.startswith("#") and (equals or name in variables):
-            found[name] = value if equals else variables[name]
-    return found
+def _written(text: str, start: int, line: int, place: Place) -> tuple[str, str, int]:
+    """The quote and the text of the value that begins at `start`, and the position after it."""
+    quote = text[start : start + 1]
+    if quote in _QUOTE_OR_ESCAPE:
+        end = next((each.start() for each in _QUOTE_OR_ESCAPE[quote].finditer(text, start + 1) if each[1]), None)
+        if end is None:
+            raise place.error(f"line {line}: the value has no closing quote. Add {quote} after it.")
+        return quote, text[start + 1 : end], end + 1
+    if quote == "#" and text[start - 1].isspace():
+        place.warn(f"line {line}: Docker reads the comment as the value, since no value is before it. Use NAME='' # comment.")
+    end = text.find("\n", start)
+    end = len(text) if end < 0 else end
+    return "", text[start:end].partition(" #")[0].rstrip(), end
 
 
-def _value(statement: re.Match[str], variables: Mapping[str, str], unset: Callable[[str], None]) -> str:
-    if statement["single"] is not None:
-        return statement["single"].replace("\\'", "'")
-    if statement["double"] is not None:
-        return substitute(_ESCAPE.sub(_unescape, statement["double"]), variables, unset)
-    return substitute(_COMMENT.sub("", statement["plain"]).strip(), variables, unset)
+def _value(quote: str, written: str, variables: Mapping[str, str], place: Place) -> str:
+    if quote == "'":
+        return written.replace("\\'", "'")
+    return substitute(_ESCAPE.sub(_unescape, written) if quote else written, variables, place.unset)
 
 
 def _unescape(found: re.Match[str]) -> str:
-    return _ESCAPED.get(found[1]) or chr(int(found[1], 8))
+    """Of an octal escape that is not valid, Docker removes the zero."""
+    digits = found[1][1:]
+    return _ESCAPED.get(found[1]) or (chr(int(digits, 8)) if re.fullmatch("[0-3][0-7]{2}", digits) else f"\\{digits}")
 
 
-def _line(text: str, position: int) -> int:
-    """The number of the line with the first character after blank lines."""
-    blank = len(text[position:]) - len(text[position:].lstrip())
-    return text.count("\n", 0, position + blank) + 1
+def parse_raw_file(text: str, variables: Mapping[str, str], place: Place) -> dict[str, str]:
+    """The variables of a file as `docker stack deploy` reads them: the value is everything after the equal sign. Raises InvalidFile."""
+    if line := line_that_is_not_raw(text):
+        raise place.error(f"line {line} is not valid. Use NAME=value without `export` and without spaces, or remove `format: raw`.")
+    found = {}
+    for line, name, value in _raw_lines(text):
+        if value is not None or name in variables:
+            found[_checked(name, line, place)] = _checked(variables[name] if value is None else value, line, place)
+            place.tally.count(place, characters=len(found[name]))
+    return found
+
+
+def line_that_is_not_raw(text: str) -> int:
+    """The first line that `docker stack deploy` refuses, such as `export A=1` or `A = 1`. 0 if there is none."""
+    return next((line for line, name, _value in _raw_lines(text) if not name or " " in name or "\t" in name), 0)
+
+
+def _raw_lines(text: str) -> Iterator[tuple[int, str, str | None]]:
+    for line, written in enumerate(text.split("\n"), 1):
+        name, equals, value = written.lstrip("\ufeff").lstrip().partition("=")
+        if (name or equals) and not name.startswith("#"):
+            # spaces at the end of a line are not visible in an editor
+            yield line, name if equals else name.rstrip(), value if equals else None
+
+
+def _checked(value: str, line: int, place: Place) -> str:
+    """Comments can have any encoding, and values cannot."""
+    if NOT_TEXT.search(value):
+        raise place.error(f"line {line} is not text in UTF-8. Save the file as UTF-8.")
+    return value

@@ -10,11 +10,14 @@ Source: 12-interpolation.md of the Compose specification.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from typing import Callable
 
+from .limits import MAX_FILE, MAX_LEVELS, MIB
+
 _VARIABLE = re.compile(r"\$(?:(\$)|([A-Za-z_][A-Za-z0-9_]*)|\{)")
-_BRACED = re.compile(r"([A-Za-z_][A-Za-z0-9_]*)(?:(:?)([-+?])(.*))?", re.DOTALL)
+_BRACED = re.compile(r"([A-Za-z_][A-Za-z0-9_]*)(?:(:?)([-+?])|\Z)")
 
 
 def substitute(text: str, variables: Mapping[str, str], unset: Callable[[str], None]) -> str:
@@ -23,51 +26,71 @@ def substitute(text: str, variables: Mapping[str, str], unset: Callable[[str], N
     Calls `unset` with the name of each variable that has neither a value nor a default. Raises ValueError if the text is not valid, or
     if it requires a variable that is not set.
     """
-    result, position = "", 0
-    while found := _VARIABLE.search(text, position):
-        result += text[position : found.start()]
-        position = found.end()
-        if found[1]:
-            result += "$"
-        elif found[2]:
-            result += _value(found[2], variables, unset)
-        else:
-            end = _closing_brace(text, position)
-            result += _braced(text[position:end], variables, unset)
+    if "$" not in text:
+        return text
+    parts, length = [], 0
+    for part in _Template(text, variables, unset, _pairs_of_braces(text)).parts(0, len(text), 0):
+        parts.append(part)
+        length += len(part)
+        if length > MAX_FILE:
+            raise ValueError(f"the value has more than {MAX_FILE // MIB} MiB with its variables. Remove variables that repeat others.")
+    return "".join(parts)
+
+
+def _pairs_of_braces(text: str) -> dict[int, int]:
+    """The position of the closing brace of each `${`, by the position after it. A default can contain pairs of braces."""
+    found, opened = {}, []
+    for brace in re.finditer("[{}]", text):
+        if brace[0] == "{":
+            opened.append(brace.end() if text[brace.start() - 1] == "$" else 0)
+        elif opened:
+            found[opened.pop()] = brace.start()
+    return found
+
+
+@dataclass(frozen=True)
+class _Template:
+    text: str
+    variables: Mapping[str, str]
+    unset: Callable[[str], None]
+    closing: Mapping[int, int]
+
+    def parts(self, position: int, stop: int, level: int) -> Iterator[str]:
+        if level > MAX_LEVELS:
+            raise ValueError(f"variables are nested more than {MAX_LEVELS} levels deep. Use fewer levels.")
+        while found := _VARIABLE.search(self.text, position, stop):
+            yield self.text[position : found.start()]
+            position = found.end()
+            if found.lastindex:
+                yield found[1] or self._value(found[2])
+                continue
+            end = self.closing.get(position, stop)
+            end = end if end < stop else self.text.find("}", position, stop)
+            if end < 0:
+                raise ValueError("a variable that begins with ${ has no closing brace. Add it, or write $$ for a dollar sign.")
+            yield from self._braced(position, end, level)
             position = end + 1
-    return result + text[position:]
+        yield self.text[position:stop]
 
+    def _value(self, name: str) -> str:
+        if name not in self.variables:
+            self.unset(name)
+        return self.variables.get(name, "")
 
-def _value(name: str, variables: Mapping[str, str], unset: Callable[[str], None]) -> str:
-    if name not in variables:
-        unset(name)
-    return variables.get(name, "")
-
-
-def _closing_brace(text: str, start: int) -> int:
-    """The position of the brace that ends a variable. Its default can contain pairs of braces."""
-    depth = 1
-    for position in range(start, len(text)):
-        depth += {"{": 1, "}": -1}.get(text[position], 0)
-        if not depth:
-            return position
-    if "}" not in text[start:]:
-        raise ValueError("a variable that begins with ${ has no closing brace. Add it, or write $$ for a dollar sign.")
-    return text.index("}", start)
-
-
-def _braced(text: str, variables: Mapping[str, str], unset: Callable[[str], None]) -> str:
-    found = _BRACED.fullmatch(text)
-    if found is None:
-        # without the text, which can be a part of a password
-        raise ValueError("a variable is not valid. Use a name such as ${TAG}, or write $$ for a dollar sign.")
-    name, colon, operator, word = found.groups()
-    if operator is None:
-        return _value(name, variables, unset)
-    value = variables.get(name)
-    present = bool(value) if colon else value is not None
-    if operator == "?" and not present:
-        raise ValueError(f"the variable {name} is {'empty or ' if colon else ''}not set. {word or f'Set {name}.'}")
-    if present != (operator == "+"):
-        return value or ""
-    return substitute(word, variables, unset)
+    def _braced(self, start: int, stop: int, level: int) -> Iterator[str]:
+        found = _BRACED.match(self.text, start, stop)
+        if found is None:
+            # without the text, which can be a part of a password
+            raise ValueError("a variable is not valid. Use a name such as ${TAG}, or write $$ for a dollar sign.")
+        name, colon, operator = found.groups()
+        value = self.variables.get(name)
+        present = bool(value) if colon else value is not None
+        if operator is None:
+            yield self._value(name)
+        elif operator == "?" and not present:
+            reason = self.text[found.end() : stop] or f"Set {name}."
+            raise ValueError(f"the variable {name} is {'empty or ' if colon else ''}not set. {reason}")
+        elif present != (operator == "+"):
+            yield value or ""
+        else:
+            yield from self.parts(found.end(), stop, level + 1)

@@ -10,8 +10,8 @@ Each type converts a value to the long syntax, and merges it with the value of a
 from __future__ import annotations
 
 import difflib
+import math
 import re
-import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Callable
@@ -20,6 +20,10 @@ from ...module_utils._core import values
 from ...module_utils._core.errors import OptionErrors, SwarmError
 from ...module_utils._core.private import hide
 from .model import Json, Place
+from .scalars import Plain, docker_text, number_of
+
+MAX_SHOWN = 200
+"""No port, number, duration or size is as long. A longer value is not parsed, and no message repeats it."""
 
 
 def _override(_base: Any, value: Any) -> Any:
@@ -30,57 +34,68 @@ def _override(_base: Any, value: Any) -> Any:
 class Kind:
     """A type of value. `parse` returns the long syntax, or raises SwarmError. `merge` combines an earlier and a later value.
 
-    An option without a value (`ports:`) counts as not set, unless its type is `nullable`.
+    An option without a value (`ports:`) counts as not set, unless its type is `nullable`. So does an empty string (`${MODE:-}`) if its
+    type is `optional`.
     """
 
     parse: Callable[[Any, Place], Any]
     merge: Callable[[Any, Any], Any] = _override
     nullable: bool = False
+    optional: bool = False
 
 
 def invalid(place: Place, expected: str, found: Any) -> SwarmError:
     """The error for a value. `expected` describes valid values."""
     if found == "":
         return place.error(f"the value is empty. Set the variables in it, or use {expected}.")
-    shown = "a list" if isinstance(found, list) else "a mapping" if isinstance(found, Mapping) else repr(hide(found))
+    if isinstance(found, (list, Mapping)):
+        shown = "a list" if isinstance(found, list) else "a mapping"
+    elif len(str(found)) > MAX_SHOWN:
+        shown = f"a text of {len(str(found))} characters"
+    else:
+        shown = str(found) if isinstance(found, Plain) and number_of(found) is not None else repr(hide(found))
     return place.error(f"{shown} is not valid. Use {expected}.")
 
 
 def text(value: Any, place: Place) -> str:
-    """A string. Numbers and booleans become the text that Docker's CLI makes of them."""
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    if isinstance(value, float) and value.is_integer() and abs(value) < 1e21:
-        return str(int(value))
+    """A string. A scalar without quotes stays as it was typed."""
     if isinstance(value, (str, int, float)):
         return str(value)
     raise invalid(place, "a string", value)
 
 
-def checked(check: Callable[[Any], Any]) -> Kind:
-    """A string that `check` accepts. The value stays as it is, such as "1m30s"."""
-
-    def parse(value: Any, place: Place) -> str:
-        found = text(value, place)
-        try:
-            check(found)
-        except ValueError as error:
-            raise invalid(place, str(error), value) from None
-        return found
-
-    return Kind(parse)
+def _resolved(value: Any, place: Place) -> str:
+    """The value in a mapping such as `environment`, where Docker accepts numbers and dates, and formats them again."""
+    found = docker_text(value) if isinstance(value, Plain) else text(value, place)
+    if isinstance(value, Plain) and found.lower() != value.lower():
+        # without the value, which can be a password
+        place.warn("Docker reads the value as a number or date and changes it, such as 1.10 to 1.1. Put the value in quotes.")
+    return str(found)
 
 
-def number(convert: Callable[[str], Any], expected: str) -> Kind:
-    """A number, or its text."""
+def checked(convert: Callable[[str], Any], expected: str = "", optional: bool = False) -> Kind:
+    """A short value that `convert` returns from its text. It raises ValueError, with a valid value in words unless `expected` has one."""
 
     def parse(value: Any, place: Place) -> Any:
+        number = number_of(value) if isinstance(value, Plain) else None
+        written = text(value, place) if number is None else str(int(number) if number == int(number) else number)
         try:
-            return convert(text(value, place))
-        except ValueError:
-            raise invalid(place, expected, value) from None
+            return convert(written if len(written) <= MAX_SHOWN else "?")
+        except ValueError as error:
+            raise invalid(place, expected or str(error), value) from None
 
-    return Kind(parse)
+    return Kind(parse, optional=optional)
+
+
+def _kept(check: Callable[[str], Any]) -> Callable[[str], str]:
+    """For a value that stays as it is, such as "1m30s"."""
+    return lambda written: (check(written), written)[1]
+
+
+def _number(written: str) -> float:
+    if not math.isfinite(float(written)):
+        raise ValueError(written)
+    return float(written)
 
 
 def flag(value: Any, place: Place) -> bool:
@@ -91,20 +106,22 @@ def flag(value: Any, place: Place) -> bool:
     return found[str(value).lower()]
 
 
-def _processors(written: str) -> None:
-    if not re.fullmatch(r"\d+(\.\d*)?|\.\d+", written):
-        raise ValueError("a number of processors such as 0.5")
+def _processors(written: str) -> str:
+    if _number(written) < 0:
+        raise ValueError(written)
+    return f"{abs(float(written)):.9f}".rstrip("0").rstrip(".")
 
 
 def choice(*names: str) -> Kind:
-    """One of a few words."""
+    """One of a few words, in any letter case unless that is what distinguishes them."""
 
     def parse(value: Any, place: Place) -> str:
-        if value not in names:
+        found = str(value) if value in names else str(value).lower()
+        if found not in names:
             raise invalid(place, " or ".join(names) if len(names) < 3 else f"one of {', '.join(names)}", value)
-        return str(value)
+        return found
 
-    return Kind(parse)
+    return Kind(parse, optional=True)
 
 
 def path(value: Any, place: Place) -> str:
@@ -112,18 +129,35 @@ def path(value: Any, place: Place) -> str:
     return place.absolute(text(value, place))
 
 
-_WORD = re.compile(r"""\#[^\n]*|(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^ \t\r\n\\'"])+""", re.DOTALL)
-_QUOTED = re.compile(r"""'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)""", re.DOTALL)
-
-
-def _unquoted(found: re.Match[str]) -> str:
-    return found[1] or found[3] or re.sub(r"\\(.)", r"\1", found[2] or "", flags=re.DOTALL)
+_PART = re.compile(r"""([ \t\r\n]+)|\\(.)|(['"])|([^ \t\r\n\\'"]+|\\)""", re.DOTALL)
 
 
 def _words(written: str) -> list[str]:
     """The words of a command, as Docker's CLI splits it (google/shlex). Unlike shlex.split(), it drops each backslash in double quotes."""
-    shlex.split(written)  # raises ValueError if a quote has no end
-    return [_QUOTED.sub(_unquoted, word) for word in _WORD.findall(written) if not word.startswith("#")]
+    words: list[list[str]] = []
+    position, between, quote = 0, True, ""
+    while found := _PART.match(written, position):
+        position = found.end()
+        if between and (found[1] or found[0].startswith("#")):
+            position = position if found[1] else written.find("\n", position) + 1 or len(written)
+            continue
+        if found[0] == "\\":
+            raise ValueError("No escaped character")
+        words += [[]] if between else []
+        between = bool(found[1]) and not quote
+        if found[3] == "'" and not quote:
+            end = written.find("'", position)
+            if end < 0:
+                raise ValueError("No closing quotation")
+            words[-1].append(written[position:end])
+            position = end + 1
+        elif found[3] == '"':
+            quote = "" if quote else '"'
+        elif not between:
+            words[-1].append(found[2] or found[0])
+    if quote:
+        raise ValueError("No closing quotation")
+    return ["".join(parts) for parts in words]
 
 
 def command(value: Any, place: Place) -> list[str] | None:
@@ -131,9 +165,11 @@ def command(value: Any, place: Place) -> list[str] | None:
     if value is None or isinstance(value, list):
         return value and [text(each, place.entry(index)) for index, each in enumerate(value)]
     try:
-        return _words(text(value, place))
+        found = _words(text(value, place))
     except ValueError as error:
         raise place.error(f"the command is not valid: {error}. Check its quotes.") from None
+    place.tally.count(place, len(found))
+    return found
 
 
 def listed(entry: Kind, key: Callable[[Any], Any] = lambda each: each, what: str = "") -> Kind:
@@ -163,7 +199,7 @@ def pairs(empty: str | None = "") -> Kind:
 
     def parse(value: Any, place: Place) -> dict[str, str | None]:
         if isinstance(value, Mapping):
-            return {name: empty if each is None else text(each, place.option(name)) for name, each in value.items()}
+            return {name: empty if each is None else _resolved(each, place.option(name)) for name, each in value.items()}
         if not isinstance(value, list):
             raise place.error("the value must be a mapping, or a list of NAME=value.")
         found: dict[str, str | None] = {}
@@ -199,7 +235,7 @@ def named(value: Any, place: Place) -> Any:
 
 
 def options(table: Mapping[str, Kind], required: str = "", short: Callable[[Any, Place], Any] | None = None) -> Kind:
-    """A mapping with the options in the table. `short` converts a value that is no mapping. Options that begin with `x-` are allowed.
+    """A mapping with the options in the table. `short` converts a value that is no mapping. Options that begin with `x-` are ignored.
 
     `required` has the names of the options that must be there.
     """
@@ -211,12 +247,12 @@ def options(table: Mapping[str, Kind], required: str = "", short: Callable[[Any,
         found = {}
         errors = OptionErrors()
         for name, each in given.items():
+            if name.startswith("x-"):
+                continue
             with errors.collect():
-                if name.startswith("x-"):
-                    found[name] = each
-                elif name not in table:
+                if name not in table:
                     raise place.option(name).error(_unknown(name, table))
-                elif each is not None or table[name].nullable:
+                if (each is not None or table[name].nullable) and not (each == "" and table[name].optional):
                     found[name] = table[name].parse(each, place.option(name))
         errors.check()
         missing = [name for name in required.split() if name not in found]
@@ -240,11 +276,13 @@ ANY = Kind(lambda value, _place: value)
 TEXT = Kind(text)
 PATH = Kind(path)
 FLAG = Kind(flag)
-INTEGER = number(int, "a whole number")
-NUMBER = number(float, "a number")
-DURATION = checked(values.duration)
-SIZE = checked(values.size)
-CPUS = checked(_processors)
+INTEGER = checked(int, "a whole number")
+NUMBER = checked(_number, "a number")
+DURATION = checked(_kept(values.duration))
+SIZE = checked(_kept(values.size))
+MEMORY = checked(lambda written: -1 if written == "-1" else _kept(values.size)(written))
+"""-1 means no limit."""
+CPUS = checked(_processors, "a number of processors such as 0.5", optional=True)
 COMMAND = Kind(command, nullable=True)
 TEXTS = listed(TEXT)
 PAIRS = pairs()

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The entry point: it parses the text of Compose files with PyYAML, which Ansible installs on the controller. All other files are pure."""
+"""The entry point: it parses the text of Compose files with PyYAML, which Ansible installs on the controller."""
 
 from __future__ import annotations
 
@@ -10,26 +10,18 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Callable
 
-from ...module_utils._core.errors import MissingLibrary, SwarmError
-from .document import PLAIN
+import yaml
+
+from ...module_utils._core.errors import SwarmError
+from .document import Node
+from .limits import MAX_NESTING, OverLimit, Tally
 from .merge_files import Texts
-from .model import Project
+from .model import Place, Project
 from .project import build_project
 
-try:
-    import yaml
-except ImportError:
-    HAS_YAML = False
-else:
-    HAS_YAML = True
-
-    # with libyaml, large files load ten times as fast
-    _SAFE: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-
-    class _Loader(_SAFE):
-        """Marks the scalars without quotes. `document.py` resolves them, because PyYAML and Docker do so in different ways."""
-
-    _Loader.yaml_implicit_resolvers = {None: [(PLAIN, re.compile(""))]}
+# with libyaml, large files load ten times as fast
+_Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+_NOT_YAML = re.compile("[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 
 
 def load_project(
@@ -38,28 +30,83 @@ def load_project(
     environment: Mapping[str, str],
     profiles: Sequence[str] = (),
     name: str = "",
-    warnings: list[str] | None = None,
+    tally: Tally | None = None,
 ) -> Project:
     """The project of one or more Compose files; later files override earlier ones.
 
     Relative paths in `files` begin at the folder of the first file, as with Docker's CLI, those in an included or extended file at its own
     folder. `read` returns the text of a file by its path, or raises OSError. `environment` has the variables for the files; the file
     `.env` beside the first file has default values. `name` replaces the name in the files. Raises SwarmError with a line for each mistake.
-    `warnings` gets the warnings, also if the files have mistakes.
+    `tally` gets the warnings, also if the files have mistakes.
     """
     if not files:
         raise SwarmError("The list of Compose files is empty. Add a file.")
-    return build_project(Texts(read, _parse), files, environment, profiles, name, [] if warnings is None else warnings)
-
-
-def _parse(text: str) -> Iterator[Any]:
-    """The root nodes of all YAML documents. Raises ValueError, without the text of the file: it can contain secrets."""
-    if not HAS_YAML:
-        raise MissingLibrary("PyYAML", "python3-yaml")
     try:
-        yield from yaml.compose_all(text, _Loader)
-    except yaml.YAMLError as error:
-        mark = getattr(error, "problem_mark", None)
-        # the name of an unknown alias can be a password that begins with an asterisk
-        problem = re.sub(" '.*'$", "", getattr(error, "problem", None) or "the file has a character that is not allowed")
-        raise ValueError(f"line {mark.line + 1}: {problem}" if mark else problem) from None
+        return build_project(Texts(read, _parse), files, environment, profiles, name, tally or Tally())
+    except OverLimit as error:
+        raise SwarmError(str(error)) from None
+
+
+def _parse(text: str, place: Place) -> list[Node]:
+    """The root nodes of all YAML documents. Raises InvalidFile, without the text of the file: it can contain secrets."""
+    if wrong := _NOT_YAML.search(text):
+        line = text.count("\n", 0, wrong.start()) + 1
+        raise place.error(f"line {line} has a control character, or is not text in UTF-8. Save the file as UTF-8.")
+    composer = _Composer(yaml.parse(text, _Loader), place)
+    try:
+        return [composer.node(next(composer.events), 1) for event in composer.events if isinstance(event, yaml.DocumentStartEvent)]
+    except yaml.MarkedYAMLError as error:
+        line = error.problem_mark.line if error.problem_mark else 0
+        # libyaml reads ahead, and since 0.2.6 has a higher limit of its own
+        composer.check_nesting(MAX_NESTING + ("nesting depth" in (error.problem or "")), line + 1)
+        if re.match(r" *\t", "".join(text.split("\n", line + 1)[line : line + 1])):
+            raise place.error(f"line {line + 1} is indented with a tab. YAML allows only spaces.") from None
+        # PyYAML without libyaml quotes the text
+        problem = re.sub(" '.*'$", "", error.problem or "")
+        raise place.error(f"line {line + 1}: {problem}. Correct the YAML syntax there.") from None
+
+
+class _Composer:
+    """Makes nodes of the events of PyYAML, whose own composer has no limits, and refuses a second anchor with the same name."""
+
+    def __init__(self, events: Iterator[Any], place: Place) -> None:
+        self.events = events
+        self._place = place
+        self._anchors: dict[str, Node] = {}
+
+    def node(self, event: Any, level: int) -> Node:
+        line = event.start_mark.line + 1
+        if isinstance(event, yaml.AliasEvent):
+            return self._alias(event.anchor or "", line, level)
+        self._place.tally.count(self._place, 1, documents=level == 1)
+        if isinstance(event, yaml.ScalarEvent):
+            found = Node("scalar", line, event.tag or "", event.value, bool(event.style))
+        else:
+            found = Node("mapping" if isinstance(event, yaml.MappingStartEvent) else "sequence", line, event.tag or "", size=0)
+        if event.anchor:
+            self._anchors[event.anchor] = found
+        if found.kind != "scalar":
+            self.check_nesting(level, line)
+            children = []
+            while not isinstance(inner := next(self.events), yaml.CollectionEndEvent):
+                children.append(self.node(inner, level + 1))
+            found.children = tuple(children)
+            found.size = 1 + sum(each.size for each in children)
+            found.height = 1 + max((each.height for each in children), default=0)
+        return found
+
+    def _alias(self, anchor: str, line: int, level: int) -> Node:
+        found = self._anchors.get(anchor)
+        if found is None:
+            # without the name, which can be a password that begins with an asterisk
+            raise self._place.error(f"line {line}: found undefined alias. Define its anchor before it, or put the value in quotes.")
+        if not found.size:
+            raise self._place.error(f"line {line}: the alias refers to the value that contains it. Remove the alias.")
+        self.check_nesting(level - 1 + found.height, line)
+        self._place.tally.count(f"{self._place}: line {line}", found.size)
+        return found
+
+    def check_nesting(self, level: int, line: int) -> None:
+        """Raises InvalidFile if the level is too deep."""
+        if level > MAX_NESTING:
+            raise self._place.error(f"line {line}: lists and mappings are nested more than {MAX_NESTING} levels deep. Use fewer levels.")

@@ -6,92 +6,101 @@
 
 from __future__ import annotations
 
-import copy
 import posixpath
-from collections.abc import Iterable, Mapping, Sequence
+from collections import ChainMap
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
-from .document import Document, Path, read_document
-from .env_file import parse_env_file
+from .document import Document, Node, read_document, within, without
+from .env_file import line_that_is_not_raw, parse_env_file, parse_raw_file
+from .limits import MAX_LEVELS, OverLimit, Tally
 from .model import Json, Place
-from .schema import COMPOSE, SERVICE
+from .schema import COMPOSE, OBJECTS, SERVICE
+
+Extended = dict[tuple[str, str, str], tuple[Json, int]]
+"""Services after `extends` with their number of levels, by folder, file and name."""
 
 
 class Texts:
-    """The files of a project. Each is read and parsed only once.
+    """The files of a project. Each is read and parsed only once, and counts for the limits each time that it is used.
 
-    `read` returns the text of a file, or raises OSError. `parse` returns the root nodes of the YAML documents in a text, or raises
-    ValueError with the line of the mistake.
+    `read` returns the text of a file, or raises OSError. `parse` returns the root nodes of the YAML documents in a text.
     """
 
-    def __init__(self, read: Callable[[str], str], parse: Callable[[str], Iterable[Any]]) -> None:
+    def __init__(self, read: Callable[[str], str], parse: Callable[[str, Place], list[Node]]) -> None:
         self._read = read
         self._parse = parse
-        self._nodes: dict[str, list[Any]] = {}
+        self._texts: dict[str, str] = {}
+        self._nodes: dict[str, list[Node]] = {}
 
     def text(self, path: str, place: Place, required: bool = True) -> str:
-        """The text of a file that `place` refers to. It is empty if the file does not exist and is not required."""
+        """The text of a file that `place` refers to. It is empty if the file is not required, and is missing or a folder."""
         if "://" in path:
             raise place.error(f"{path} is not on this controller. Download the file, and use its path.")
-        try:
-            return self._read(path)
-        except OSError as error:
-            if isinstance(error, FileNotFoundError) and not required:
-                return ""
-            raise place.error(f"the file {path} cannot be read: {error.strerror or error}. Check its path.") from None
-        except UnicodeDecodeError:
-            raise place.error(f"the file {path} is not a text file in UTF-8. Check its path.") from None
-
-    def nodes(self, path: str, place: Place) -> list[Any]:
-        """The root nodes of a Compose file that `place` refers to."""
-        if path not in self._nodes:
-            text = self.text(path, place)
+        if path not in self._texts:
             try:
-                self._nodes[path] = list(self._parse(text))
-            except ValueError as error:
-                raise replace(place, file=path, path="").error(f"{error}. Correct the YAML syntax there.") from None
-        return self._nodes[path]
+                self._texts[path] = self._read(path)
+            except OSError as error:
+                if isinstance(error, (FileNotFoundError, IsADirectoryError, NotADirectoryError)) and not required:
+                    return ""
+                raise place.error(f"the file {path} cannot be read: {error.strerror or error}. Check its path.") from None
+            place.tally.count(place, characters=len(self._texts[path]))
+        return self._texts[path]
+
+    def nodes(self, there: Place, place: Place) -> list[Node]:
+        """The root nodes of the Compose file `there`, which `place` refers to."""
+        if there.file in self._nodes:
+            place.tally.count(place, sum(node.size for node in self._nodes[there.file]), documents=len(self._nodes[there.file]))
+        else:
+            self._nodes[there.file] = self._parse(self.text(there.file, place), there)
+        return self._nodes[there.file]
 
 
 @dataclass(frozen=True)
 class Files:
-    """The files of a folder, and the variables for them. `chain` has the files that include these files."""
+    """The files of a folder, and the variables for them.
+
+    `chain` has the files that include these files, and `defaults` the variables that their `include` has added.
+    """
 
     texts: Texts
     folder: str
     variables: Mapping[str, str]
-    warnings: list[str]
+    tally: Tally
     chain: tuple[str, ...] = ()
-    parsed: dict[tuple[str, str], list[Document]] = field(default_factory=dict)
+    defaults: tuple[frozenset[tuple[str, str]], ...] = ()
+    known: dict[tuple[Any, ...], Any] = field(default_factory=dict)
+    """What was included or extended before. Without it, files that include the same files would take exponential time."""
 
     def place(self, file: str) -> Place:
         """The place of a whole file."""
-        return Place(file, self.folder, self.variables.get("HOME") or posixpath.expanduser("~"), self.warnings)
+        return Place(file, self.folder, self.variables.get("HOME") or posixpath.expanduser("~"), self.tally)
 
-    def load(self, files: Sequence[str]) -> Json:
+    def load(self, files: Sequence[str], place: Place | None = None) -> Json:
         """The merged content of the files, in the long syntax, with the values of the variables that they pass on."""
         merged: Json = {}
         for file in files:
-            for document in self._documents(file, self.place(file)):
-                earlier, later = without(merged, document.replaced), self._complete(document)
-                merged = COMPOSE.merge(earlier, later)
+            for document in self._documents(file, place or self.place(file)):
+                later = self._complete(document)
+                _remove(merged, document)
+                both = [name for name in later["services"] if name in merged.get("services", ())]
+                for name in both:
+                    merged["services"][name] = self._below_env_files(merged["services"][name], later["services"][name], document, name)
+                mounting = [name for name in both if merged["services"][name].get("volumes")]
+                _add(merged, later, document.place)
                 # Docker's CLI sorts the volumes of a service that an earlier file defines, too
-                for name in earlier.get("services", {}).keys() & later.get("services", {}).keys():
-                    if earlier["services"][name].get("volumes"):
-                        merged["services"][name]["volumes"].sort(key=lambda mount: mount["target"])
+                for name in mounting:
+                    service = merged["services"][name]
+                    merged["services"][name] = {**service, "volumes": sorted(service["volumes"], key=lambda mount: mount["target"])}
         values = {"services": self._with_environment, "configs": self._with_content, "secrets": self._with_content}
-        return {
-            section: {name: values[section](each) for name, each in objects.items()} if section in values else objects
-            for section, objects in merged.items()
-        }
+        return {section: {name: values.get(section, dict)(each) for name, each in objects.items()} for section, objects in merged.items()}
 
     def _with_environment(self, service: Json) -> Json:
         """The service, with the values of the variables that it passes on to its containers."""
-        if "environment" not in service:
-            return service
-        given = service["environment"].items()
-        return {**service, "environment": {name: self.variables.get(name) if value is None else value for name, value in given}}
+        passed = {name: self.variables.get(name) for name, value in service.get("environment", {}).items() if value is None}
+        self.tally.count(self.folder, characters=sum(len(value or "") for value in passed.values()))
+        return {**service, "environment": {**service["environment"], **passed}} if passed else service
 
     def _with_content(self, options: Json) -> Json:
         """The config or secret, with the value of the variable that has its content."""
@@ -100,83 +109,136 @@ class Files:
         kept = {name: each for name, each in options.items() if name != "environment"}
         return {**kept, "content": self.variables[options["environment"]]}
 
-    def read_variables(self, file: str, place: Place, known: Mapping[str, str], required: bool = True) -> dict[str, str]:
-        """The variables in an env file that `place` refers to. Its values can use those in `known`, too."""
-        text = self.texts.text(file, place, required)
-        there = self.place(file)
-        try:
-            return parse_env_file(text, {**known, **self.variables}, there.unset)
-        except ValueError as error:
-            raise there.error(str(error)) from None
+    def _below_env_files(self, earlier: Json, later: Json, document: Document, name: str) -> Json:
+        """The earlier service without the variables that the env files of a later file set.
+
+        `docker stack deploy` reads the env files of each Compose file before it merges them. It knows only their short syntax.
+        """
+        if not earlier.get("environment"):
+            return earlier
+        place = document.place.option("services").option(name).option("env_file")
+        found = self.read_env_files([{**each, "required": False} for each in later.get("env_file", ()) if each.get("short")], {}, place)
+        names = [each for each in found if each in earlier["environment"] and each not in later.get("environment", ())]
+        if changed := ", ".join(each for each in names if found[each] != earlier["environment"][each]):
+            place.warn(f"this replaces {changed} in `environment` of an earlier file, unlike with docker compose. Set each only once.")
+        return {**earlier, "environment": without(earlier["environment"], dict.fromkeys(names, True))}
+
+    def read_env_files(self, entries: Sequence[Json], environment: Mapping[str, str], place: Place) -> dict[str, str]:
+        """The variables in the env files that `place` refers to. Their values can use those of the `environment` of a service, too."""
+        found: dict[str, str] = {}
+        variables: Mapping[str, str] = ChainMap[str, Any](self.variables, environment)  # type: ignore[arg-type]
+        for entry in entries:
+            text, there = self.texts.text(entry["path"], place, entry.get("required", True)), self.place(entry["path"])
+            self.tally.count(there, text.count("\n") + 1, len(text))
+            line = line_that_is_not_raw(text) if entry.get("short") else 0
+            if line:
+                fix = "To choose these rules, write the entry of env_file as `- path: FILE`"
+                there.warn(f"docker stack deploy refuses line {line}, so the file is read with the rules of docker compose. {fix}.")
+            if entry.get("format") == "raw" or (entry.get("short") and not line):
+                found.update(parse_raw_file(text, self.variables, there))
+            else:
+                parse_env_file(text, variables, found, there)
+        return found
 
     def _documents(self, file: str, place: Place) -> list[Document]:
         """The documents of a file that `place` refers to, in the long syntax, with `include` and `extends`."""
-        key = (file, self.folder)
-        if key not in self.parsed:
-            documents = [read_document(node, self.place(file), self.variables) for node in self.texts.nodes(file, place)]
-            filled = [each for each in documents if each.values is not None]
-            self.parsed[key] = [replace(each, values=COMPOSE.parse(each.values, each.place)) for each in filled]
-        return self.parsed[key]
+        there = self.place(file)
+        documents = [read_document(node, there, self.variables) for node in self.texts.nodes(there, place)]
+        return [replace(each, values=COMPOSE.parse(each.values, each.place)) for each in documents if each.values is not None]
 
     def _complete(self, document: Document) -> Json:
         """The content of a document with the services that it includes and extends."""
-        values: Json = {name: each for name, each in document.values.items() if name != "include"}
-        for index, entry in enumerate(document.values.get("include", ())):
-            included = self._include(entry, document.place.option("include").entry(index))
-            values = COMPOSE.merge(without(included, document.replaced), values)
-        services = values.get("services", {})
-        return {**values, "services": {name: self._extend(name, services, document, ()) for name in services}}
+        values: Json = {}
+        entries = enumerate(document.values.get("include", ()))
+        # an earlier entry overrides a later one
+        for index, entry in reversed([*entries]):
+            place = document.place.option("include").entry(index)
+            _add(values, self._include(entry, place), place)
+        _remove(values, document)
+        _add(values, document.values, document.place)
+        whole = replace(document, values=values)
+        done: Extended = {}
+        return {**values, "services": {name: self._extend(name, whole, (), done)[0] for name in values.get("services", ())}}
 
     def _include(self, entry: Json, place: Place) -> Json:
         """The content of other files, with their own folder and default values for variables."""
-        first = entry["path"][0]
-        if first in (*self.chain, place.file):
-            raise place.error(f"{first} includes itself. Remove one of the entries: {' > '.join((*self.chain, place.file, first))}.")
+        chain = (*self.chain, place.file)
         for file in entry["path"]:
-            self.texts.nodes(file, place)
-        folder = entry.get("project_directory", posixpath.dirname(first))
-        defaults: dict[str, str] = {}
-        for file in entry.get("env_file", [f"{folder}/.env"]):
-            defaults.update(self.read_variables(file, place, defaults, required="env_file" in entry))
-        inner = replace(self, folder=folder, variables={**defaults, **self.variables}, chain=(*self.chain, place.file), parsed={})
-        return inner.load(entry["path"])
+            if file in chain:
+                raise place.error(f"{file} includes itself. Remove one of the entries: {' > '.join((*chain, file))}.")
+            self.texts.text(file, place)
+        if len(chain) > MAX_LEVELS:
+            raise place.error(f"`include` is nested more than {MAX_LEVELS} levels deep. Include the files from an earlier level.")
+        folder = entry.get("project_directory", posixpath.dirname(entry["path"][0]))
+        env_files = [{"path": file, "required": "env_file" in entry} for file in entry.get("env_file", [f"{folder}/.env"])]
+        added = {name: value for name, value in self.read_env_files(env_files, {}, place).items() if name not in self.variables}
+        inner = replace(self, folder=folder, chain=chain)
+        if added:
+            variables = ChainMap[str, Any](added, self.variables)  # type: ignore[arg-type]
+            inner = replace(inner, variables=variables, defaults=(*self.defaults, frozenset(added.items())))
+        key = (tuple(entry["path"]), folder, inner.defaults)
+        if key not in self.known:
+            self.known[key] = inner.load(entry["path"], place)
+        return dict(self.known[key])
 
-    def _extend(self, name: str, services: Mapping[str, Json], document: Document, chain: tuple[tuple[str, str], ...]) -> Json:
-        """A service, merged with the service that it extends."""
-        service = services[name]
-        if "extends" not in service:
-            return service
+    def _extend(self, name: str, document: Document, chain: tuple[tuple[str, str], ...], done: Extended) -> tuple[Json, int]:
+        """A service, merged with the service that it extends, and its number of levels."""
+        service, key = document.values["services"][name], (document.place.folder, document.place.file, name)
+        if "extends" not in service or key in done:
+            return done.get(key, (service, 0))
         place = document.place.option("services").option(name).option("extends")
-        base = service["extends"]["service"]
-        file = service["extends"].get("file", document.place.file)
-        if (file, base) in (*chain, (document.place.file, name)):
+        base, file = service["extends"]["service"], service["extends"].get("file", document.place.file)
+        chain = (*chain, (document.place.file, name))
+        if (file, base) in chain:
             raise place.error(f"service {base} extends itself. Remove one of the `extends`.")
         source = document if file == document.place.file else self._other_file(file, place)
-        found = services if source is document else source.values.get("services", {})
+        found = source.values.get("services", {})
         if base not in found:
             raise place.error(f"service {base} does not exist in {file}. Use one of {', '.join(sorted(found)) or 'another file'}.")
-        extended = self._extend(base, found, source, (*chain, (document.place.file, name)))
-        extended = without({"services": {name: extended}}, document.replaced)["services"].get(name, {})
-        merged: Json = SERVICE.merge(extended, {option: each for option, each in service.items() if option != "extends"})
-        return merged
+        extended, levels = self._extend(base, source, chain, done) if len(chain) <= MAX_LEVELS else ({}, MAX_LEVELS)
+        if levels == MAX_LEVELS:
+            raise OverLimit(f"{place}: `extends` is nested more than {MAX_LEVELS} levels deep. Extend a service of an earlier level.")
+        self.tally.count_copy(place, extended)
+        extended = without(extended, within(document.replaced, "services", name))
+        done[key] = SERVICE.merge(extended, without(service, {"extends": True})), levels + 1
+        return done[key]
 
     def _other_file(self, file: str, place: Place) -> Document:
         """A file with a service that another file extends. Its relative paths begin at its own folder."""
-        there = replace(self, folder=posixpath.dirname(file))
-        merged = Document(there.place(file), {}, ())
-        for each in there._documents(file, place):
-            values = COMPOSE.merge(without(merged.values, each.replaced), each.values)
-            merged = replace(merged, values=values, replaced=merged.replaced + each.replaced)
-        return merged
+        key = (file, self.defaults)
+        if key not in self.known:
+            there = replace(self, folder=posixpath.dirname(file))
+            merged: Json = {}
+            replaced: Json = {}
+            for each in there._documents(file, place):
+                _remove(merged, each)
+                _add(merged, each.values, each.place)
+                replaced = each.replaced or replaced
+            self.known[key] = Document(there.place(file), merged, replaced)
+        found: Document = self.known[key]
+        return found
 
 
-def without(values: Json, paths: Iterable[Path]) -> Json:
-    """A copy of the values without those at the given paths."""
-    result = copy.deepcopy(values) if paths else values
-    for *parents, name in paths:
-        level: Any = result
-        for parent in parents:
-            level = level.get(parent) if isinstance(level, dict) else None
-        if isinstance(level, dict):
-            level.pop(name, None)
-    return result
+def _remove(merged: Json, document: Document) -> None:
+    """Remove what a later document replaces."""
+    for section, objects in merged.items():
+        replaced = within(document.replaced, section)
+        for name in [*(objects if replaced is True else replaced)]:
+            if within(replaced, name) is True:
+                objects.pop(name, None)
+            elif name in objects:
+                document.place.tally.count_copy(document.place, objects[name])
+                objects[name] = without(objects[name], replaced[name])
+
+
+def _add(merged: Json, later: Json, place: Place) -> None:
+    """Merge the objects of a later file. It replaces the objects in `merged`, and does not change them: other files can share them."""
+    for section, kind in OBJECTS.items():
+        objects = merged.setdefault(section, {})
+        for name, each in later.get(section, {}).items():
+            place.tally.count(place, 1)
+            if name in objects and objects[name] != each:
+                place.tally.count_copy(place, [objects[name], each])
+                objects[name] = kind.merge(objects[name], each)
+            else:
+                objects[name] = each

@@ -13,13 +13,14 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 from ...module_utils._core.errors import SwarmError
+from .limits import Tally
 
-UNSET = "is not set, and an empty string replaces it"
-"""In the warnings about variables. Such a variable can be the cause of another mistake."""
+NOT_TEXT = re.compile("[\0\ud800-\udfff]")
+"""Characters that no environment variable can have. Surrogates stand for bytes that are not UTF-8."""
 Json = dict[str, Any]
 Section = Mapping[str, Mapping[str, Any]]
 """The services, networks, volumes, configs or secrets of a project, by name."""
@@ -34,7 +35,7 @@ class Project:
     - `environment`, `labels`, `sysctls`, `driver_opts` and the like are mappings of names to strings. A variable of `environment` without a
       value is None. `env_file` and `label_file` are already merged into `environment` and `labels`.
     - `ports` has one entry for each container port, with `target` (integer), `protocol` and `mode`, and `published` (string) if it is set.
-      `volumes`, `configs`, `secrets` and `devices` are lists of mappings.
+      `volumes`, `tmpfs`, `configs`, `secrets` and `devices` are lists of mappings.
     - `networks` and `depends_on` are mappings by name. A service without networks is on the network `default`. `extra_hosts` is a mapping
       of names to lists of addresses, `ulimits` one of names to `soft` and `hard`.
     - `command` and `entrypoint` are lists, or None for those of the image. `healthcheck.test` is a list that begins with CMD, CMD-SHELL
@@ -45,7 +46,7 @@ class Project:
     - An external object has `external: true` and its `name`. Other objects have a `name` only if the file sets one.
     - A config or secret that is not external has its `content`, or the path of its `file`.
 
-    Options that begin with `x-` stay as they are. Services of inactive profiles are missing.
+    Options that begin with `x-` are missing. So are services of inactive profiles, and the objects that only they use.
     """
 
     name: str
@@ -64,30 +65,37 @@ class InvalidFile(SwarmError):
         super().__init__(f"{place}: {text}")
 
 
-@dataclass(frozen=True)
+@dataclass
 class Place:
     """The place of a value: its file, and its path in the file ("services.web.ports[0]").
 
-    Relative paths in the file begin at `folder`, and `~` is `home`. All places of a project share the list of warnings.
+    Relative paths in the file begin at `folder`, and `~` is `home`. All places of a project share the tally.
     """
 
     file: str
     folder: str
     home: str
-    warnings: list[str] = field(default_factory=list, repr=False)
-    path: str = ""
+    tally: Tally = field(default_factory=Tally, repr=False)
+    path: tuple[str | int, ...] = ()
+
+    @property
+    def warnings(self) -> list[str]:
+        """The warnings of the project."""
+        return self.tally.warnings
 
     def option(self, name: str) -> Place:
         """The place of an option in this mapping."""
-        return replace(self, path=f"{self.path}.{name}" if self.path else name)
+        return Place(self.file, self.folder, self.home, self.tally, (*self.path, name))
 
     def entry(self, index: int) -> Place:
         """The place of an entry in this list."""
-        return replace(self, path=f"{self.path}[{index}]")
+        return Place(self.file, self.folder, self.home, self.tally, (*self.path, index))
 
     def absolute(self, path: str) -> str:
         """The absolute path of a path in this file. Windows paths and URLs stay as they are."""
-        if path.startswith("~/"):
+        if re.match("~[^/]", path):
+            self.warn("Docker replaces ~ with your own home folder, also before the name of a user. Use an absolute path.")
+        if path.startswith("~"):
             path = self.home + path[1:]
         if re.match(r"/|[A-Za-z]:[\\/]|\\\\|[a-z-]+://", path):
             return path
@@ -95,17 +103,19 @@ class Place:
 
     def error(self, text: str) -> InvalidFile:
         """The error for the value at this place. `text` says what is wrong, and how to fix it."""
-        return InvalidFile(self, text)
+        error = InvalidFile(self, text)
+        self.tally.mistake(str(error))
+        return error
 
     def warn(self, text: str) -> None:
         """Add a warning about the value at this place, once."""
-        warning = f"{self}: {text}"
-        if warning not in self.warnings:
-            self.warnings.append(warning)
+        self.tally.warn(f"{self}: {text}")
 
     def unset(self, variable: str) -> None:
-        """Add a warning about a variable without a value."""
-        self.warn(f"the variable {variable} {UNSET}. Set it, or use ${{{variable}:-default}}.")
+        """Add a warning about a variable without a value. Such a variable can be the cause of another mistake."""
+        fix = f"Set it, or use ${{{variable}:-default}}."
+        self.tally.warn(f"{self}: the variable {variable} is not set, and an empty string replaces it. {fix}", unset=True)
 
     def __str__(self) -> str:
-        return f"{self.file}: {self.path}" if self.path else self.file
+        path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in self.path).removeprefix(".")
+        return f"{self.file}: {path}" if path else self.file

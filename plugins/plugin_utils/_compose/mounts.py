@@ -13,13 +13,14 @@ from typing import Any
 from ...module_utils._core import values
 from .kinds import FLAG, PAIRS, SIZE, TEXT, Kind, choice, invalid, listed, options, text
 from .model import Json, Place
+from .scalars import Plain, number_of
 
 _DRIVE = r"(?:[A-Za-z]:(?=[\\/]))?"
 _SHORT = re.compile(rf"(?:(?P<source>{_DRIVE}[^:]+):)?(?P<target>{_DRIVE}[\\/][^:]*)(?::(?P<options>[^:]*))?")
 _HOST_PATH = re.compile(r"[./~\\]|[A-Za-z]:[\\/]")
 PROPAGATION = ("private", "rprivate", "shared", "rshared", "slave", "rslave")
 _OPTIONS: dict[str, Json] = {
-    "rw": {},
+    "rw": {"read_only": False},
     "ro": {"read_only": True},
     "nocopy": {"volume": {"nocopy": True}},
     **{word: {"bind": {"selinux": word}} for word in ("z", "Z")},
@@ -27,14 +28,27 @@ _OPTIONS: dict[str, Json] = {
     **{word: {"consistency": word} for word in ("consistent", "cached", "delegated")},
 }
 """What the options of the short syntax are in the long syntax."""
+_TMPFS_DEFAULTS = ("", "defaults", "nosuid", "nodev", "rprivate")
+"""The Engine mounts each tmpfs with these options."""
 
 
 def permissions(value: Any, place: Place) -> int:
-    """The permission bits of a file. YAML reads 0440 as an octal number, and "0440" is a string."""
+    """The permission bits of a file. 0440 and "0440" are octal. Docker reads 440 as a decimal number, which is the mode 0670."""
+    number = number_of(value) if isinstance(value, Plain) else None
+    if isinstance(number, int) and re.fullmatch("[1-9][0-9]*", value) and not _usual(f"{number:o}"):
+        if re.fullmatch("[0-7]{3,4}", value):
+            place.warn(f"{value} is used as the mode 0{value}, although Docker reads it as 0{number:o}. Write 0{value}.")
+            return int(value, 8)
+        place.warn(f"{value} is a decimal number, and so the mode 0{number:o}. Write a mode with a leading zero, such as 0440.")
     try:
-        return values.permissions(value)
-    except ValueError as error:
-        raise invalid(place, str(error), value) from None
+        return values.permissions(f"{number:04o}" if isinstance(number, int) else text(value, place).replace("0o", "0", 1))
+    except ValueError:
+        raise invalid(place, "a file mode such as 0440", value) from None
+
+
+def _usual(octal: str) -> bool:
+    """Whether a mode is one that people choose, and that tools write as a decimal number: 292 for 0444."""
+    return bool(re.fullmatch("400|44[04]|500|55[05]|600|64[04]|66[046]|700|711|75[05]|77[057]|1777", octal))
 
 
 _LONG = options(
@@ -78,11 +92,34 @@ def _parse_short(value: str, place: Place) -> Json:
     source = match["source"]
     on_host = source and _HOST_PATH.match(source)
     found: Json = {"type": "bind" if on_host else "volume", **({"source": source} if source else {}), "target": match["target"]}
-    for word in filter(None, (match["options"] or "").split(",")):
+    for word in dict.fromkeys(filter(None, (match["options"] or "").split(","))):
+        if word not in _OPTIONS and not source:
+            raise invalid(place, "an absolute path in the container, such as /path/on/host:/data", value)
         if word not in _OPTIONS:
             place.warn(f"the mount option {word} is unknown and ignored. Remove it.")
         for name, each in _OPTIONS.get(word, {}).items():
             found[name] = {**found.get(name, {}), **each} if isinstance(each, dict) else each
+    return found
+
+
+def _parse_tmpfs(value: Any, place: Place) -> Json:
+    """An entry of the option `tmpfs`: a path, and options of mount(8) after a colon. Of two opposite options, the later one counts.
+
+    For services, the Engine accepts only `exec` and `noexec`, and rejects every task with another option (moby, validTmpfsOptions).
+    """
+    target, _colon, words = text(value, place).partition(":")
+    found: Json = {"target": target}
+    for word in words.split(","):
+        name, _equals, content = word.partition("=")
+        if name in ("size", "mode"):
+            found[name] = SIZE.parse(content, place) if name == "size" else permissions(content, place)
+        elif word in ("exec", "noexec"):
+            found["options"] = [word]
+        elif word in ("ro", "rw"):
+            found["read_only"] = word == "ro"
+        elif word not in _TMPFS_DEFAULTS:
+            fix = "Remove it, and leave out `mode`, so that all users can write" if name in ("uid", "gid") else "Remove it"
+            place.warn(f"Docker Swarm does not support the tmpfs option {name}, and it is ignored. {fix}.")
     return found
 
 
@@ -108,6 +145,7 @@ def _target(mount: Json, folder: str = "/") -> str:
 
 
 VOLUMES = listed(Kind(_parse_volume), _target, "target")
+TMPFS = listed(Kind(_parse_tmpfs), lambda each: each["target"], "target")
 DEVICES = listed(Kind(_parse_device), _target)
 CONFIGS = listed(_REFERENCE, _target, "target")
 SECRETS = listed(_REFERENCE, lambda each: _target(each, "/run/secrets"), "target")

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from .model import Project
@@ -22,3 +22,21 @@ def defined_volume(mount: Mapping[str, Any]) -> bool:
     """Whether the source of a mount is a volume under `volumes`. A group of cluster volumes (`group:NAME`) is not defined there."""
     source = str(mount.get("source") or "")
     return mount["type"] in ("volume", "cluster") and source != "" and not source.startswith("group:")
+
+
+def references(section: str, service: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """The networks, volumes, configs or secrets that a service uses, with the option that refers to them.
+
+    The number of an entry is not known here, since entries with the same target are merged.
+    """
+    if section == "networks":
+        yield from ((f"networks.{name}", name) for name in service.get("networks", ()))
+        return
+    yield from ((section, each["source"]) for each in service.get(section, ()) if section != "volumes" or defined_volume(each))
+    if section == "configs" and "config" in service.get("credential_spec", {}):
+        yield "credential_spec.config", service["credential_spec"]["config"]
+
+
+def used_names(project: Project, section: str) -> set[str]:
+    """The networks, volumes, configs or secrets that the services of a project use."""
+    return {name for service in project.services.values() for _option, name in references(section, service)}

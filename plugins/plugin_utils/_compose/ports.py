@@ -10,10 +10,10 @@ import ipaddress
 import re
 from typing import Any
 
-from .kinds import INTEGER, TEXT, Kind, choice, invalid, listed, options, text
+from .kinds import INTEGER, MAX_SHOWN, TEXT, Kind, choice, invalid, listed, options, text
 from .model import Json, Place
 
-_SHORT = re.compile(r"(?:(?:(?P<ip>.*):)?(?P<published>[0-9-]*):)?(?P<target>[0-9-]+)(?:/(?P<protocol>\w+))?")
+_SHORT = re.compile(r"(?:(?:(?P<ip>.*):)?(?P<published>[0-9-]*):)?(?P<target>[0-9-]+)(?:/(?P<protocol>(?i:tcp|udp|sctp))?)?")
 _EXPECTED = "a port such as 8080:80, 127.0.0.1:8080:80/udp or 8000-8009:8000-8009"
 
 
@@ -21,7 +21,7 @@ def _range(written: str) -> range:
     """The ports from "80" or "8000-8009". Raises ValueError."""
     first, dash, last = written.partition("-")
     found = range(int(first), int(last if dash else first) + 1)
-    if not found or found[-1] > 65535:
+    if not found or found[-1] > 65535 or not re.fullmatch("[0-9-]+", written):
         raise ValueError(written)
     return found
 
@@ -47,8 +47,8 @@ _LONG = options(
     {
         "name": TEXT,
         "target": INTEGER,
-        "published": Kind(_published),
-        "host_ip": Kind(_address),
+        "published": Kind(_published, optional=True),
+        "host_ip": Kind(_address, optional=True),
         "protocol": choice("tcp", "udp", "sctp"),
         "app_protocol": TEXT,
         "mode": choice("ingress", "host"),
@@ -62,14 +62,15 @@ def _parse(value: Any, place: Place) -> list[Json]:
     if isinstance(value, dict):
         return [{"protocol": "tcp", "mode": "ingress", **_LONG.parse(value, place)}]
     found = _SHORT.fullmatch(text(value, place))
-    if found is None:
+    if found is None or len(found[0]) > MAX_SHOWN:
         raise invalid(place, _EXPECTED, value)
     try:
         targets, published = _range(found["target"]), _range(found["published"]) if found["published"] else None
     except ValueError:
         raise invalid(place, _EXPECTED, value) from None
     if published and len(targets) > 1 and len(published) != len(targets):
-        raise place.error(f"{value!r} has {len(published)} published and {len(targets)} container ports. Use ranges of the same length.")
+        raise place.error(f"{found[0]!r} has {len(published)} published and {len(targets)} container ports. Use ranges of the same length.")
+    place.tally.count(place, 5 * len(targets))
     common: Json = {"protocol": (found["protocol"] or "tcp").lower(), "mode": "ingress"}
     if found["ip"]:
         common["host_ip"] = _address(found["ip"], place)
@@ -85,4 +86,12 @@ def _key(port: Json) -> tuple[Any, ...]:
     return port["target"], port.get("published"), port["protocol"], None if address == "0.0.0.0" else address
 
 
-PORTS = listed(Kind(_parse), _key)
+def _merge(base: list[Json], value: list[Json]) -> list[Json]:
+    """A later file replaces the target of a published port, as with `docker stack deploy`: a swarm cannot publish a port twice."""
+    later = {(port["published"], port["protocol"]) for port in value if port.get("published", "0") != "0"}
+    same = {_key(port) for port in value}
+    kept = [port for port in base if _key(port) in same or (port.get("published"), port["protocol"]) not in later]
+    return list({_key(port): port for port in (*kept, *value)}.values())
+
+
+PORTS = Kind(listed(Kind(_parse), _key).parse, _merge)

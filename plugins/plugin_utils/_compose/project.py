@@ -15,13 +15,16 @@ from graphlib import CycleError, TopologicalSorter
 
 from ...module_utils._core.errors import OptionErrors
 from .document import name_in
-from .env_file import parse_raw_file
 from .interpolate import substitute
+from .kinds import invalid
+from .limits import Tally
 from .merge_files import Files, Texts
 from .model import Json, Place, Project
-from .names import defined_volume
+from .names import references
 
 NAME = "COMPOSE_PROJECT_NAME"
+PROFILES = "COMPOSE_PROFILES"
+RESTART = re.compile("(no|always|unless-stopped|on-failure)(:[0-9]{0,9})?|")
 DEFAULT = "default"
 """The network of services without networks."""
 SECTIONS = {"networks": "network", "volumes": "volume", "configs": "config", "secrets": "secret"}
@@ -30,43 +33,48 @@ SOURCES = ("content", "environment", "file")
 
 
 def build_project(
-    texts: Texts, paths: Sequence[str], environment: Mapping[str, str], profiles: Collection[str], name: str, warnings: list[str]
+    texts: Texts, paths: Sequence[str], environment: Mapping[str, str], profiles: Collection[str], name: str, tally: Tally
 ) -> Project:
-    """The project of these files. Adds to `warnings`. Raises InvalidFile, or InvalidOptions for several mistakes."""
-    files = _with_defaults(Files(texts, posixpath.dirname(os.path.abspath(paths[0])), environment, warnings), paths, name)
+    """The project of these files. Raises InvalidFile, InvalidOptions for several mistakes, or OverLimit."""
+    files = _with_defaults(Files(texts, posixpath.dirname(os.path.abspath(paths[0])), environment, tally), paths, name)
     merged = files.load(paths)
     place = files.place(", ".join(paths))
     if not merged.get("services"):
         raise place.error("the file has no services. Add them under `services`.")
-    active = {
-        service: options
-        for service, options in merged["services"].items()
-        if not options.get("profiles") or "*" in profiles or set(options["profiles"]) & set(profiles)
-    }
-    if not active:
-        names = sorted({profile for options in merged["services"].values() for profile in options["profiles"]})
-        raise place.error(f"all services have inactive profiles. Set `profiles` to one or more of {', '.join(names)}.")
+    active = _active(merged["services"], {*(profiles or map(str.strip, files.variables.get(PROFILES, "").split(",")))}, place)
+    inactive = {service: options for service, options in merged["services"].items() if service not in active}
     errors = OptionErrors()
     services = {}
     for service, options in active.items():
         with errors.collect():
             services[service] = _complete_service(options, active, files, place.option("services").option(service))
     with errors.collect():
-        _check_order(services, place)
+        services = _without_cycles(services, place)
     sections = {}
     for section in SECTIONS:
         with errors.collect():
-            used = _check_references(section, merged.get(section, {}), services, place)
-            sections[section] = _complete_objects(section, merged.get(section, {}), used, place)
+            used = _check_references(section, merged[section], services, place)
+            left_out = {name for options in inactive.values() for _option, name in references(section, options)} - used
+            defined = {name: options for name, options in merged[section].items() if name not in left_out}
+            sections[section] = _complete_objects(section, defined, used, place)
     errors.check()
-    return Project(files.variables[NAME], services, **sections, warnings=tuple(files.warnings))
+    return Project(files.variables[NAME], services, **sections, warnings=tuple(tally.warnings))
+
+
+def _active(services: Mapping[str, Json], profiles: set[str], place: Place) -> dict[str, Json]:
+    """The services without profiles, and those with an active profile."""
+    found = {name: each for name, each in services.items() if not each.get("profiles") or "*" in profiles or profiles & {*each["profiles"]}}
+    if not found:
+        names = sorted({profile for options in services.values() for profile in options["profiles"]})
+        raise place.error(f"all services have inactive profiles. Set `profiles` to one or more of {', '.join(names)}.")
+    return found
 
 
 def _with_defaults(files: Files, paths: Sequence[str], name: str) -> Files:
     """The same files with the variables of `.env` and with the name of the project, which the files can use as a variable."""
     dotenv = f"{files.folder}/.env"
-    variables = {**files.read_variables(dotenv, files.place(dotenv), {}, required=False), **files.variables}
-    names = [name_in(node) for path in paths for node in files.texts.nodes(path, files.place(path))]
+    variables = {**files.read_env_files([{"path": dotenv, "required": False}], {}, files.place(dotenv)), **files.variables}
+    names = [] if name else [name_in(node) for place in map(files.place, paths) for node in files.texts.nodes(place, place)]
     try:
         in_file = substitute(next(filter(None, reversed(names)), ""), variables, lambda _unset: None)
     except ValueError as error:
@@ -85,11 +93,15 @@ def _complete_service(options: Json, services: Mapping[str, Json], files: Files,
     service = {name: each for name, each in options.items() if name not in ("env_file", "label_file", "profiles")}
     if not any(service.get(option) for option in ("image", "build", "provider")):
         raise place.error("the service has no image. Add the option image.")
-    environment = {**_read_env_files(options, files, place.option("env_file")), **options.get("environment", {})}
-    labels: dict[str, str] = {}
-    for file in options.get("label_file", ()):
-        labels.update(files.read_variables(file, place.option("label_file"), labels))
-    labels.update(options.get("labels", {}))
+    if not service.get("deploy", {}).get("restart_policy") and not RESTART.fullmatch(service.get("restart", "")):
+        raise invalid(place.option("restart"), "one of no, always, on-failure, on-failure:3, unless-stopped", service["restart"])
+    if service.get("network_mode") in ("", "default"):
+        del service["network_mode"]
+    own = options.get("environment", {})
+    known = {name: value for name, value in own.items() if value is not None}
+    environment = {**files.read_env_files(options.get("env_file", ()), known, place.option("env_file")), **own}
+    label_files = [{"path": file} for file in options.get("label_file", ())]
+    labels = {**files.read_env_files(label_files, {}, place.option("label_file")), **options.get("labels", {})}
     service.update({name: each for name, each in {"environment": environment, "labels": labels}.items() if each})
     if "network_mode" in service and service.get("networks"):
         place.warn("the options network_mode and networks exclude each other. Remove one of them.")
@@ -98,17 +110,6 @@ def _complete_service(options: Json, services: Mapping[str, Json], files: Files,
     dependencies = dict(_dependencies(service, services, place.option("depends_on")))
     service.pop("depends_on", None)
     return {**service, "depends_on": dependencies} if dependencies else service
-
-
-def _read_env_files(options: Json, files: Files, place: Place) -> dict[str, str]:
-    found: dict[str, str] = {}
-    for entry in options.get("env_file", ()):
-        required = entry.get("required", True)
-        if entry.get("format") == "raw":
-            found.update(parse_raw_file(files.texts.text(entry["path"], place, required), files.variables))
-        else:
-            found.update(files.read_variables(entry["path"], place, found, required))
-    return found
 
 
 def _dependencies(service: Json, services: Mapping[str, Json], place: Place) -> Iterator[tuple[str, Json]]:
@@ -128,25 +129,26 @@ def _dependencies(service: Json, services: Mapping[str, Json], place: Place) -> 
             place.option(name).warn(f"service {name} does not exist or has an inactive profile. The dependency is ignored.")
 
 
-def _check_order(services: Mapping[str, Json], place: Place) -> None:
+def _without_cycles(services: dict[str, Json], place: Place) -> dict[str, Json]:
+    """The services, only with the dependencies that they must wait for if there is a cycle. Docker Swarm ignores the others anyway."""
+    if not _cycle(services):
+        return services
+    awaited = {}
+    for name, options in services.items():
+        dependencies = options.get("depends_on", {}).items()
+        awaited[name] = {**options, "depends_on": {other: each for other, each in dependencies if each["condition"] != "service_started"}}
+    if cycle := _cycle(awaited):
+        raise place.option("services").error(f"these services wait for each other: {cycle}. Remove one of the dependencies.")
+    place.option("services").warn(f"these services depend on each other: {_cycle(services)}. Dependencies without a condition are ignored.")
+    return awaited
+
+
+def _cycle(services: Mapping[str, Json]) -> str:
     try:
         TopologicalSorter({name: options.get("depends_on", {}) for name, options in services.items()}).prepare()
     except CycleError as error:
-        cycle = " > ".join(reversed(error.args[1]))
-        raise place.option("services").error(f"these services wait for each other: {cycle}. Remove one of the dependencies.") from None
-
-
-def _references(section: str, service: Json) -> Iterator[tuple[str, str]]:
-    """The networks, volumes, configs or secrets that a service uses, with the option that refers to them.
-
-    The number of an entry is not known here, since entries with the same target are merged.
-    """
-    if section == "networks":
-        yield from ((f"networks.{name}", name) for name in service.get("networks", ()))
-        return
-    yield from ((section, each["source"]) for each in service.get(section, ()) if section != "volumes" or defined_volume(each))
-    if section == "configs" and "config" in service.get("credential_spec", {}):
-        yield "credential_spec.config", service["credential_spec"]["config"]
+        return " > ".join(reversed(error.args[1]))
+    return ""
 
 
 def _check_references(section: str, defined: Mapping[str, Json], services: Mapping[str, Json], place: Place) -> set[str]:
@@ -154,7 +156,7 @@ def _check_references(section: str, defined: Mapping[str, Json], services: Mappi
     errors = OptionErrors()
     used = set()
     for service, options in services.items():
-        for option, name in _references(section, options):
+        for option, name in references(section, options):
             used.add(name)
             if name not in defined and (section, name) != ("networks", DEFAULT):
                 with errors.collect():
@@ -193,8 +195,7 @@ def _undefined(section: str, name: str) -> str:
 
 def _external(section: str, name: str, options: Json, place: Place) -> Json:
     """The name of an object that exists already."""
-    extensions = {option: each for option, each in options.items() if option.startswith("x-")}
-    allowed = {"name": options.get("name", name), "external": True, **extensions}
+    allowed = {"name": options.get("name", name), "external": True}
     ignored = ", ".join(option for option in options if option not in allowed)
     if ignored and section == "volumes":
         # a node without the volume creates one with the local driver

@@ -13,6 +13,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from ...module_utils._core.values import capabilities
+from ...module_utils._networks.model import ENCRYPTED_OPTION, MTU_OPTION, VNI_OPTION
 from .kinds import (
     ANY,
     COMMAND,
@@ -20,6 +22,7 @@ from .kinds import (
     DURATION,
     FLAG,
     INTEGER,
+    MEMORY,
     NUMBER,
     PAIRS,
     PATH,
@@ -28,6 +31,7 @@ from .kinds import (
     TEXTS,
     Kind,
     choice,
+    invalid,
     listed,
     mapping,
     named,
@@ -36,14 +40,14 @@ from .kinds import (
     text,
 )
 from .model import Json, Place
-from .mounts import CONFIGS, DEVICES, SECRETS, VOLUMES
+from .mounts import CONFIGS, DEVICES, SECRETS, TMPFS, VOLUMES
 from .ports import PORTS
 
 
 def _healthcheck_test(value: Any, place: Place) -> list[str]:
     if not isinstance(value, list):
         return ["CMD-SHELL", text(value, place)]
-    if not value or value[0] not in ("NONE", "CMD", "CMD-SHELL"):
+    if value and value[0] not in ("NONE", "CMD", "CMD-SHELL"):
         raise place.error("the first entry must be CMD, CMD-SHELL or NONE. Add CMD, or write the command as a string.")
     return [text(each, place.entry(index)) for index, each in enumerate(value)]
 
@@ -59,7 +63,7 @@ def _hosts(value: Any, place: Place) -> dict[str, list[str]]:
         if not addresses:
             place.entry(index).warn(f"{each!r} has no address, and Docker ignores it. Use NAME=ADDRESS.")
         for address in addresses:
-            found.setdefault(name, []).extend(one.strip("[]") for one in address.split(","))
+            found.setdefault(name, []).extend(one.strip("[] ") for one in address.split(","))
     return found
 
 
@@ -71,6 +75,16 @@ def _merge_logging(base: Json, value: Json) -> Json:
     """The merged options, unless the drivers differ."""
     drivers = {each["driver"] for each in (base, value) if "driver" in each}
     return value if len(drivers) > 1 else _LOGGING.merge(base, value)
+
+
+def _capability(value: Any, place: Place) -> list[str]:
+    """One capability, or none if a variable is empty."""
+    found = [*filter(None, [text(value, place).strip()])]
+    try:
+        capabilities(found)
+    except ValueError as error:
+        raise invalid(place, str(error), value) from None
+    return found
 
 
 def _of(kind: Kind, names: str) -> dict[str, Kind]:
@@ -91,6 +105,7 @@ _ROLLING = options(
         "order": choice("stop-first", "start-first"),
     }
 )
+_GENERIC = listed(options({"discrete_resource_spec": options({"kind": TEXT, "value": INTEGER}, "kind value")}), str)
 DEPLOY = options(
     {
         "mode": choice("replicated", "global", "replicated-job", "global-job"),
@@ -101,8 +116,8 @@ DEPLOY = options(
         "rollback_config": _ROLLING,
         "resources": options(
             {
-                "limits": options({"cpus": CPUS, "memory": SIZE, "pids": INTEGER}),
-                "reservations": options({"cpus": CPUS, "memory": SIZE, "generic_resources": ANY, "devices": ANY}),
+                "limits": options({"cpus": CPUS, "memory": MEMORY, "pids": INTEGER}),
+                "reservations": options({"cpus": CPUS, "memory": SIZE, "generic_resources": Kind(_GENERIC.parse), "devices": ANY}),
             }
         ),
         "restart_policy": options(
@@ -132,21 +147,25 @@ ATTACHMENT = options(
 _LOGGING = options({"driver": TEXT, "options": PAIRS})
 
 
-def _raw_file(value: str, _place: Place) -> dict[str, str]:
+_ENV_FILE = options({"path": PATH, "required": FLAG, "format": choice("raw")}, "path")
+
+
+def _env_file(value: Any, place: Place) -> Any:
     """`docker stack deploy` knows only the short syntax. It reads such a file without quotes, variables and comments after a value."""
-    return {"path": value, "format": "raw"}
+    if value == "":
+        raise invalid(place, "the path of a file", value)
+    return _ENV_FILE.parse(value, place) if isinstance(value, Mapping) else {"path": PATH.parse(value, place), "short": True}
 
 
-_ENV_FILE = options({"path": PATH, "required": FLAG, "format": choice("raw")}, "path", _raw_file)
 SERVICE = options(
     _of(TEXT, "cgroup cgroup_parent cgroupns_mode container_name cpu_rt_period cpu_rt_runtime cpuset domainname hostname image ipc")
     | _of(TEXT, "mac_address memswap_limit network_mode pid platform pull_policy pull_refresh_after restart runtime")
     | _of(TEXT, "stop_signal user userns_mode uts working_dir")
-    | _of(TEXTS, "cap_add cap_drop device_cgroup_rules dns dns_opt dns_search expose external_links group_add links profiles security_opt")
-    | _of(TEXTS, "tmpfs volumes_from")
+    | _of(TEXTS, "device_cgroup_rules dns dns_opt dns_search expose external_links group_add links profiles security_opt")
+    | _of(listed(Kind(_capability)), "cap_add cap_drop")
     | _of(FLAG, "attach init oom_kill_disable privileged read_only stdin_open tty use_api_socket")
     | _of(INTEGER, "cpu_count cpu_period cpu_quota cpu_shares mem_swappiness oom_score_adj pids_limit scale")
-    | _of(SIZE, "mem_limit mem_reservation shm_size")
+    | _of(MEMORY, "mem_limit mem_reservation shm_size")
     | _of(PAIRS, "annotations labels storage_opt sysctls")
     | _of(COMMAND, "command entrypoint")
     | _of(ANY, "blkio_config build develop gpus models post_start pre_start pre_stop provider")
@@ -158,7 +177,7 @@ SERVICE = options(
         "depends_on": mapping(_DEPENDENCY, named),
         "deploy": DEPLOY,
         "devices": DEVICES,
-        "env_file": listed(_ENV_FILE, lambda each: each["path"]),
+        "env_file": listed(Kind(_env_file), lambda each: each["path"]),
         "environment": pairs(None),
         "extends": options({"service": TEXT, "file": PATH}, "service", lambda value, _place: {"service": value}),
         "extra_hosts": EXTRA_HOSTS,
@@ -170,8 +189,10 @@ SERVICE = options(
         "ports": PORTS,
         "secrets": SECRETS,
         "stop_grace_period": DURATION,
+        "tmpfs": TMPFS,
         "ulimits": ULIMITS,
         "volumes": VOLUMES,
+        "volumes_from": TEXTS,
     }
 )
 
@@ -194,8 +215,23 @@ def _volume(value: Any, place: Place) -> Json:
     """The options of a volume. The local driver can mount a folder, whose path can be relative."""
     found: Json = _VOLUME.parse(value, place)
     driver_opts = found.get("driver_opts", {})
-    if "bind" in driver_opts.get("o", "").split(",") and driver_opts.get("device", "").startswith("."):
+    if "bind" in driver_opts.get("o", "").split(",") and driver_opts.get("device", "").startswith((".", "~")):
         driver_opts["device"] = place.absolute(driver_opts["device"])
+    return found
+
+
+def _network_options(value: Any, place: Place) -> dict[str, str]:
+    """The driver options of a network. For `encrypted` and `dsr`, the overlay driver only checks if the option is present."""
+    found: dict[str, str] = PAIRS.parse(value, place)
+    for name, content in found.items():
+        if name in (ENCRYPTED_OPTION, "dsr") and content.lower() in ("false", "no", "off", "0", "n", "f"):
+            place.option(name).warn(f"Docker enables {name} with any value, also with {content}. To disable it, remove the option.")
+        elif name != ENCRYPTED_OPTION and name.lower().rpartition(".")[2].strip() in (ENCRYPTED_OPTION, "encrypt", "encryption", "secure"):
+            place.option(name).warn(f"this option does not encrypt an overlay network. Use the name {ENCRYPTED_OPTION}.")
+        elif name == MTU_OPTION and not re.fullmatch("[0-9]{0,9}", content):
+            raise invalid(place.option(name), "a whole number such as 1450", content)
+        elif name == VNI_OPTION and not re.fullmatch("( ?[0-9]{1,9}(,|$)){0,1000}", content):
+            raise invalid(place.option(name), "whole numbers with commas between them, such as 4097,4098", content)
     return found
 
 
@@ -216,23 +252,27 @@ def _merge_subnets(base: list[Json], value: list[Json]) -> list[Json]:
 
 _SUBNET = options(_of(TEXT, "subnet ip_range gateway") | {"aux_addresses": PAIRS})
 IPAM = options({"driver": TEXT, "options": PAIRS, "config": Kind(listed(_SUBNET, lambda each: each.get("subnet")).parse, _merge_subnets)})
-NETWORK = _object(_of(FLAG, "attachable enable_ipv4 enable_ipv6 internal") | {"driver": TEXT, "driver_opts": PAIRS, "ipam": IPAM})
+NETWORK = _object(
+    _of(FLAG, "attachable enable_ipv4 enable_ipv6 internal")
+    | {"driver": TEXT, "driver_opts": Kind(_network_options, PAIRS.merge), "ipam": IPAM}
+)
 _VOLUME = _object({"driver": TEXT, "driver_opts": PAIRS})
 CONTENT = _object(_of(TEXT, "content driver environment template_driver") | {"driver_opts": PAIRS, "file": PATH})
 """A config or a secret."""
-INCLUDE = options(
+_INCLUDE = options(
     {"path": listed(PATH), "project_directory": PATH, "env_file": listed(PATH)}, "path", lambda value, _place: {"path": value}
 )
+
+
+def _include(value: Any, place: Place) -> Json:
+    found: Json = _INCLUDE.parse(value, place)
+    if not found["path"]:
+        raise place.error("the list of paths is empty. Add a file.")
+    return found
+
+
+OBJECTS = {"services": SERVICE, "networks": NETWORK, "volumes": Kind(_volume, _VOLUME.merge), "configs": CONTENT, "secrets": CONTENT}
 COMPOSE = options(
-    {
-        "version": ANY,
-        "name": TEXT,
-        "include": listed(INCLUDE, lambda each: tuple(each["path"])),
-        "services": mapping(SERVICE, _names),
-        "networks": mapping(NETWORK, _names),
-        "volumes": mapping(Kind(_volume, _VOLUME.merge), _names),
-        "configs": mapping(CONTENT, _names),
-        "secrets": mapping(CONTENT, _names),
-        "models": ANY,
-    }
+    {"version": ANY, "name": TEXT, "include": listed(Kind(_include), lambda each: tuple(each["path"])), "models": ANY}
+    | {section: mapping(kind, _names) for section, kind in OBJECTS.items()}
 )

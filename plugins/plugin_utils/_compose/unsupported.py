@@ -14,9 +14,10 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from ...module_utils._core.plan import Problem
-from ...module_utils._services.model import PREDEFINED
+from ...module_utils._services.model import JOBS, PREDEFINED
 from .convert_service import image_name, security_option
 from .model import Project
+from .names import used_names
 
 _IGNORED = """
 blkio_config build cgroup cgroup_parent container_name cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares
@@ -50,13 +51,13 @@ OF_NETWORKS = ("interface_name", "ipv4_address", "ipv6_address", "link_local_ips
 LOCAL_DRIVERS = ("macvlan", "ipvlan", "host", "none")
 
 
-def find_unsupported(project: Project, ignored: Collection[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+def find_unsupported(project: Project, ignored: Collection[str], jobs: Collection[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """The warning about ignored options, if there are any, and the problems. The options in `ignored` are no problems."""
     where = f"stack {project.name}"
     found: dict[str, list[str]] = {}
     problems = []
     for name, service in project.services.items():
-        for option in _ignored_options(service):
+        for option in _ignored_options(service, name in jobs):
             found.setdefault(option, []).append(name)
         if "security_opt" in ignored and service.get("security_opt"):
             found.setdefault("security_opt", []).append(name)
@@ -65,9 +66,10 @@ def find_unsupported(project: Project, ignored: Collection[str]) -> tuple[tuple[
                 found.setdefault(option, []).append(name)
             else:
                 problems.append(_problem(f"{where}: services.{name}", option, value))
+    used = used_names(project, "networks")
     for name, network in project.networks.items():
         driver = network.get("driver")
-        if driver in LOCAL_DRIVERS and not network.get("external"):
+        if driver in LOCAL_DRIVERS and name in used and not network.get("external"):
             problems.append(_local_network(f"{where}: networks.{name}.driver", driver))
     shown = ", ".join(f"{option} ({', '.join(dict.fromkeys(names))})" for option, names in sorted(found.items()))
     warnings = [f"{where}: Docker Swarm ignores these options: {shown}."] if found else []
@@ -77,8 +79,11 @@ def find_unsupported(project: Project, ignored: Collection[str]) -> tuple[tuple[
     return tuple(warnings), tuple(map(str, problems))
 
 
-def _ignored_options(service: Mapping[str, Any]) -> Iterator[str]:
+def _ignored_options(service: Mapping[str, Any], job: bool) -> Iterator[str]:
     yield from (option for option in service if option in IGNORED)
+    deploy = service.get("deploy") or {}
+    if service.get("restart") == "no" and not (job or deploy.get("mode") in JOBS or deploy.get("restart_policy")):
+        yield "restart: no"
     attachments = [each or {} for each in (service.get("networks") or {}).values()]
     yield from (f"networks.{option}" for option in OF_NETWORKS if any(option in each for each in attachments))
     if any((volume.get("bind") or {}).get("selinux") for volume in service.get("volumes") or ()):

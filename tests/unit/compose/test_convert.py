@@ -104,9 +104,9 @@ def test_a_missing_file_of_a_secret_is_an_error() -> None:
         ({"restart": "always", "deploy": {"restart_policy": {"delay": "1s"}}}, "restart_policy", {"delay": "1s"}),
         ({"mem_limit": "50M", "cpus": 0.5, "deploy": {"resources": {"limits": {"cpus": "1"}}}}, "limits", {"cpus": "1", "memory": "50M"}),
         (
-            {"tmpfs": ["/run:size=1m,uid=5"]},
+            {"tmpfs": ["/run:size=1m,mode=1777,ro,exec"]},
             "mounts",
-            [{"type": "tmpfs", "target": "/run", "tmpfs_options": {"size": "1m", "options": ["uid=5"]}}],
+            [{"type": "tmpfs", "target": "/run", "read_only": True, "tmpfs_options": {"size": "1m", "mode": "1777", "options": ["exec"]}}],
         ),
         ({"scale": 3}, "replicas", 3),
         ({"network_mode": "host"}, "networks", [{"name": "host"}]),
@@ -116,7 +116,7 @@ def test_a_missing_file_of_a_secret_is_an_error() -> None:
         ({"dns_opt": ["ndots:2"], "dns": "10.0.0.2"}, "dns", {"nameservers": ["10.0.0.2"], "options": ["ndots:2"]}),
         ({"dns": "$UNSET", "dns_search": "example.com"}, "dns", {"search": ["example.com"]}),
         ({"healthcheck": {"test": ["NONE"]}}, "healthcheck", {"disable": True}),
-        ({"build": ".", "image": None}, "image", "shop-web"),
+        ({"build": ".", "image": None}, "image", "shop-web:latest"),
     ],
 )
 def test_options_that_docker_stack_deploy_lacks(written: dict[str, Any], option: str, value: Any) -> None:

@@ -61,7 +61,7 @@ MISTAKES = [
         "services.web.env_file: the file /shop/a.env cannot be read: No such file or directory. Check its path.",
     ),
     (
-        "services: {a: {image: a, depends_on: [b]}, b: {image: b, depends_on: [a]}}",
+        "services: {a: {image: a, depends_on: {b: &up {condition: service_healthy}}}, b: {image: b, depends_on: {a: *up}}}",
         "services: these services wait for each other: a > b > a. Remove one of the dependencies.",
     ),
     (
@@ -90,7 +90,7 @@ MISTAKES = [
     ),
     (
         "x-a: &a [*a]",
-        "x-a[0]: the alias refers to the value that contains it. Remove the alias.",
+        "line 1: the alias refers to the value that contains it. Remove the alias.",
     ),
     (
         "services: {web: {image: a, isolation: vm}}",
@@ -103,6 +103,34 @@ MISTAKES = [
     (
         "services: {web: {image: a, profiles: [test, debug]}}",
         "all services have inactive profiles. Set `profiles` to one or more of debug, test.",
+    ),
+    (
+        "services: {web: {image: a, restart: on_failure}}",
+        "services.web.restart: 'on_failure' is not valid. Use one of no, always, on-failure, on-failure:3, unless-stopped.",
+    ),
+    (
+        "services: {web: {image: a, deploy: {resources: {reservations: {generic_resources: [gpu=1]}}}}}",
+        "services.web.deploy.resources.reservations.generic_resources[0]: 'gpu=1' is not valid. Use a mapping of options.",
+    ),
+    (
+        "services: {web: {image: a, cap_add: [net-admin]}}",
+        "services.web.cap_add[0]: 'net-admin' is not valid. Use a capability such as NET_ADMIN.",
+    ),
+    (
+        "services: {web: {image: a, volumes: ['/srv:data']}}",
+        "services.web.volumes[0]: '/srv:data' is not valid. Use an absolute path in the container, such as /path/on/host:/data.",
+    ),
+    (
+        "networks: {back: {driver_opts: {com.docker.network.driver.mtu: jumbo}}}",
+        "networks.back.driver_opts.com.docker.network.driver.mtu: 'jumbo' is not valid. Use a whole number such as 1450.",
+    ),
+    (
+        "services:\n\tweb: {image: a}",
+        "line 2 is indented with a tab. YAML allows only spaces.",
+    ),
+    (
+        "!reset {}",
+        "!reset is not valid for a whole file. Put it before the value of an option.",
     ),
     (
         "{}",
@@ -139,12 +167,6 @@ def test_password_that_looks_like_an_alias_is_not_in_the_message(monkeypatch: py
     with pytest.raises(SwarmError, match="line 1: found undefined alias") as error:
         load_files({"compose.yml": "x-password: *s3cret"})
     assert "s3cret" not in str(error.value)
-
-
-def test_nested_aliases_do_not_fill_the_memory() -> None:
-    levels = "\n".join(f"x-{level}: &l{level} [{', '.join([f'*l{level - 1}'] * 9)}]" for level in range(1, 12))
-    with pytest.raises(SwarmError, match="more than 200000 values"):
-        load_files({"compose.yml": f"x-0: &l0 [a]\n{levels}"})
 
 
 def test_unset_variable_is_a_warning() -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.env_file import parse_env_file, parse_raw_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.interpolate import substitute
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.model import InvalidFile, Place
 
 VARIABLES = {"TAG": "1.4", "EMPTY": "", "_x1": "x"}
 TEXTS = {
@@ -73,8 +74,14 @@ DEFAULT=${UNKNOWN:-$VAR}
 """
 
 
+def parsed(text: str, place: Place | None = None) -> dict[str, str]:
+    found: dict[str, str] = {}
+    parse_env_file(text, {"PASSED": "yes"}, found, place or Place(".env", "/", "/"))
+    return found
+
+
 def test_parse_env_file() -> None:
-    assert parse_env_file("\ufeff" + ENV_FILE, {"PASSED": "yes"}, unexpected) == {
+    assert parsed("\ufeff" + ENV_FILE) == {
         "VAR": "VAL",
         "HASH": "VAL# no comment",
         "SPACED": "two words",
@@ -88,12 +95,43 @@ def test_parse_env_file() -> None:
     }
 
 
+@pytest.mark.parametrize(
+    ("text", "expected", "warning"),
+    [
+        ("P=#abc", {"P": "#abc"}, ""),
+        ("P=a#b\tc\t#d #e", {"P": "a#b\tc\t#d"}, ""),
+        ("P='' # comment", {"P": ""}, ""),
+        ("P= # comment", {"P": "# comment"}, "line 1: Docker reads the comment as the value"),
+        ('P="a"#comment', {"P": "a"}, ""),
+        ('P="a" Q=b', {"P": "a", "Q": "b"}, "line 1: the text after the closing quote is not a part of the value"),
+        ("\nP='it's\n", {"P": "it"}, "line 2: the text after the closing quote"),
+        ("=====\nP=a", {"P": "a"}, "line 1 has no name"),
+        (r'P="\0123 \012 \c \\n"', {"P": r"S \12 \c \n"}, ""),
+        ("export\tP\xa0=\xa0a\nexport=b\nexported=c", {"P": "a", "export": "b", "exported": "c"}, ""),
+        ("P=1\nP=${P}2\nPASSED=no\nQ=$PASSED", {"P": "12", "PASSED": "no", "Q": "yes"}, ""),
+        ("# caf\udce9\nP=a # caf\udce9", {"P": "a"}, ""),
+    ],
+)
+def test_lines_have_the_values_of_docker_compose(text: str, expected: dict[str, str], warning: str) -> None:
+    place = Place(".env", "/", "/")
+    assert parsed(text, place) == expected
+    assert [warning in each for each in place.warnings] == ([True] if warning else [])
+
+
 def test_raw_format_keeps_quotes_and_dollar_signs() -> None:
-    assert parse_raw_file("# no\nA='$B' # c\n\nPASSED\nUNKNOWN", {"PASSED": "yes"}) == {"A": "'$B' # c", "PASSED": "yes"}
+    found = parse_raw_file("# no\n  A='$B' # c \n\nPASSED\nUNKNOWN\nP=#a", {"PASSED": "yes"}, Place("a.env", "/", "/"))
+    assert found == {"A": "'$B' # c ", "PASSED": "yes", "P": "#a"}
 
 
-@pytest.mark.parametrize("line", ["PASSWORD='s3cret", 'PASSWORD="s3cret" more', "s3cret word", "PASSWORD=${s3cret", "PASSWORD=${s3cret/}"])
+@pytest.mark.parametrize("line", ["export A=s3cret", "A =s3cret", "=s3cret", "s3cret word", "A=s3cret\0"])
+def test_raw_format_refuses_what_docker_refuses(line: str) -> None:
+    with pytest.raises(InvalidFile, match=r"^a\.env: line 2 ") as error:
+        parse_raw_file(f"B=1\n{line}\n", {}, Place("a.env", "/", "/"))
+    assert "s3cret" not in str(error.value)
+
+
+@pytest.mark.parametrize("line", ["P='s3cret", 'P="s3cret" two words', "s3cret word", "P=${s3cret", "P=${s3cret/}", "P=s3cret\udce9"])
 def test_errors_of_env_files_have_the_line_and_no_content(line: str) -> None:
-    with pytest.raises(ValueError, match="line 3") as error:
-        parse_env_file(f"A=1\n\n{line}\nB=2\n", {}, unexpected)
+    with pytest.raises(InvalidFile, match=r"^\.env: line 3") as error:
+        parsed(f"A=1\n\n{line}\nB=2\n")
     assert "s3cret" not in str(error.value)

@@ -143,5 +143,16 @@ def flattened(options: dict[str, Any], inner: str) -> dict[str, Any]:
 
 def test_the_documentation_matches_the_options() -> None:
     documented = yaml.safe_load(stacks.DOCUMENTATION)["options"]
-    own = {name: option for name, option in options().items() if name not in ("docker_host", "timeout")}
+    own = {name: option for name, option in options().items() if name not in ("docker_host", "timeout", "registries")}
     assert flattened(documented, "suboptions") == flattened(own, "options")
+
+
+def test_stacks_of_a_variable_are_loaded_without_a_deprecation_warning(ansible: Ansible, tmp_path: Path) -> None:
+    (tmp_path / "compose.yml").write_text("services: {web: {image: web}}")
+    task = {"ansible.builtin.debug": {"msg": "{{ requested | meshwork.swarm.stack_networks }}"}}
+    requested = [{"name": "shop", "files": ["compose.yml"], "env": {"TAG": "1"}}]
+    play = {"hosts": "localhost", "gather_facts": False, "vars": {"requested": requested}, "tasks": [task]}
+    (tmp_path / "play.yml").write_text(json.dumps([play]))
+    done = ansible.play([str(tmp_path / "play.yml")], tmp_path, {"ANSIBLE_COLLECTIONS_PATH": str(COLLECTIONS)})
+    assert "shop_default" in done.output
+    assert "DEPRECATION" not in done.output

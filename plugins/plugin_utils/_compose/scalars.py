@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Scalars without quotes, as Docker's YAML library reads them (github.com/yaml/go-yaml, resolve.go). `22:22` and `yes` are strings."""
+
+from __future__ import annotations
+
+import math
+import re
+from contextlib import suppress
+from datetime import datetime
+from decimal import Decimal
+
+NULLS = ("", "~", "null", "Null", "NULL")
+_BOOLEANS = {form: word for word in ("true", "false") for form in (word, word.upper(), word.capitalize())}
+_INTEGER = re.compile(r"([-+]?)(?:(0|[1-9][0-9]{0,19})|0o?([0-7]+)|0x([0-9a-f]+)|0b([01]+))", re.IGNORECASE)
+_FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
+_TIME = r"([0-9]{1,2}):([0-9]{1,2}):([0-9]{1,2})(?:[.,]([0-9]+))?"
+_TIMESTAMP = re.compile(rf"([0-9]{{4}})-([0-9]{{1,2}})-([0-9]{{1,2}})(?:([Tt]| +){_TIME}(Z|[-+][0-9]{{2}}:[0-9]{{2}})?)?")
+
+
+class Plain(str):
+    """The text of a scalar without quotes. The type of its option decides whether it is a number."""
+
+    __slots__ = ()
+
+
+def number_of(text: str) -> int | float | None:
+    """The number that Docker reads. None if the text is no number, or too large for Go."""
+    if text.startswith(("_", "._")):
+        return None
+    digits = text.replace("_", "")
+    if digits != "-0" and (found := _INTEGER.fullmatch(digits)):
+        sign, *forms = found.groups()
+        value = next(int(sign + each, base) for each, base in zip(forms, (10, 8, 16, 2)) if each)
+        if -(2**63) <= value < 2 ** (63 if sign else 64):
+            return value
+    return float(digits) if _FLOAT.fullmatch(digits) and math.isfinite(float(digits)) else None
+
+
+def docker_text(text: str) -> str:
+    """The text that Docker makes of a scalar where a number, a date or a boolean is allowed, as in `environment` (`%v` of Go)."""
+    number = number_of(text)
+    if not isinstance(number, float):
+        return _BOOLEANS.get(text) or _timestamp(text) or (text if number is None else str(number))
+    shortest = Decimal(repr(number)).normalize()
+    exponent = shortest.adjusted()
+    return f"{shortest:f}" if -4 <= exponent < 6 else f"{shortest.scaleb(-exponent):f}e{exponent:+03d}"
+
+
+def _timestamp(text: str) -> str:
+    found = _TIMESTAMP.fullmatch(text)
+    if found is None:
+        return ""
+    year, month, day, separator, hour, minute, second, fraction, zone = found.groups("")
+    offset = "+0000 UTC" if zone in ("", "Z", "+00:00", "-00:00") else f"{zone} {zone}".replace(":", "")
+    # a time has either a T and a zone, or a space and no zone
+    if bool(separator.strip()) == bool(zone):
+        with suppress(ValueError):
+            moment = datetime(int(year), int(month), int(day), int(hour or 0), int(minute or 0), int(second or 0))
+            return f"{moment}{f'.{fraction[:9]}'.rstrip('0').rstrip('.')} {offset}"
+    return ""
