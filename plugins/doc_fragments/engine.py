@@ -148,8 +148,8 @@ options:
         required: true
   underlay:
     description:
-      - The interfaces for the traffic of containers between the hosts. The module refuses new overlay networks if their MTU is too
-        large for these interfaces, and warns if no MTU is set.
+      - The interfaces for the traffic of containers between the hosts. A new overlay network without an MTU gets one that fits these
+        interfaces. The module refuses an MTU that is too large.
       - The filter P(meshwork.swarm.host_addresses#filter) returns this list.
     type: list
     elements: dict
@@ -164,7 +164,12 @@ options:
         type: str
         required: true
       mtu:
-        description: The MTU of the interface. If the hosts use IPv6 between each other, 20 bytes less.
+        description: The MTU of the interface.
         type: int
         required: true
+      ipv6:
+        description: Whether the data-path address is an IPv6 address. Packets between the hosts are 20 bytes larger then.
+        type: bool
+        default: false
+        version_added: 1.1.0
 """

@@ -189,6 +189,7 @@ def host_address_options() -> dict[str, Any]:
     """The options for the addresses of all hosts (documented in the fragment `engine.host_addresses`)."""
     text = {"type": "str", "required": True}
     underlay = {"host": dict(text), "interface": dict(text), "mtu": {"type": "int", "required": True}}
+    underlay["ipv6"] = {"type": "bool", "default": False}
     return {
         "used_subnets": {"type": "list", "elements": "dict", "default": [], "options": {"subnet": dict(text), "used_by": dict(text)}},
         "underlay": {"type": "list", "elements": "dict", "default": [], "options": underlay},

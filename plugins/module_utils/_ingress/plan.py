@@ -20,7 +20,7 @@ from .._core.plan import Call, Plan, Problem, Step, Wait
 from .._core.table import Json, differences
 from .._membership.addresses import overlap
 from .._membership.model import instant
-from .._networks.address_plan import HostAddresses, check_host_addresses, overlap_problem
+from .._networks.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
 from .._networks.model import NETWORK, Networks, is_allocated, subnets_of
 from .._networks.problems import name_problems
 from .._networks.steps import create_step, network_body, predicted_network, remove_step
@@ -141,6 +141,7 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
         warnings = _check_addresses(requested.network, None, current, hosts)[1]
         return Plan(current, after if steps else current, tuple(steps), (), (*_old_network_warnings(current), *warnings))
 
+    requested = replace(requested, network=with_chosen_mtu(requested.network, hosts))
     after = replace(after, network=predicted_network(requested.network))
     problems = _creation_problems(requested.network, current)
     warnings = []

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import copy
+import json
 from typing import Any
 
 import pytest
@@ -339,3 +340,23 @@ def test_the_network_counts_as_used_while_the_engine_cannot_list_its_endpoints(m
 
     monkeypatch.setattr(engine, "get", panic)
     assert read_ingress_users(engine, read_ingress(engine)).users
+
+
+def test_a_replacement_of_the_first_release_is_completed(run_module: Runner) -> None:
+    """It kept the ports in the label `parked`, without a format version."""
+    engine = published()
+    before = specs(engine)
+    (web,) = (each for each in engine.get("/services") if each["Spec"]["Name"] == "web")
+    labels = {**web["Spec"]["Labels"], "io.meshwork.swarm.parked": json.dumps(web["Spec"]["EndpointSpec"])}
+    spec = {**web["Spec"], "Labels": labels, "EndpointSpec": {"Mode": "vip", "Ports": [HOST]}}
+    engine.do(Call("POST", f"/services/{web['ID']}/update", {"version": web["Version"]["Index"]}, spec))
+    result = run_module("ingress_network", engine, {"only_finish": True})
+    assert [step["description"] for step in result["steps"]] == ["update service web: publish 8080->80/tcp again"], result
+    assert specs(engine) == before
+
+
+def test_a_new_ingress_network_gets_an_mtu_that_fits(run_module: Runner) -> None:
+    underlay = [{"host": "node1", "interface": "eth0", "mtu": 1400}]
+    options = {"subnets": REQUESTED["subnets"], "replace": "in_use", "underlay": underlay}
+    result = run_module("ingress_network", published(), options, check=True)
+    assert any("10.44.0.0/24, MTU 1350" in step["description"] for step in result["steps"]), result
