@@ -179,11 +179,16 @@ def _new_network_body(replacement: Replacement) -> Json:
         if existing.values["ipam_driver"] != "default" or existing.values["ipam_opts"]:
             base["IPAM"].update(Driver=existing.values["ipam_driver"], Options=dict(existing.values["ipam_opts"]))
     elif parallel:
-        base = read_json("successor", parallel.document["Labels"][SUCCESSOR_LABEL], f"network {parallel.name}, label {SUCCESSOR_LABEL}")
+        base = saved_successor(parallel)
     values = dict(replacement.requested.values)
     if "subnets" in values:
         values["subnets"] = complete_pools(values["subnets"], read(NETWORK, base)["subnets"])
     return write(NETWORK, values, base)
+
+
+def saved_successor(parallel: Item) -> Json:
+    """The body of the new network, from the label of the parallel one. Raises SwarmError for a newer format."""
+    return read_json("successor", parallel.document["Labels"][SUCCESSOR_LABEL], f"network {parallel.name}, label {SUCCESSOR_LABEL}")
 
 
 def _old_network_body(replacement: Replacement) -> Json:

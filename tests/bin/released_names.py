@@ -1,0 +1,108 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Adds the public names of the checkout to tests/unit/released/names.txt. A name in that list must work in every later release.
+
+Usage: python tests/bin/released_names.py
+"""
+
+from __future__ import annotations
+
+import ast
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+LIST = CHECKOUT / "tests" / "unit" / "released" / "names.txt"
+COLLECTION = "meshwork.swarm."
+PLAYBOOK_VARIABLES = re.compile(r"\b(?:rotate_secrets|scale_services|site_plan_path)\b")
+"""Variables that no role and no schema describes. They count while a playbook or an action plugin names them."""
+
+
+def load(text: str) -> Any:
+    """YAML in which every scalar is text, whatever its tag."""
+    return yaml.load(text, Loader=yaml.CBaseLoader) or {}  # noqa: S506 - this loader creates no objects
+
+
+def blocks(path: Path) -> dict[str, Any]:
+    """The constants of a plugin, such as DOCUMENTATION, by their names."""
+    assigned = [node for node in ast.walk(ast.parse(path.read_text())) if isinstance(node, ast.Assign)]
+    return {ast.unparse(node.targets[0]): node.value.value for node in assigned if isinstance(node.value, ast.Constant)}
+
+
+def nested(place: str, entries: Any, key: str) -> Iterator[str]:
+    """The names of options or return values at all levels, with their aliases and choices."""
+    for name, entry in (entries or {}).items():
+        for each in (name, *entry.get("aliases", ())):
+            if not each.startswith("_"):
+                yield f"{place}{each}"
+                yield from (f"{place}{each}={choice}" for choice in entry.get("choices", ()))
+                yield from nested(f"{place}{each}.", entry.get(key), key)
+
+
+def public(root: Path, pattern: str) -> list[Path]:
+    return [path for path in sorted(root.glob(pattern)) if not path.name.startswith("_")]
+
+
+def plugins(root: Path, kind: str, folder: str) -> Iterator[str]:
+    """Modules or filters, with their documented options and return values."""
+    for path in public(root, f"plugins/{folder}/*.py"):
+        found = blocks(path)
+        parts = [load(found["DOCUMENTATION"])]
+        for fragment in parts[0].get("extends_documentation_fragment", ()):
+            if fragment.startswith(COLLECTION):
+                file, _dot, part = fragment.removeprefix(COLLECTION).partition(".")
+                parts.append(load(blocks(root / f"plugins/doc_fragments/{file}.py")[part.upper() or "DOCUMENTATION"]))
+        yield f"{kind} {path.stem}"
+        for each in parts:
+            yield from nested(f"option {path.stem}.", each.get("options"), "suboptions")
+        yield from nested(f"return {path.stem}.", load(found.get("RETURN", "")), "contains")
+
+
+def roles(root: Path) -> Iterator[str]:
+    """Roles with their entry points and variables."""
+    for role in public(root, "roles/*"):
+        for entry, spec in load((role / "meta" / "argument_specs.yml").read_text())["argument_specs"].items():
+            if not entry.startswith("_") and (role / "tasks" / f"{entry}.yml").exists():
+                yield f"role {role.name}.{entry}"
+                yield from nested("variable ", spec.get("options"), "options")
+
+
+def tags(value: Any) -> Iterator[str]:
+    """The tags at all levels of a playbook."""
+    if isinstance(value, dict):
+        found = value.get("tags", ())
+        yield from [found] if isinstance(found, str) else found
+        value = list(value.values())
+    if isinstance(value, list):
+        for each in value:
+            yield from tags(each)
+
+
+def names(root: Path = CHECKOUT) -> set[str]:
+    """The public names of a checkout, each after its kind: "option firewall.peers"."""
+    found = {*plugins(root, "module", "modules"), *plugins(root, "filter", "filter"), *roles(root)}
+    for path in root.glob("docs/inventory.schema.json"):
+        found.update(f"variable {name}" for name in json.loads(path.read_text())["properties"])
+    for path in (*root.glob("playbooks/*.yml"), *root.glob("plugins/action/*.py")):
+        found.update(f"variable {name}" for name in PLAYBOOK_VARIABLES.findall(path.read_text()))
+    for path in public(root, "playbooks/*.yml"):
+        found.add(f"playbook {path.stem}")
+        found.update(f"tag {path.stem}.{tag}" for tag in tags(load(path.read_text())) if tag != "always")
+    return found
+
+
+def released() -> set[str]:
+    return set(LIST.read_text().splitlines())
+
+
+if __name__ == "__main__":
+    new = names() - released()
+    LIST.write_text("".join(f"{name}\n" for name in sorted(released() | new)))
+    print("\n".join(sorted(new)) or "no new names")
