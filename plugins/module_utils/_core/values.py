@@ -14,13 +14,37 @@ from typing import Any
 
 from .table import Kind, Unfit
 
-NANOSECONDS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9, "d": 86400 * 10**9}
-BYTES = {"": 1, "b": 1, "k": 2**10, "m": 2**20, "g": 2**30, "t": 2**40}
-_DURATION_PART = re.compile(r"(\d+(?:\.\d+)?)(ns|us|ms|s|m|h|d)")
-_CPUS = re.compile(r"(\d+(?:\.\d+)?|\.\d+)(m?)")
-_SIZE = re.compile(r"(\d+(?:\.\d+)?)\s*([kmgt]?)(?:i?b)?", re.IGNORECASE)
+NANOSECONDS = {
+    "ns": 1,
+    "us": 10**3,
+    "\u00b5s": 10**3,
+    "\u03bcs": 10**3,
+    "ms": 10**6,
+    "s": 10**9,
+    "m": 60 * 10**9,
+    "h": 3600 * 10**9,
+    "d": 86400 * 10**9,
+}
+BYTES = {"": 1, "b": 1, "k": 2**10, "m": 2**20, "g": 2**30, "t": 2**40, "p": 2**50}
+_NUMBER = r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)"
+_DURATION_PART = re.compile(rf"{_NUMBER}({'|'.join(NANOSECONDS)})")
+_CPUS = re.compile(rf"{_NUMBER}(m?)")
+_SIZE = re.compile(rf"{_NUMBER}\s*([kmgtp]?)(?:i?b)?", re.IGNORECASE | re.ASCII)
 HOST_GATEWAY = "host-gateway"
 """In an entry for /etc/hosts, each node replaces it by its own address."""
+
+
+def _short(value: Any) -> str:
+    """The text of an amount. Empty if it is too long for one, since the time to read it grows faster than its length."""
+    written = str(value).strip()
+    return written if len(written) <= 64 else ""
+
+
+def _int64(number: Decimal, expected: str) -> int:
+    """The Engine keeps amounts in 64 bits."""
+    if number >= 2**63:
+        raise ValueError(expected)
+    return int(number)
 
 
 def text(value: Any) -> str:
@@ -56,7 +80,7 @@ def ratio(value: Any) -> float:
     """A number from 0 to 1."""
     try:
         number = float(value)
-    except (TypeError, ValueError):
+    except (TypeError, ValueError, OverflowError):
         raise ValueError("a number from 0 to 1") from None
     if not 0 <= number <= 1:
         raise ValueError("a number from 0 to 1")
@@ -70,10 +94,10 @@ def cpus(value: Any) -> int:
     """
     if isinstance(value, int) and not isinstance(value, bool):
         return value
-    match = _CPUS.fullmatch(str(value).strip())
+    match = _CPUS.fullmatch(_short(value))
     if match is None:
         raise ValueError("a number of processors such as 0.5 or 500m")
-    nano = int(Decimal(match.group(1)) * (10**6 if match.group(2) else 10**9))
+    nano = _int64(Decimal(match.group(1)) * (10**6 if match.group(2) else 10**9), "a smaller number of processors")
     if 0 < nano < 10**6:
         raise ValueError("a number of processors of at least 0.001, or 0 for no limit")
     return nano
@@ -96,7 +120,7 @@ def score(value: Any) -> int:
     """An adjustment of the kernel's badness score, from -1000 to 1000."""
     try:
         number = int(value)
-    except (TypeError, ValueError):
+    except (TypeError, ValueError, OverflowError):
         raise ValueError("a whole number from -1000 to 1000") from None
     if isinstance(value, (bool, float)) or not -1000 <= number <= 1000:
         raise ValueError("a whole number from -1000 to 1000")
@@ -176,13 +200,13 @@ def duration(value: Any) -> int:
     """Nanoseconds from "1h30m", "500ms", or "0". An integer is a number of nanoseconds."""
     if isinstance(value, int) and not isinstance(value, bool):
         return value
-    written = str(value).strip().lower()
+    written = _short(value).lower().removeprefix("+")
     if written == "0":
         return 0
     parts = _DURATION_PART.findall(written)
     if not parts or "".join(number + unit for number, unit in parts) != written:
         raise ValueError("a duration with its unit, such as 10s, 1m30s or 500ms")
-    return int(sum(Decimal(number) * NANOSECONDS[unit] for number, unit in parts))
+    return _int64(sum((Decimal(number) * NANOSECONDS[unit] for number, unit in parts), Decimal()), "a duration of less than 292 years")
 
 
 def show_duration(nanoseconds: int) -> str:
@@ -201,10 +225,10 @@ def size(value: Any) -> int:
     """Bytes from "512M" or "1.5g" (powers of 1024, as in the docker CLI) or a number of bytes."""
     if isinstance(value, int) and not isinstance(value, bool):
         return value
-    match = _SIZE.fullmatch(str(value).strip())
+    match = _SIZE.fullmatch(_short(value))
     if match is None:
         raise ValueError("a size such as 512M or 2G")
-    return int(Decimal(match.group(1)) * BYTES[match.group(2).lower()])
+    return _int64(Decimal(match.group(1)) * BYTES[match.group(2).lower()], "a size of less than 8192P")
 
 
 def show_size(number: int) -> str:

@@ -132,3 +132,21 @@ def test_the_mtu_of_containers_depends_on_the_underlay(underlay: int, plain: int
     assert (container_mtu(underlay, False), container_mtu(underlay, True)) == (plain, encrypted)
     assert container_mtu(underlay_mtu(plain, False), False) == plain
     assert container_mtu(underlay_mtu(encrypted, True), True) == encrypted
+
+
+@pytest.mark.parametrize(
+    ("written", "nanoseconds"), [(".5s", 5 * 10**8), ("1.s", 10**9), ("+1s", 10**9), ("1\u00b5s", 1000), ("1\u03bcs", 1000)]
+)
+def test_durations_that_go_accepts(written: str, nanoseconds: int) -> None:
+    assert values.duration(written) == nanoseconds
+
+
+def test_sizes_that_the_docker_cli_accepts() -> None:
+    assert (values.size(".5g"), values.size("1p")) == (2**29, 2**50)
+
+
+@pytest.mark.parametrize("digits", [30, 1_000_000])
+def test_amounts_that_the_engine_cannot_keep_are_refused(digits: int) -> None:
+    for parse, unit in ((values.duration, "s"), (values.duration, ""), (values.size, "k"), (values.cpus, "")):
+        with pytest.raises(ValueError, match=r"^a "):
+            parse("9" * digits + unit)
