@@ -18,10 +18,13 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.private import hide
+from ...module_utils._secrets.model import Family, check_size
+from ...module_utils._services.file_mode import FILE_MODE
+from ..ansible_internals import origin
 from . import short_forms
 from .names import meant_option
-from .source import Sources, located, where
-from .templates import Templates, explain
+from .source import WORDS, Sources, located, where
+from .templates import Templates, explain, is_template
 
 Spec = Mapping[str, Any]
 """One option, as in the argument spec of a module."""
@@ -36,6 +39,7 @@ INVALID: Any = object()
 ANY: Spec = {"type": "raw"}
 TEXT: Spec = {"type": "str"}
 LISTS = (list, tuple, set)
+NESTED = (*LISTS, dict)
 NUMBERS = (int, float, datetime.date)
 _NAME = re.compile(r"[\w./-]{1,200}")
 _PAIRS = re.compile(r"\{|\w+=")
@@ -57,7 +61,7 @@ class At(NamedTuple):
     def __str__(self) -> str:
         if self.outer is None:
             return str(self.key)
-        if not isinstance(self.outer.value, Mapping):
+        if not isinstance(self.outer.value, dict):
             return f"{self.outer}[{self.key}]" if isinstance(self.outer.value, LISTS) else str(self.outer)
         # a comma or a missing space makes a key of a password's text
         hidden = not _NAME.fullmatch(str(self.key)) or (self.value is None and {"content", "password"} & self.outer.value.keys())
@@ -69,13 +73,14 @@ class At(NamedTuple):
 
 
 class Reader:
-    """Each method returns plain data, or INVALID after it has added a problem."""
+    """Each method returns plain data, or INVALID after it has added a problem. `family` is for a list of secrets or configs."""
 
-    def __init__(self, template: Callable[[Any], Any]) -> None:
+    def __init__(self, template: Callable[[Any], Any], family: Family | None) -> None:
         self.problems: list[str] = []
         self.warnings: list[str] = []
         self._sources = Sources()
         self._templates = Templates(template, self._sources)
+        self._family = family
         self._count = 0
 
     def variable(self, name: str, raw: Any, spec: Spec) -> Any:
@@ -88,7 +93,7 @@ class Reader:
                     self._problem(at, f"this variable is empty. Remove it, or set it to {'[]' if spec['type'] == 'list' else '{}'}.")
         except TooLarge as error:
             self.problems = [located(where(raw), f"{name}: {error}")]
-        return None if found is INVALID else found
+        return None if found is INVALID or (self.problems and not found) else found
 
     def _problem(self, at: At, text: str, place: str = "") -> Any:
         _add(self.problems, at, text, place)
@@ -101,51 +106,54 @@ class Reader:
             raise TooLarge(f"this variable has more than {MAX_VALUES} values, with aliases expanded. Remove nested aliases.")
         if at.depth > MAX_DEPTH:
             raise TooLarge(f"this variable is nested more than {MAX_DEPTH} levels deep. Check its indentation and its aliases.")
+        if at.final:
+            return [at._replace(value=self._restored(at, at.value, "")) if isinstance(at.value, str) and origin(at.value) else at]
+        if not is_template(at.value):
+            return [at]
         try:
-            found = (
-                [at]
-                if at.final
-                else [at if each is at.value else at._replace(value=each, final=True) for each in self._templates.evaluate(at.value)]
-            )
+            found = self._templates.evaluate(at.value)
         except AnsibleError as error:
             return [at._replace(value=self._problem(at, explain(error), where(error.obj)))]
-        for each in found:
-            if isinstance(each.value, str) and each.final:
-                text, unsure = self._templates.restored(each.value, at.value)
-                if unsure:
-                    _add(
-                        self.warnings, at, f"YAML has read the variable {unsure} as a number, which can change its text. Put it in quotes."
-                    )
-                return [each._replace(value=text)]
-        return found
+        return [at._replace(value=self._restored(at, each, at.value) if isinstance(each, str) else each, final=True) for each in found]
+
+    def _restored(self, at: At, text: str, raw: Any) -> str:
+        text, unsure = self._templates.restored(text, raw)
+        if unsure:
+            _add(self.warnings, at, f"YAML has not read the variable {unsure} as text, so its value can differ. Put it in quotes.")
+        return text
 
     def _inner(self, at: At) -> Iterator[At]:
         """The entries of a list or a mapping."""
-        for key, value in at.value.items() if isinstance(at.value, Mapping) else enumerate(at.value):
+        for key, value in at.value.items() if isinstance(at.value, dict) else enumerate(at.value):
             yield from self._evaluated(At(value, key, at, at.final, at.depth + 1))
 
     def _read(self, at: At, spec: Spec, option: str) -> Any:
         kind, value = spec.get("type", "str"), at.value
         if value is None or value is INVALID:
             return value
+        try:
+            if self._family:
+                check_size(self._family, "", {option: value})
+        except SwarmError as error:
+            return self._problem(at, str(error).partition(": ")[2])
         if (isinstance(value, (str, bytes)) and len(value) > MAX_TEXT) or (isinstance(value, int) and value.bit_length() > 4096):
             return self._problem(at, f"the value is too large. The limit is {MAX_TEXT >> 20} MiB for a text, and 1000 digits for a number.")
         if kind == "list":
             return self._list(at, spec, option)
         if kind == "dict":
             return self._dict(at, spec, option)
-        if kind in ("raw", "json") and option != "mode":
+        if (kind == "raw" and option != "mode") or (kind == "json" and isinstance(value, NESTED)):
             return self._data(at)
-        if isinstance(value, (*LISTS, Mapping)):
+        if isinstance(value, NESTED):
             return self._problem(at, f"must be a single value, not {_kind(value)}.")
         return self._mode(at) if kind == "raw" else self._single(at, spec, option)
 
     def _data(self, at: At) -> Any:
         """A value without a spec, such as the settings of the daemon."""
-        if not isinstance(at.value, (*LISTS, Mapping)):
+        if not isinstance(at.value, NESTED):
             return _plain(at.value)
         found = {_plain(each.key): value for each in self._inner(at) if (value := self._read(each, ANY, "")) is not INVALID}
-        return found if isinstance(at.value, Mapping) else list(found.values())
+        return found if isinstance(at.value, dict) else list(found.values())
 
     def _single(self, at: At, spec: Spec, option: str) -> Any:
         kind, value = spec.get("type", "str"), at.value
@@ -178,7 +186,8 @@ class Reader:
         value = at.value
         if isinstance(value, bool):
             typed = self._sources.boolean(value, at.outer.value, at.key) if at.outer else None
-            return value if typed is None or typed.lower() in ("true", "false") else typed
+            self._restored(at, str(value), typed)
+            return typed if str(typed).lower() in WORDS else value
         if not isinstance(value, NUMBERS):
             return _plain(value)
         typed = self._sources.number(value)
@@ -193,15 +202,17 @@ class Reader:
             return _plain(at.value)
         if (self._sources.number(at.value) or "").startswith("0"):
             return f"{at.value:04o}"
-        if not is_meant_as_octal(at.value):
-            return int(at.value)
+        with suppress(ValueError):
+            return int(FILE_MODE.parse(at.value))
+        if not re.fullmatch("[0-7]{3,4}", str(at.value)):
+            return self._problem(at, f"{_shown(at.value)} is not valid. Use a file mode in quotes, such as '0440'.")
         _add(self.warnings, at, f"{at.value} is a decimal number, and the mode {at.value:04d} is used for it. Write '{at.value:04d}'.")
         return f"{at.value:04d}"
 
     def _list(self, at: At, spec: Spec, option: str) -> Any:
         element = {"type": spec.get("elements", "raw"), "options": spec.get("options"), "choices": spec.get("choices")}
         expand = short_forms.ENTRIES.get(option) if spec.get("options") else None
-        if isinstance(at.value, Mapping) or (not isinstance(at.value, LISTS) and element["type"] == "dict" and not expand):
+        if isinstance(at.value, dict) or (not isinstance(at.value, LISTS) and element["type"] == "dict" and not expand):
             return self._problem(at, f"must be a list, not {_kind(at.value)}.")
         entries = self._inner(at) if isinstance(at.value, LISTS) else [at] if expand else self._words(at, option)
         found = []
@@ -236,7 +247,7 @@ class Reader:
                 at = at._replace(value=check_type_dict(at.value), final=True)
         if short_forms.is_pairs(option) and not spec.get("options"):
             return self._pairs(at, option)
-        if not isinstance(at.value, Mapping):
+        if not isinstance(at.value, dict):
             names = list(spec.get("options") or ())
             example = next((name for name in names if spec["options"][name].get("required")), names[0] if names else "NAME")
             return self._problem(at, f"must be a mapping of options, not {_kind(at.value)}. Write {{{example}: ...}}.")
@@ -244,17 +255,17 @@ class Reader:
 
     def _pairs(self, at: At, option: str) -> Any:
         """Names with texts."""
-        if not isinstance(at.value, (*LISTS, Mapping)):
+        if not isinstance(at.value, NESTED):
             return self._problem(at, "must be a mapping, or a list of NAME=value.")
         found = {}
         for each in self._inner(at):
-            if self._read(each, ANY, "") is INVALID:
-                continue
-            if isinstance(each.value, (*LISTS, Mapping)):
-                fix = "Put it in quotes." if isinstance(at.value, Mapping) else "Write NAME=value, in quotes."
+            if isinstance(each.value, NESTED):
+                fix = "Put it in quotes." if isinstance(at.value, dict) else "Write NAME=value, in quotes."
                 self._problem(each, f"must be a single value, not {_kind(each.value)}. {fix}")
-            elif isinstance(at.value, Mapping):
-                found[self._key(each.key, at)] = _plain(each.value) if option in AMOUNTS else self._text(each)
+            elif self._read(each, ANY, "") is INVALID:
+                continue
+            elif isinstance(at.value, dict):
+                found[self._key(each.key, at)] = _plain(each.value) if _is_parsed(option, each) else self._text(each)
             else:
                 text = "" if each.value is None else str(self._text(each))
                 found.update(self._short(each, lambda text: [short_forms.pair(option, text)], text))
@@ -285,31 +296,13 @@ class Reader:
         for name in missing:
             if found.get(name) is None and name not in reported:
                 self._problem(at, f"the option {name} is missing.")
-        return INVALID if missing else {name: value for name, value in found.items() if value is not INVALID}
+        return INVALID if missing else {name: value for name, value in found.items() if value not in (None, INVALID)}
 
 
-def is_meant_as_octal(number: int) -> bool:
-    return str(number) in [
-        "400",
-        "440",
-        "444",
-        "500",
-        "550",
-        "555",
-        "600",
-        "640",
-        "644",
-        "660",
-        "664",
-        "666",
-        "700",
-        "750",
-        "755",
-        "770",
-        "775",
-        "777",
-        "1777",
-    ]
+def _is_parsed(option: str, at: At) -> bool:
+    """Whether Docker reads an entry as a number or a boolean. Its own drivers take "false", and refuse "no"."""
+    of_driver = option.endswith(("_opts", "options")) and str(at.key).startswith(("com.docker.", "compress"))
+    return option in AMOUNTS or (of_driver and isinstance(at.value, bool))
 
 
 def _add(messages: list[str], at: At, text: str, place: str = "") -> None:
@@ -334,4 +327,4 @@ def _shown(value: Any) -> str:
 
 def _kind(value: Any) -> str:
     """What a value is. The value itself can be a secret."""
-    return "a list" if isinstance(value, LISTS) else "a mapping" if isinstance(value, Mapping) else "a single value"
+    return "a list" if isinstance(value, LISTS) else "a mapping" if isinstance(value, dict) else "a single value"

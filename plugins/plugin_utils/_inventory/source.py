@@ -27,6 +27,8 @@ from ansible.errors import AnsibleError
 from ..ansible_internals import decrypted, origin
 
 BOOLEANS = yaml.SafeLoader.bool_values
+WORDS = ("yes", "no", "on", "off")
+"""Booleans of YAML 1.1 that can be meant as text."""
 _NUMBER = re.compile(r"(?<![\w.])[-+]?\.?\d(?:[\w.]|(?<=[eE])[-+])*")
 _END = frozenset(("", " ", "\t", ",", "]", "}"))
 _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
@@ -45,7 +47,7 @@ def where(raw: Any, *path: str | int) -> str:
         found, raw = (isinstance(inner, (str, int, float)) and origin(inner)) or origin(name) or origin(inner) or found, inner
     if found is None or not found.path:
         return ""
-    return os.path.relpath(found.path) + (f":{found.line}" if found.line else "")
+    return min(os.path.relpath(found.path), found.path, key=len) + (f":{found.line}" if found.line else "")
 
 
 def located(place: str, message: str) -> str:
@@ -58,8 +60,13 @@ class _Text:
 
     def __init__(self, text: str) -> None:
         self.text = text.lstrip("\ufeff")
-        self.lines = self.text.splitlines()
+        self.merges = "<<" in text
+        self._lines = self.text.splitlines()
         self._pairs: dict[int, dict[Any, tuple[str, Any]]] = {}
+
+    def line(self, number: int) -> str:
+        """One line. Empty if the file has become shorter."""
+        return self._lines[number - 1] if number <= len(self._lines) else ""
 
     @cached_property
     def nodes(self) -> dict[tuple[str, int, int], Any]:
@@ -109,32 +116,31 @@ class Sources:
     def number(self, value: Any) -> str | None:
         """The text of a number or a date. None if it is unknown, or if a template has computed the value."""
         found = origin(value)
-        if found is None:
-            return None
+        if found is None or self._begins(value, str(value)):
+            return None if found is None else str(value)
         typed: set[str] = set()
         for text in self._read(found.path):
-            line = text.lines[found.line - 1] if found.line and found.line <= len(text.lines) else ""
-            if found.column:
-                plain, start = str(value), found.column - 1
-                if found.path and line.startswith(plain, start) and line[start + len(plain) :][:1] in _END:
-                    return plain
-                node = text.nodes.get(("scalar", found.line or 0, found.column))
+            if found.line and found.column:
+                node = text.nodes.get(("scalar", found.line, found.column))
                 typed.update([node.value] if node and _is_same(_from_yaml(node.value), value) else ())
             elif found.line:
-                typed.update(word for word in _NUMBER.findall(line) if _is_same(_from_ini(word), value))
+                typed.update(word for word in _NUMBER.findall(text.line(found.line)) if _is_same(_from_ini(word), value))
             elif isinstance(value, float):
                 typed.update(text.json_floats.get(value, ()))
         return typed.pop() if len(typed) == 1 else None
 
     def boolean(self, value: bool, parent: Any, key: Any) -> str | None:
-        """The text of a boolean in a list or a mapping. None if it is unknown."""
+        """The text of a boolean in a list or a mapping, or the template that has made it. None if it is unknown."""
+        if self._begins(key, f"{key}: {str(value).lower()}", merged=False):
+            return str(value)
         if isinstance(parent, Mapping):
             nodes = [text.pairs(node).get(key, ("", None))[1] for text, node in self._nodes("mapping", parent)]
             # the filter `combine` has added this key
             nodes += [node for _text, node in self._nodes("value", key)]
         else:
             nodes = [node.value[key] for _text, node in self._nodes("sequence", parent) if len(node.value) == len(parent)]
-        return next((str(node.value) for node in nodes if node and node.id == "scalar" and BOOLEANS.get(node.value.lower()) is value), None)
+        texts = [str(node.value) for node in nodes if node and node.id == "scalar"]
+        return next((text for text in texts if BOOLEANS.get(text.lower()) is value or "{{" in text), None)
 
     def boolean_key(self, key: bool, parent: Any) -> str | None:
         """The text of a boolean that is the key of a mapping."""
@@ -142,7 +148,20 @@ class Sources:
 
     def template(self, value: str) -> str:
         """The text at the origin of a string, which is the template that has made it."""
+        if any(self._begins(value, quote + value + quote) for quote in ("", '"', "'")):
+            return value
         return next((str(node.value) for _text, node in self._nodes("scalar", value)), "")
+
+    def _begins(self, value: Any, typed: str, merged: bool = True) -> bool:
+        """Whether a file has this text at the origin of a value. After `<<`, a key has the origin of the entry that it overrides."""
+        found = origin(value)
+        if found is None or not (found.path and found.line and found.column):
+            return False
+        start = found.column - 1
+        for text in self._read(found.path):
+            there = text.line(found.line)[start : start + len(typed) + 1]
+            return there.startswith(typed) and there[len(typed) :] in _END and (merged or not text.merges)
+        return False
 
     def _nodes(self, kind: str, value: Any) -> list[tuple[_Text, Any]]:
         found = origin(value)

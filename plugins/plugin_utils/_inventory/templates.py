@@ -16,13 +16,18 @@ from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError, AnsibleUnde
 from ansible.template import trust_as_template
 
 from ...module_utils._core.errors import sentence
-from .source import Sources
+from .source import WORDS, Sources
 
 _DATA = (int, float, list, tuple, set, dict, bytes, datetime.date, type(None))
 _JINJA = re.compile(r"\{[{%#]|^#jinja2:")
 _GO = re.compile(r"""\{\{-?\s*(?:[.$]|\w+\s+[."($])""")
 _EXPRESSION = re.compile(r"\{\{-?([^{}]*?)-?\}\}")
 _VARIABLE = re.compile(r"\s*([A-Za-z_][\w.]*)\s*(?:\|\s*(?:default|d|string|trim|mandatory)\b.*)?")
+
+
+def is_template(value: Any) -> bool:
+    """Whether Ansible must evaluate a value. To ask it for each value takes too long."""
+    return bool(_JINJA.search(value)) if isinstance(value, str) else not isinstance(value, _DATA)
 
 
 class Templates:
@@ -34,18 +39,16 @@ class Templates:
         self._changes: dict[str, tuple[str, str | None]] = {}
 
     def evaluate(self, value: Any) -> list[Any]:
-        """The result of a template or of `!vault`, or nothing for `omit`. Other values stay. Raises AnsibleError."""
-        if _JINJA.search(value) if isinstance(value, str) else not isinstance(value, (*_DATA, Mapping)):
-            return list(self._template([value]))
-        return [value]
+        """The result of a template or of `!vault`, or nothing for `omit`. Raises AnsibleError."""
+        return list(self._template([value]))
 
-    def restored(self, text: str, raw: Any = None) -> tuple[str, str]:
+    def restored(self, text: str, raw: Any = "") -> tuple[str, str]:
         """The result of a template with the typed text of its variables: "web:{{ tag }}" is web:1.10, not web:1.1.
 
         The second value is the name of a variable for which this is not possible.
         """
         unsure = ""
-        source = f"{self._sources.template(text) or (raw if isinstance(raw, str) else '')}" if re.search(r"\d", text) else ""
+        source = self._sources.template(text) or str(raw) if re.search(r"\d|True|False", text) else ""
         operands = [each for expression in _EXPRESSION.findall(source if source != text else "") for each in expression.split("~")]
         names = [found[1] for found in map(_VARIABLE.fullmatch, operands) if found]
         for name in dict.fromkeys(names):
@@ -62,21 +65,35 @@ class Templates:
         if name not in self._changes:
             self._changes[name] = ("", "")
             with suppress(AnsibleError):
-                value = self._template(trust_as_template(f"{{{{ {name} }}}}"))
+                value = self._expression(name)
                 if isinstance(value, str):
                     text, unsure = self.restored(value)
                     self._changes[name] = (str(value), None if unsure else text)
-                elif isinstance(value, (int, float, datetime.date)) and not isinstance(value, bool):
+                elif isinstance(value, bool):
+                    # `debug: yes` is a boolean and `country: NO` is a text, and only the user knows which
+                    self._changes[name] = (str(value), None if self._is_word(name, value) else str(value))
+                elif isinstance(value, (int, float, datetime.date)):
                     self._changes[name] = (str(value), self._sources.number(value) or (str(value) if isinstance(value, int) else None))
         return self._changes[name]
+
+    def _is_word(self, name: str, value: bool) -> bool:
+        """Whether a boolean variable is yes, no, on or off. A boolean has no origin, but its name has."""
+        outer, _dot, key = name.rpartition(".")
+        parent = self._expression(outer) if outer else dict.fromkeys(self._expression(f"query('varnames', '^{key}$')"))
+        typed = [self._sources.boolean(value, parent, each) for each in parent if each == key] if isinstance(parent, Mapping) else []
+        return any(str(each).lower() in WORDS for each in typed)
+
+    def _expression(self, expression: str) -> Any:
+        return self._template(trust_as_template(f"{{{{ {expression} }}}}"))
 
 
 def explain(error: AnsibleError) -> str:
     """The problem of a template. The details of Jinja and of filters can quote a secret, so they are left out."""
     if isinstance(error, AnsibleTemplateSyntaxError) and isinstance(error.obj, str) and _GO.search(error.obj):
         return 'Ansible reads this template of Docker as Jinja. Write !unsafe before the value, as in !unsafe "{{.Node.Hostname}}".'
+    text = str(error)
+    if isinstance(error, AnsibleUndefinedVariable) or re.search(r"File not found|(could not be|was not) found|No \w+ named", text):
+        return f"Ansible cannot evaluate this value. {sentence(text[:300])}"
     if isinstance(error, AnsibleTemplateSyntaxError):
         return "Ansible cannot evaluate this value: its template has a syntax error. Correct it, or write !unsafe before a plain text."
-    text = str(error)
-    harmless = isinstance(error, AnsibleUndefinedVariable) or re.search(r"File not found|could not be found|was not found", text)
-    return f"Ansible cannot evaluate this value. {sentence(text[:300] if harmless else text.partition(': ')[0])}"
+    return f"Ansible cannot evaluate this value. {sentence(text.partition(': ')[0])} The module debug shows the reason."

@@ -75,8 +75,9 @@ class Parsed:
 
 def parse_variable(name: str, raw: Any, template: Callable[[Any], Any], spec: Spec | None = None) -> Parsed:
     """Parse a value as Ansible has loaded it. `template` is Templar.template. A variable of a role needs its `spec`."""
-    reader = Reader(template)
-    value = reader.variable(name, raw, VARIABLES[name] if spec is None else spec)
+    spec = VARIABLES[name] if spec is None else spec
+    reader = Reader(template, SECRET if spec == VARIABLES["swarm_secrets"] else CONFIG if spec == VARIABLES["swarm_configs"] else None)
+    value = reader.variable(name, raw, spec)
     return Parsed(value, tuple(dict.fromkeys(reader.problems)), tuple(dict.fromkeys(reader.warnings)))
 
 

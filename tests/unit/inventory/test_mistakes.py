@@ -161,6 +161,11 @@ def test_an_undefined_variable_is_named_and_omit_removes_an_option() -> None:
     assert parsed.value == [{"name": "web"}]
 
 
+def test_an_unknown_filter_is_named() -> None:
+    (problem,) = service("user: '{{ 1 | strng }}'").problems
+    assert "No filter named 'strng'" in problem
+
+
 def test_the_rest_of_a_variable_remains_without_its_mistakes() -> None:
     services = [{"image": "x"}, {**WEB, "replica": 3, "publish": [{"port": 80}, {"target_port": 80}]}]
     assert parse({"swarm_services": services}).value == [{**WEB, "publish": [{"target_port": "80"}]}]
@@ -189,6 +194,14 @@ def test_a_value_above_a_limit_gets_one_short_message(options: str, before: str,
     monkeypatch.setattr("ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.reader.MAX_VALUES", 10_000)
     (problem,) = service(options, before).problems
     assert message in problem and len(problem) < 300
+
+
+@pytest.mark.parametrize(("variable", "size"), [("swarm_secrets", 600_000), ("swarm_configs", 10_000_000)])
+def test_content_above_the_limit_of_docker_never_reaches_a_module(variable: str, size: int) -> None:
+    parsed = parse({variable: [{"name": "a", "content": "x" * size}]}, variable)
+    (problem,) = parsed.problems
+    assert problem.startswith(f"{variable}[0].content: the content has") and "Docker accepts" in problem
+    assert parsed.value == [{"name": "a"}]
 
 
 def test_thousands_of_mistakes_are_cut_short() -> None:

@@ -80,6 +80,7 @@ def test_anchors_and_merge_keys() -> None:
     before = "tag: &tag 1.10\nland: &land NO\nbase: &base {A: yes, B: off, on: 010}\n"
     (web,) = clean(service("env: {<<: *base, A: NO, C: *tag, D: *land}", before))
     assert web["env"] == {"A": "NO", "B": "off", "on": "010", "C": "1.10", "D": "NO"}
+    assert clean(service("env: {<<: *base, A: NO}", "base: &base {A: false}\n"))[0]["env"] == {"A": "NO"}
 
 
 def test_values_that_templates_pass_on() -> None:
@@ -102,6 +103,20 @@ def test_a_number_whose_text_is_unknown_gets_a_warning_without_the_value(value: 
     (warning,) = parsed.warnings
     assert warning.startswith("all.yml:3: swarm_services[0].env.A: ") and "in quotes" in warning
     assert not parsed.problems
+
+
+@pytest.mark.parametrize("name", ["country", "shop.country"])
+def test_a_word_in_a_variable_stays_a_boolean_with_a_warning(name: str) -> None:
+    before = "country: NO\nshop: {country: NO}\ndebug: true\n"
+    parsed = service(f"env: {{A: '{{{{ {name} }}}}', B: '{{{{ debug }}}}'}}", before)
+    assert parsed.value[0]["env"] == {"A": False, "B": True}
+    (warning,) = parsed.warnings
+    assert warning.startswith(f"all.yml:5: swarm_services[0].env.A: YAML has not read the variable {name} as text")
+
+
+def test_the_drivers_of_docker_get_booleans() -> None:
+    networks = "swarm_networks: [{name: a, driver_opts: {com.docker.network.bridge.enable_icc: no, land: no}}]"
+    assert clean(parse(networks, "swarm_networks"))[0]["driver_opts"] == {"com.docker.network.bridge.enable_icc": False, "land": "no"}
 
 
 def test_the_result_is_no_template_for_ansible() -> None:

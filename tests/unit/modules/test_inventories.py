@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import plan_edge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import parse_variable
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 
@@ -21,7 +22,10 @@ LISTS = ("networks", "secrets", "configs", "services")
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.parents[1].name)
 def test_a_second_run_of_an_example_changes_nothing(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     engine, run = FakeEngine(), Runner(monkeypatch)
-    example: dict[str, Any] = yaml.safe_load(file.read_text())
+    written: dict[str, Any] = yaml.safe_load(file.read_text())
+    parsed = {name: parse_variable(name, value, lambda unevaluated: unevaluated) for name, value in written.items()}
+    assert [message for each in parsed.values() for message in (*each.problems, *each.warnings)] == []
+    example = {name: each.value for name, each in parsed.items()}
     tasks = [("cluster", {"advertise_addr": "10.0.0.11", **example["swarm_settings"]})]
     tasks.append(("ingress_network", example["swarm_ingress"]))
     tasks += [(name, {name: example[f"swarm_{name}"]}) for name in LISTS if f"swarm_{name}" in example]
