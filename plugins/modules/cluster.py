@@ -13,6 +13,7 @@ short_description: Create a Docker Swarm and manage its settings
 version_added: 1.0.0
 description:
   - Creates a swarm if the host is in none. On a manager, changes the settings of its swarm.
+  - If Docker still has networks or containers of an earlier swarm, the module restarts it before it creates the new one.
   - An option that is not set is not managed. The module neither compares nor resets it.
   - The settings O(data_path_port), O(default_addr_pool) and O(subnet_size) are fixed when the swarm is created. If they differ, the module
     fails and changes nothing.

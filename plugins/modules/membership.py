@@ -15,6 +15,8 @@ description:
   - Joins the host to a swarm as a manager or worker, unlocks a manager, or makes the host leave its swarm.
   - The module fails and changes nothing if the host is in another swarm, or if its role differs. To change a role, use
     M(meshwork.swarm.nodes) on a manager.
+  - If a host leaves a swarm that is broken, Docker can keep its containers and networks. The module then restarts Docker, after the leave
+    or before the next join. It does not restart Docker while standalone containers run on the host.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:

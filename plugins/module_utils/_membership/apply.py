@@ -12,14 +12,16 @@ from typing import Any
 from .._core.errors import EngineError, OutOfSequence
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
+from .._daemon.apply_service import control
 from .._engine import client
 from .._kernel.host_network import interfaces
 from .._kernel.ports import tcp_port_free
 from . import apply_manager as manager
+from .leftovers import RESTART
 from .model import read_addresses, show_membership
 from .plan import HostMembership, RequestedMembership, plan_membership
 from .ports import GOSSIP_PORT
-from .read import left_state, own_membership
+from .read import left_state, own_membership, read_held
 
 CONTINUES = "Timeout was reached before node"
 TIMED_OUT = "context deadline exceeded"
@@ -44,17 +46,22 @@ class MembershipWork(Reconciliation[HostMembership]):
         )
         self.engine = client.connect(params)
         self.deadline = float(params["wait_timeout"])
+        self._module = module
 
     def read(self) -> HostMembership:
         membership = own_membership(self.engine, settled=self.requested.state == "joined")
         own_interfaces = interfaces() if any(vars(self.requested.addresses).values()) else {}
         gossip_port_free = membership.state != "inactive" or tcp_port_free(GOSSIP_PORT)
-        return HostMembership(membership, own_interfaces, gossip_port_free, left_state(self.engine, membership))
+        held = read_held(self.engine, membership) if membership.state == "inactive" else None
+        return HostMembership(membership, own_interfaces, gossip_port_free, left_state(self.engine, membership), held)
 
     def plan(self, found: HostMembership) -> Plan[HostMembership]:
         return plan_membership(self.requested, found)
 
     def apply(self, step: Step) -> None:
+        if step.call is RESTART:
+            control(RESTART, self.deadline)
+            return
         try:
             manager.apply_call(self.engine, step)
         except EngineError as error:
@@ -65,6 +72,17 @@ class MembershipWork(Reconciliation[HostMembership]):
             if step.action == "leave" and TIMED_OUT in error.message:
                 raise OutOfSequence(error.call, error.status, error.message) from None
             raise
+        if step.action == "leave":
+            self._complete_leave()
+
+    def _complete_leave(self) -> None:
+        """Only the state after the leave shows whether Docker has stopped the tasks."""
+        rest = self.plan(self.read())
+        for step in rest.steps if rest.before.membership.state == "inactive" else ():
+            self.apply(step)
+            self._module.warn(f"{step.item}: the leave needed another step: {step.description}.")
+        for warning in rest.warnings:
+            self._module.warn(warning)
 
     def settled(self, awaited: str, found: HostMembership) -> bool:
         return found.gossip_port_free

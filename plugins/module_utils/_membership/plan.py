@@ -6,11 +6,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 from .._core.plan import Call, Plan, Problem, Step, Wait
 from .addresses import READDRESS, address_differences, address_problems, resolved, without_interface_names
+from .leftovers import plan_restart
 from .model import Addresses, Interfaces, Membership
 from .ports import GOSSIP_PORT
 from .problems import LEAVE, left_state_problems, own_problem
@@ -23,13 +25,14 @@ GOSSIP_PORT_FREE = "gossip port free"
 class HostMembership:
     """What the module membership reads. `gossip_port_free` is false if a host outside a swarm cannot listen on the gossip port.
 
-    `left_state` is the folder with the state of an interrupted recovery.
+    `left_state` is the folder with the state of an interrupted recovery. `held` is only read outside a swarm.
     """
 
     membership: Membership
     interfaces: Interfaces = field(default_factory=dict)
     gossip_port_free: bool = True
     left_state: str = ""
+    held: Mapping[str, Any] | None = None
 
 
 @dataclass(frozen=True)
@@ -80,7 +83,8 @@ def wait_for_gossip_port(free: bool) -> tuple[Step, ...]:
 
 
 def _join(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
-    problems = address_problems(requested.addresses, found.interfaces, found.membership.engine_version, ITEM)
+    restart, problems = plan_restart(found.held, ITEM)
+    problems += address_problems(requested.addresses, found.interfaces, found.membership.engine_version, ITEM)
     problems += left_state_problems(found.left_state, ITEM)
     if not requested.remote_addrs:
         problems += (Problem(ITEM, "remote_addrs is empty", "Set the address of a manager of the swarm, such as 10.0.0.11:2377"),)
@@ -103,8 +107,8 @@ def _join(requested: RequestedMembership, found: HostMembership) -> Plan[HostMem
         node_id=found.membership.node_id or "(assigned by the swarm)",
         node_addr=resolved(requested.addresses.advertise_addr or "", found.interfaces),
     )
-    after = replace(found, membership=joined, gossip_port_free=True)
-    return Plan(found, after, (*wait_for_gossip_port(found.gossip_port_free), step), problems)
+    after = replace(found, membership=joined, gossip_port_free=True, held=None)
+    return Plan(found, after, (*restart, *wait_for_gossip_port(found.gossip_port_free), step), problems)
 
 
 def _member_problems(requested: RequestedMembership, found: HostMembership) -> tuple[Problem, ...]:
@@ -127,12 +131,14 @@ def _member_problems(requested: RequestedMembership, found: HostMembership) -> t
 def _leave(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
     membership = found.membership
     if membership.state == "inactive":
-        return Plan(found, found)
+        restart, blocked = plan_restart(found.held, ITEM)
+        return Plan(found, replace(found, held=None) if restart else found, restart, warnings=tuple(map(str, blocked)))
     problems: tuple[Problem, ...] = ()
     if membership.role == "manager" and not requested.force:
         fix = "Demote it first with meshwork.swarm.nodes. If that is not possible, set force: true"
         problems = (Problem(ITEM, "this host is a manager, and only workers can leave", fix),)
     call = Call("POST", "/swarm/leave", {"force": requested.force})
-    step = Step("leave", ITEM, f"leave the swarm as {membership.role}", call, "stops the tasks of this host")
+    impact = "stops the tasks of this host, if necessary with a restart of Docker"
+    step = Step("leave", ITEM, f"leave the swarm as {membership.role}", call, impact)
     after = replace(membership, state="inactive", node_id="", node_addr="", cluster_id="", control=False, error="", managers=())
     return Plan(found, replace(found, membership=after), (step,), problems)

@@ -17,6 +17,7 @@ from .._core.reconcile import ELECTION, look_until
 from .._engine.client import Engine
 from .._kernel.ports import answering
 from .certificate import FILE, Certificate, read_certificate
+from .leftovers import held
 from .model import Membership, read_membership
 from .problems import can_elect, leaderless, restarts
 
@@ -74,6 +75,15 @@ def left_state(engine: Engine, membership: Membership) -> str:
         return ""
     folder = state_folder(engine)
     return folder if os.path.exists(f"{folder}/{DETACHED}") and os.path.isdir(f"{folder}/raft") else ""
+
+
+def read_held(engine: Engine, membership: Membership) -> Document | None:
+    """The networks and containers that show leftovers of a swarm. None on a remote Engine, and while the node does not work."""
+    works = membership.live_manager or (membership.state == "active" and membership.role == "worker")
+    if not engine.on_this_host or not (works or membership.state == "inactive"):
+        return None
+    networks = engine.get("/networks", {"filters": {"scope": ["swarm"]}})
+    return held(membership.node_id, networks or (), engine.get("/containers/json") or ())
 
 
 def _certificate(info: Document) -> Certificate | None:

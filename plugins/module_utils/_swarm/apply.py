@@ -16,14 +16,16 @@ from .._core.lock_holder import Holder, Lock
 from .._core.plan import Plan, Step
 from .._core.table import argument_spec, parse, show
 from .._core.work import Reconciliation
+from .._daemon.apply_service import control
 from .._engine import client
 from .._engine.lock import SwarmLock
 from .._kernel.host_network import interfaces
 from .._kernel.ports import tcp_port_free
 from .._membership import apply_manager as manager
+from .._membership.leftovers import RESTART
 from .._membership.model import read_addresses, show_membership
 from .._membership.ports import GOSSIP_PORT
-from .._membership.read import left_state, own_membership, state_folder
+from .._membership.read import left_state, own_membership, read_held, state_folder
 from .._nodes.read import list_nodes
 from . import apply_detach, root_ca
 from .model import SWARM, check_swarm, read_swarm
@@ -64,7 +66,8 @@ class ClusterWork(Reconciliation[Cluster]):
         nodes = list_nodes(self.engine) if swarm and self.manages_root else ()
         on_disk = state_on_disk(state_folder(self.engine)) if self.requested.force_new_cluster else OnDisk()
         gossip_port_free = membership.state != "inactive" or tcp_port_free(GOSSIP_PORT)
-        return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left_state(self.engine, membership))
+        held = read_held(self.engine, membership) if membership.state == "inactive" else None
+        return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left_state(self.engine, membership), held)
 
     def plan(self, found: Cluster) -> Plan[Cluster]:
         return plan_cluster(self.requested, found)
@@ -77,6 +80,9 @@ class ClusterWork(Reconciliation[Cluster]):
         if isinstance(step.call, Detach):
             apply_detach.restart_outside_the_swarm(step.call, self.requested.unlock_key, self.deadline)
             self.engine = client.connect(self._params)
+            return
+        if step.call is RESTART:
+            control(RESTART, self.deadline)
             return
         manager.apply_call(self.engine, step)
         if step.action in ("update", "rotate"):

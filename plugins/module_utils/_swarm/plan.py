@@ -16,6 +16,7 @@ from .._core.plan import Call, Plan, Problem, Step
 from .._core.private import describe_change
 from .._core.table import Difference, differences, merged, write
 from .._membership.addresses import READDRESS, address_differences, address_problems, resolved, without_interface_names
+from .._membership.leftovers import plan_restart
 from .._membership.model import Addresses, Interfaces, Membership
 from .._membership.plan import wait_for_gossip_port
 from .._membership.problems import left_state_problems, not_a_live_manager
@@ -40,7 +41,7 @@ IMMUTABLE_FIX = (
 class Cluster:
     """What the module cluster reads. `swarm` is set on a live manager. `interfaces`, `nodes` and `on_disk` are read only if required.
 
-    `left_state` is the folder with the state of an interrupted recovery.
+    `left_state` is the folder with the state of an interrupted recovery. `held` is only read outside a swarm.
     """
 
     membership: Membership
@@ -50,6 +51,7 @@ class Cluster:
     nodes: tuple[Item, ...] = ()
     on_disk: OnDisk = field(default_factory=OnDisk)
     left_state: str = ""
+    held: Mapping[str, Any] | None = None
 
 
 @dataclass(frozen=True)
@@ -81,7 +83,8 @@ def plan_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
 
 
 def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
-    problems = address_problems(requested.addresses, found.interfaces, found.membership.engine_version, "swarm")
+    restart, problems = plan_restart(found.held, "swarm")
+    problems += address_problems(requested.addresses, found.interfaces, found.membership.engine_version, "swarm")
     problems += left_state_problems(found.left_state, "swarm")
     # Pools without a size stop the allocator permanently ("invalid pools size: 0", seen with Engine 20.10).
     addresses = without_interface_names(requested.addresses, found.interfaces)
@@ -104,7 +107,7 @@ def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
         Item("swarm", merged(SWARM, requested.values, defaults)),
         found.interfaces,
     )
-    return Plan(found, after, (*wait_for_gossip_port(found.gossip_port_free), step), problems)
+    return Plan(found, after, (*restart, *wait_for_gossip_port(found.gossip_port_free), step), problems)
 
 
 def _force_new_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:

@@ -17,7 +17,7 @@ from .._membership.addresses import host_part
 from .._membership.certificate import show_certificate
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._membership.model import Membership, show_membership
-from .._membership.read import own_membership
+from .._membership.read import own_membership, read_held
 from .._nodes.read import list_nodes, show_node
 
 Shown = dict[str, Any]
@@ -56,6 +56,7 @@ def _host(engine: Engine, membership: Membership, reference_clock: float | None)
         "manager_addr_here": is_here(host_part(manager_addr)) if manager_addr else None,
         "certificate": show_certificate(membership.certificate) if membership.certificate else None,
         "routing_mesh": routing_mesh(engine, membership),
+        "_held": read_held(engine, membership),
     }
 
 

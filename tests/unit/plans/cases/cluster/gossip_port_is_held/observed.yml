@@ -2,3 +2,4 @@
 /info: not_in_swarm
 interfaces: eth0_and_eth1
 gossip_free: false
+/networks: []

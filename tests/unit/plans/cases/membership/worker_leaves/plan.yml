@@ -5,7 +5,7 @@ steps:
     call: POST /swarm/leave
     query:
       force: false
-    impact: stops the tasks of this host
+    impact: stops the tasks of this host, if necessary with a restart of Docker
 gone: []
 after:
   membership:
