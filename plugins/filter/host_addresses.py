@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: host_addresses
-short_description: Collect the subnets and MTUs of all hosts, for the check of new networks
+short_description: "Internal: Collect the subnets and MTUs of all hosts, for the check of new networks"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -50,6 +50,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.address_plan import collect_host_addresses
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 
 def host_addresses(hosts: Iterable[Mapping[str, Any]]) -> dict[str, list[dict[str, Any]]]:
@@ -65,4 +66,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {"host_addresses": host_addresses}
+        return with_old_names({"host_addresses": host_addresses})

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: local_network_problems
-short_description: Find conflicts between the local networks of hosts
+short_description: "Internal: Find conflicts between the local networks of hosts"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -59,6 +59,7 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts import local_networks as compare_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 VARIABLES = ("swarm_local_networks", "swarm_host_local_networks")
 
@@ -84,4 +85,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {"local_network_problems": local_network_problems}
+        return with_old_names({"local_network_problems": local_network_problems})

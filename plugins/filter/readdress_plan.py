@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: readdress_plan
-short_description: Plan how the nodes of a swarm move to other addresses
+short_description: "Internal: Plan how the nodes of a swarm move to other addresses"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -62,8 +62,10 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress import plan_readdress, read_members, show_moves
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.rolling_restart import running_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 
 def readdress_plan(
@@ -76,6 +78,8 @@ def readdress_plan(
     try:
         shown = show_moves(plan_readdress(read_members(hosts), nodes, encrypted))
         return {**shown, "running_services": running_services(services)}
+    except SwarmError as error:
+        raise AnsibleFilterError(str(error)) from error
     except (KeyError, TypeError, ValueError) as error:
         raise AnsibleFilterError(f"readdress_plan: the input is not a result of cluster_info: {error!r}") from error
 
@@ -85,4 +89,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {"readdress_plan": readdress_plan}
+        return with_old_names({"readdress_plan": readdress_plan})

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: swarm_states
-short_description: Find problems of the hosts of a swarm
+short_description: "Internal: Find problems of the hosts of a swarm"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)
@@ -64,6 +64,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.states import IGNORABLE, Cluster, findings, read_host, unlockable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 
 def swarm_states(hosts: Sequence[Mapping[str, Any]], manager: str, ignored: Sequence[str] = (), unlock_key: bool = False) -> dict[str, Any]:
@@ -91,4 +92,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {"swarm_states": swarm_states}
+        return with_old_names({"swarm_states": swarm_states})

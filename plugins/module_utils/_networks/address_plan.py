@@ -263,4 +263,4 @@ def _underlay(data_path: str, host: Mapping[str, Any]) -> dict[str, Any] | None:
         return None
     interface = str(max(routes, key=lambda route: _network(route["subnet"]).prefixlen)["interface"])
     mtu = host["mtus"].get(interface)
-    return {"interface": interface, "mtu": int(mtu) - (IPV6_HEADER if address.version == 6 else 0)} if mtu else None
+    return {"interface": interface, "mtu": int(mtu), **({"ipv6": True} if address.version == 6 else {})} if mtu else None

@@ -12,9 +12,10 @@ run finds the label and continues.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
 from typing import Any
 
+from ...module_utils._core.formats import read_words, write_words
 from ...module_utils._core.plan import Problem
 from ...module_utils._membership.addresses import (
     AddressDifference,
@@ -63,13 +64,13 @@ class Record:
     data_path_addr: str = ""
 
     def __str__(self) -> str:
-        return " ".join(value or NONE for value in vars(self).values())
+        return write_words("readdress", [value or NONE for value in vars(self).values()])
 
 
 def read_record(node: Node) -> Record | None:
     """The record in the label of a node; None without this label."""
-    words = str(node["labels"].get(RECORD) or "").split()
-    return Record(*("" if word == NONE else word for word in words)) if words else None
+    words = read_words("readdress", str(node["labels"].get(RECORD) or ""), f"node {node['hostname']}, label {RECORD}")
+    return Record(*("" if word == NONE else word for word in words[: len(fields(Record))])) if words else None
 
 
 @dataclass(frozen=True)

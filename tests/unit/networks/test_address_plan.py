@@ -88,7 +88,7 @@ def test_invalid_live_manager_info_is_an_error() -> None:
         ({}, ("eth0", 1500)),
         ({"swarm_data_path_addr": "eth1"}, ("eth1", 1400)),
         ({"swarm_address": "10.97.1.11:2377"}, ("eth1", 1400)),
-        ({"swarm_address": "fd97::b"}, ("eth1", 1380)),
+        ({"swarm_address": "fd97::b"}, ("eth1", 1400)),
         ({"swarm_address": "node1.example.com"}, None),
         ({"membership": {"data_path_addr": "10.97.1.11", "node_addr": "10.97.0.11"}, "swarm_data_path_addr": "eth0"}, ("eth1", 1400)),
     ],
@@ -102,8 +102,9 @@ def test_the_underlay_is_the_interface_of_the_data_path(variables: dict[str, Any
         mtus={"eth0": 1500, "eth1": 1400},
     )
     one["live_manager_info"]["membership"] = variables.pop("membership", {})
-    found = [(each["interface"], each["mtu"]) for each in host_addresses([{**one, **variables}])["underlay"]]
-    assert found == ([expected] if expected else [])
+    found = host_addresses([{**one, **variables}])["underlay"]
+    assert [(each["interface"], each["mtu"]) for each in found] == ([expected] if expected else [])
+    assert any(each.get("ipv6") for each in found) == (variables.get("swarm_address") == "fd97::b")
 
 
 SMALL = st.integers(22, 29).flatmap(

@@ -2,7 +2,7 @@
 moves:
   - host: node4
     node_id: id-4
-    record: node4 worker active 0.0.0.0:2377 -
+    record: node4 worker active 0.0.0.0:2377 - format_version=1
     labels:
       rack: r1
     old_ids:
@@ -22,7 +22,7 @@ moves:
     availability: active
   - host: node1
     node_id: id-1
-    record: node1 manager active 0.0.0.0:2377 -
+    record: node1 manager active 0.0.0.0:2377 - format_version=1
     labels: {}
     old_ids:
       - id-1
@@ -41,7 +41,7 @@ moves:
     availability: active
   - host: node3
     node_id: id-3
-    record: node3 manager active 0.0.0.0:2377 -
+    record: node3 manager active 0.0.0.0:2377 - format_version=1
     labels: {}
     old_ids:
       - id-3
@@ -60,7 +60,7 @@ moves:
     availability: active
   - host: node2
     node_id: id-2
-    record: node2 manager active 0.0.0.0:2377 -
+    record: node2 manager active 0.0.0.0:2377 - format_version=1
     labels: {}
     old_ids:
       - id-2

@@ -2,7 +2,7 @@
 moves:
   - host: node4
     node_id: id-4
-    record: node4 worker active 0.0.0.0:2377 10.97.1.14
+    record: node4 worker active 0.0.0.0:2377 10.97.1.14 format_version=1
     labels:
       rack: r1
     old_ids:

@@ -2,7 +2,7 @@
 moves:
   - host: node2
     node_id: id-2
-    record: node2 worker active 0.0.0.0:2377 -
+    record: node2 worker active 0.0.0.0:2377 - format_version=1
     labels: {}
     old_ids:
       - id-2
