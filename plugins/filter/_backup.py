@@ -6,6 +6,14 @@
 
 from __future__ import annotations
 
+DOCUMENTATION = r"""
+name: _backup
+short_description: "Internal: A decision of the roles backup and restore"
+version_added: 1.1.0
+author: The meshwork.swarm contributors (@meshwork)
+description: Private. It can change in any release.
+"""
+
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence
