@@ -10,3 +10,4 @@ bugfixes:
   - verify, trace - With IPv6 addresses for the nodes, the routing mesh is tested over IPv4. ``verify`` says that it does not serve IPv6 clients.
 minor_changes:
   - mend - After the repairs, the role waits until nodes and tasks are stable, and no longer for a fixed time.
+  - doctor - Names a host that still has containers or networks of an earlier swarm (F117). ``mend`` restarts Docker there.

@@ -33,6 +33,7 @@ CAUSES: tuple[Check, ...] = (
     checks_routes.check_host_interfaces,
     checks_nodes.check_members,
     checks_nodes.check_membership,
+    checks_networks.check_leftovers,
     checks_containers.check_shaping,
     checks_hosts.check_ports,
     checks_routes.check_duplicate_addresses,

@@ -11,11 +11,13 @@ from collections.abc import Iterator, Sequence
 
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Document, HostState
 from ...module_utils._membership.addresses import overlap
+from ...module_utils._membership.leftovers import leftovers
 from ...module_utils._networks.address_plan import collect_host_addresses
 from ...module_utils._networks.model import container_mtu, underlay_mtu
 from ...module_utils._networks.pools import DefaultPools
-from .cases import BALANCER, ESP, NETWORK, PATH, PORT, SIZE, TASKS, Case
+from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NETWORK, NODE, PATH, PORT, SIZE, TASKS, Case
 from .model import Finding
+from .repairs import RESTART, RESTART_FIX
 
 SWARM = "swarm"
 RECREATE = "Recreate it with another subnet: set `subnets` and `replace: rolling` in swarm_networks"
@@ -228,3 +230,24 @@ def check_duplicate_names(cluster: Cluster) -> Iterator[Case]:
                 )
                 impact = "containers can be connected to the wrong network"
                 yield _case(Finding("F82", host.name, f"network {name}", seen, "one network", cause, impact, fix), name, TASKS)
+
+
+def check_leftovers(cluster: Cluster) -> Iterator[Case]:
+    """Hosts that have kept containers or networks of an earlier swarm."""
+    held = {host.name: (host.evidence.get("host") or {}).get("_held") for host in cluster.hosts}
+    for host in cluster.hosts:
+        kept = leftovers(held[host.name], held.get(cluster.live))
+        if not kept:
+            continue
+        finding = Finding(
+            id="F117",
+            host=host.name,
+            subject="leftovers of an earlier swarm",
+            seen=f"Docker still has {kept}",
+            expected="only networks and tasks of the current swarm",
+            cause="the host has left a swarm that did not work, or the swarm was restored from a backup that is older than a network",
+            impact="tasks on networks with the same names do not start on this host",
+            fix=RESTART_FIX if host.active else "Run the playbook site, which restarts Docker before the host joins",
+            repair=RESTART if host.active else None,
+        )
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=EVERYTHING - {NODE, CONNECT, NETWORK})

@@ -16,6 +16,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.send_packets import next_peers
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.leftovers import held
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
@@ -772,3 +773,12 @@ def test_a_port_in_use_explains_its_missing_rule_from_29_8_on(hosts: Hosts, vers
     host["listening"] = ["8080/tcp"]
     host["firewall"]["published"]["8080/tcp"]["to"] = ""
     assert [each.id for each in diagnose(hosts)] == found
+
+
+@pytest.mark.parametrize(("network_id", "found"), [("current", []), ("earlier", [("F117", "node3", True)])])
+def test_a_network_of_an_earlier_swarm_explains_the_tasks_that_do_not_start(hosts: Hosts, network_id: str, found: list[Any]) -> None:
+    for name, own in (("node1", "current"), ("node3", network_id)):
+        hosts[name]["host"]["_held"] = held("id", [{"Id": own, "Name": "front", "Scope": "swarm"}], [])
+    task = next(each for each in hosts["node1"]["swarm"]["tasks"] if each["node"] == hosts["node3"]["membership"]["node_id"])
+    task.update({"state": "starting", "age": 200.0} if found else {})
+    assert [(each.id, each.host, each.repair and each.repair.restarts_docker) for each in diagnose(hosts)] == found
