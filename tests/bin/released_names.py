@@ -68,7 +68,8 @@ def plugins(root: Path, kind: str, folder: str) -> Iterator[str]:
 def roles(root: Path) -> Iterator[str]:
     """Roles with their entry points and variables."""
     for role in public(root, "roles/*"):
-        for entry, spec in load((role / "meta" / "argument_specs.yml").read_text())["argument_specs"].items():
+        documented = {entry: {} for entry in re.findall(r"tasks_from: (\w+)", (role / "README.md").read_text())}
+        for entry, spec in {**documented, **load((role / "meta" / "argument_specs.yml").read_text())["argument_specs"]}.items():
             if not entry.startswith("_") and (role / "tasks" / f"{entry}.yml").exists():
                 yield f"role {role.name}.{entry}"
                 yield from nested("variable ", spec.get("options"), "options")
