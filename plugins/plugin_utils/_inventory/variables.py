@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from typing import Any, Callable
 
 from ...module_utils._attachments import apply as attachments
+from ...module_utils._core import renames
 from ...module_utils._core.table import argument_spec
 from ...module_utils._firewall import apply as firewall
 from ...module_utils._gwbridge.plan import TABLE as GWBRIDGE
@@ -77,8 +78,12 @@ def parse_variable(name: str, raw: Any, template: Callable[[Any], Any], spec: Sp
     """Parse a value as Ansible has loaded it. `template` is Templar.template. A variable of a role needs its `spec`."""
     spec = VARIABLES[name] if spec is None else spec
     reader = Reader(template, SECRET if spec == VARIABLES["swarm_secrets"] else CONFIG if spec == VARIABLES["swarm_configs"] else None)
-    value = reader.variable(name, raw, spec)
-    return Parsed(value, tuple(dict.fromkeys(reader.problems)), tuple(dict.fromkeys(reader.warnings)))
+    old_keys = renames.VARIABLE_KEYS.get(renames.VARIABLES.get(name, name))
+    if old_keys and spec.get("options"):
+        spec = {**spec, "options": {**spec["options"], **{old: spec["options"][new] for old, new in old_keys.items()}}}
+    value, renamed = renames.renamed_value(name, reader.variable(name, raw, spec))
+    warnings = [*reader.warnings, *(located(where(raw), warning) for warning in renamed)]
+    return Parsed(value, tuple(dict.fromkeys(reader.problems)), tuple(dict.fromkeys(warnings)))
 
 
 def unknown_variables(variables: Mapping[str, Any], known: Collection[str]) -> list[str]:

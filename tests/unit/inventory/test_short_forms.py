@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
 
 from .reading import clean, parse, service
 
@@ -104,3 +105,10 @@ def test_one_subnet_excludes_the_list(options: str) -> None:
 def test_a_wrong_short_form_gets_one_message(options: str, message: str) -> None:
     (problem,) = service(options).problems
     assert problem.startswith(f"all.yml:2: swarm_services[0].{message}")
+
+
+@pytest.mark.parametrize("name", ["swarm_networks", "networks_wanted"])
+def test_the_old_name_of_an_option_works_with_a_warning(name: str) -> None:
+    parsed = parse(f"{name}: [{{name: a, replace_subnet: 10.0.9.0/24}}]", name, VARIABLES["swarm_networks"])
+    assert (parsed.value, parsed.problems) == ([{"name": "a", "parallel_subnet": "10.0.9.0/24"}], ())
+    assert parsed.warnings == (f"all.yml:1: {name}: replace_subnet was renamed to parallel_subnet. The old name still works.",)
