@@ -84,7 +84,7 @@ def operators_file(engine_host: Machines, role: Ansible) -> Machines:
     return engine_host
 
 
-def test_B1_missing_software_is_an_error_if_the_role_installs_nothing(bare_host: Machines, role: Ansible) -> None:
+def test_missing_software_is_an_error_if_the_role_installs_nothing(bare_host: Machines, role: Ansible) -> None:
     if "dockerd" in bare_host.shell(NODE, "command -v dockerd || true"):
         pytest.skip("the lab already has Docker")
     assert "this host has no Docker Engine" in role.playbook(*ROLE, "-e", "engine_source=present").refused()
@@ -96,7 +96,7 @@ def test_B1_missing_software_is_an_error_if_the_role_installs_nothing(bare_host:
     assert bare_host.shell(NODE, "command -v dockerd || true; ls /etc/docker 2>/dev/null || true") == ""
 
 
-def test_B1_docker_is_installed_on_a_bare_host(engine_host: Machines, role: Ansible) -> None:
+def test_docker_is_installed_on_a_bare_host(engine_host: Machines, role: Ansible) -> None:
     assert info(engine_host, ".ServerVersion").startswith("20.10")
     assert engine_host.shell(NODE, "systemctl is-enabled docker.service").strip() == "enabled"
     engine_host.shell(NODE, "python3 -c 'import docker, pyroute2'")
@@ -108,7 +108,7 @@ def test_B1_docker_is_installed_on_a_bare_host(engine_host: Machines, role: Ansi
     assert engine_host.module_runs(since)[NODE] == [COMPARES]
 
 
-def test_B1_a_reload_keeps_the_engine_running_and_other_settings(operators_file: Machines, role: Ansible) -> None:
+def test_a_reload_keeps_the_engine_running_and_other_settings(operators_file: Machines, role: Ansible) -> None:
     before = process(operators_file)
     assert info(operators_file, ".Debug") == "false"
     dry = role.playbook(*ROLE, "--check", "--diff", *settings(debug=True)).succeeded()
@@ -120,7 +120,7 @@ def test_B1_a_reload_keeps_the_engine_running_and_other_settings(operators_file:
     assert operators_file.shell(NODE, f"stat --format %a {FILE}").strip() == "640"
 
 
-def test_B1_a_setting_that_needs_a_restart_restarts_the_engine_once(operators_file: Machines, role: Ansible) -> None:
+def test_a_setting_that_needs_a_restart_restarts_the_engine_once(operators_file: Machines, role: Ansible) -> None:
     before = process(operators_file)
     never = role.playbook(*ROLE, *settings(log_driver="journald"), "-e", "engine_restart=never").succeeded()
     assert never.shows("Docker must restart for log-driver")
@@ -137,7 +137,7 @@ def test_B1_a_setting_that_needs_a_restart_restarts_the_engine_once(operators_fi
     assert info(operators_file, ".Labels") == "[]" and "labels" not in written(operators_file)
 
 
-def test_B1_the_password_of_a_proxy_is_only_in_the_file(operators_file: Machines, role: Ansible) -> None:
+def test_the_password_of_a_proxy_is_only_in_the_file(operators_file: Machines, role: Ansible) -> None:
     since = operators_file.shell(NODE, "date +%s").strip()
     proxy = "http://me:hush-hush@proxy.example.org:3128"
     # Engine 20.10 does not support the key, so this is only planned
@@ -155,7 +155,7 @@ def test_B1_the_password_of_a_proxy_is_only_in_the_file(operators_file: Machines
         ('["debug"]', f"{FILE}: the file contains a list, not a JSON object"),
     ],
 )
-def test_B1_an_invalid_file_is_an_error_and_not_changed(engine_host: Machines, role: Ansible, text: str, message: str) -> None:
+def test_an_invalid_file_is_an_error_and_not_changed(engine_host: Machines, role: Ansible, text: str, message: str) -> None:
     before = process(engine_host)
     engine_host.shell(NODE, f"mkdir -p /etc/docker; cat > {FILE}", stdin=text)
     assert role.playbook(*ROLE, *settings(debug=True)).refused().startswith(f"{NODE}: {message}")
@@ -171,7 +171,7 @@ def test_B1_an_invalid_file_is_an_error_and_not_changed(engine_host: Machines, r
         ({"log-dirver": "local"}, "dockerd refuses the settings: it does not support log-dirver"),
     ],
 )
-def test_B1_settings_with_which_docker_would_not_start_are_refused(
+def test_settings_with_which_docker_would_not_start_are_refused(
     operators_file: Machines, role: Ansible, requested: dict[str, Any], message: str
 ) -> None:
     before = operators_file.shell(NODE, f"cat {FILE}")
@@ -180,7 +180,7 @@ def test_B1_settings_with_which_docker_would_not_start_are_refused(
 
 
 @pytest.mark.parametrize("member", [False, True], ids=["not in a swarm", "in a swarm"])
-def test_B1_the_previous_settings_are_restored_if_docker_does_not_start(operators_file: Machines, role: Ansible, member: bool) -> None:
+def test_the_previous_settings_are_restored_if_docker_does_not_start(operators_file: Machines, role: Ansible, member: bool) -> None:
     """dockerd --validate accepts any name of a driver. The error only appears at the start."""
     before = operators_file.shell(NODE, f"cat {FILE}")
     if member:
@@ -203,7 +203,7 @@ def test_B1_the_previous_settings_are_restored_if_docker_does_not_start(operator
             operators_file.leave()
 
 
-def test_B1_the_only_manager_is_restarted_only_if_that_is_allowed(operators_file: Machines, role: Ansible) -> None:
+def test_the_only_manager_is_restarted_only_if_that_is_allowed(operators_file: Machines, role: Ansible) -> None:
     operators_file.shell(NODE, f"docker swarm init --advertise-addr {operators_file.addresses[NODE]}")
     try:
         refused = role.playbook(*ROLE, *settings(log_driver="journald")).refused()
@@ -250,7 +250,7 @@ def packages(machines: Machines) -> dict[str, str]:
     return {row[1]: row[2] for row in rows if row[0] == "ii"}
 
 
-def test_B1_the_packages_of_docker_replace_those_of_the_distribution(
+def test_the_packages_of_docker_replace_those_of_the_distribution(
     engine_host: Machines, role: Ansible, from_docker: tuple[str, ...]
 ) -> None:
     first, _second = VERSIONS
@@ -274,7 +274,7 @@ def test_B1_the_packages_of_docker_replace_those_of_the_distribution(
     assert packages(engine_host) == installed and process(engine_host) == before
 
 
-def test_B1_a_node_of_a_swarm_is_upgraded(engine_host: Machines, role: Ansible, from_docker: tuple[str, ...]) -> None:
+def test_a_node_of_a_swarm_is_upgraded(engine_host: Machines, role: Ansible, from_docker: tuple[str, ...]) -> None:
     first, second = VERSIONS
     role.playbook(*ROLE, *from_docker, *version(first)).succeeded()
     engine_host.shell(NODE, f"docker swarm init --advertise-addr {engine_host.addresses[NODE]}")
@@ -283,7 +283,7 @@ def test_B1_a_node_of_a_swarm_is_upgraded(engine_host: Machines, role: Ansible, 
         refused = role.playbook(*ROLE, *from_docker, *version(second)).refused()
         assert "the swarm would have no manager" in refused and "engine_allow_interruption: true" in refused
         unknown = role.playbook(*ROLE, *from_docker, *version("5:99"), "-e", "engine_allow_interruption=true").refused()
-        assert "docker-ce=5:99" in unknown and "Nothing was changed" in unknown
+        assert "docker-ce=5:99" in unknown and "The Engine was not changed" in unknown
         assert packages(engine_host)["docker-ce"] == first and process(engine_host) == before
         role.playbook(*ROLE, *from_docker, *version(second), "-e", "engine_allow_interruption=true", timeout=1200).succeeded()
         assert (packages(engine_host)["docker-ce"], packages(engine_host)["docker-ce-cli"]) == (second, second)
@@ -296,7 +296,7 @@ def test_B1_a_node_of_a_swarm_is_upgraded(engine_host: Machines, role: Ansible, 
         engine_host.leave()
 
 
-def test_B1_the_libraries_are_installed_in_a_virtual_environment(engine_host: Machines, role: Ansible, tmp_path: Path) -> None:
+def test_the_libraries_are_installed_in_a_virtual_environment(engine_host: Machines, role: Ansible, tmp_path: Path) -> None:
     libraries = "python3-docker python3-pyroute2"
     node_has = engine_host.shell(NODE, "python3 -c 'import sys; print(\"%d.%d\" % sys.version_info[:2])'").strip()
     wheels(tmp_path, node_has, "docker>=5.0,<8", "pyroute2>=0.6,<0.10")
@@ -304,7 +304,7 @@ def test_B1_the_libraries_are_installed_in_a_virtual_environment(engine_host: Ma
     engine_host.shell(NODE, f"apt-get -qq -y remove {libraries}; rm -rf /opt/meshwork-swarm", timeout=120)
     try:
         missing = role.playbook(*ROLE, "-e", "engine_python=present").refused()
-        assert "engine_python is present, but /usr/bin/python3" in missing and "docker 5.0 or newer and pyroute2" in missing
+        assert "engine_python: /usr/bin/python3" in missing and "docker 5.0 or newer and pyroute2" in missing
         pip = ("-e", json.dumps({"engine_python": "venv", "engine_pip_arguments": f"--no-index --find-links {WHEELS}"}))
         role.playbook(*ROLE, *pip, timeout=1200).succeeded()
         found = engine_host.shell(
@@ -317,11 +317,69 @@ def test_B1_the_libraries_are_installed_in_a_virtual_environment(engine_host: Ma
         assert not [result.task for result in again.results if result.changed]
         # the names in the journal have the collection of the task or that of the module
         ran = engine_host.module_runs(since)[NODE]
-        assert {name.rpartition(".")[2] for name in ran} <= {"cluster_info", "daemon_config", "pip", "stat"}
-        read = role.module(NODE, "cluster_info", None, "-e", "ansible_python_interpreter=/opt/meshwork-swarm/bin/python").succeeded().only
+        assert {name.rpartition(".")[2] for name in ran} <= {"cluster_info"}
+        # with the Python of the system
+        read = role.module(NODE, "cluster_info").succeeded().only
         assert read.values["membership"]["state"] == "inactive"
     finally:
         engine_host.shell(NODE, f"apt-get -qq -y install {libraries}; rm -rf /opt/meshwork-swarm", timeout=120)
+
+
+def test_an_sdk_that_cannot_connect_is_replaced_without_any_variable(engine_host: Machines, role: Ansible, tmp_path: Path) -> None:
+    """Debian 12 has the SDK 5.0.3, and `pip install --upgrade requests` breaks it."""
+    local = "/usr/local/lib/python3.11/dist-packages"
+    wheels(tmp_path, "3.11", "docker>=7.1,<8", "requests>=2.32")
+    engine_host.send(NODE, tmp_path, WHEELS)
+    engine_host.shell(NODE, f"python3 -m zipfile -e {WHEELS}/requests-*.whl {local}")
+    connect = "python3 -c 'import docker; docker.APIClient()' 2>&1 || true"
+    try:
+        assert "Not supported URL scheme http+docker" in engine_host.shell(NODE, connect)
+        assert "the Docker SDK 5.0.3 of /usr/bin/python3" in role.playbook(*ROLE, "-e", "engine_python=packages").refused()
+        pip = ("-e", json.dumps({"engine_pip_arguments": f"--no-index --find-links {WHEELS}", "engine_venv": "/srv/venv"}))
+        role.playbook(*ROLE, *pip, timeout=1200).succeeded()
+        assert role.module(NODE, "cluster_info").succeeded().only.values["membership"]["state"] == "inactive"
+        assert role.playbook(*ROLE, *pip).succeeded().plan["changes"] == []
+    finally:
+        engine_host.shell(NODE, f"rm -rf {local}/requests* /srv/venv /var/lib/meshwork-swarm/venv")
+
+
+REGISTRY = """
+import http.server, ssl
+class Registry(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200 if self.path == "/v2/" else 404)
+        self.end_headers()
+    do_HEAD = do_GET
+server = http.server.HTTPServer(("", 5000), Registry)
+context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+context.load_cert_chain("/tmp/registry.crt", "/tmp/registry.key")
+server.socket = context.wrap_socket(server.socket, server_side=True)
+server.serve_forever()
+"""
+
+
+def test_docker_trusts_the_ca_of_a_private_registry(operators_file: Machines, role: Ansible) -> None:
+    host, address = operators_file, operators_file.addresses[NODE]
+    key = f"-newkey rsa:2048 -nodes -keyout /tmp/registry.key -subj /CN=registry -addext subjectAltName=IP:{address}"
+    certificate = host.shell(NODE, f"openssl req -x509 {key} | tee /tmp/registry.crt")
+    host.shell(NODE, "cat > /tmp/registry.py; systemd-run --collect --unit story-registry python3 /tmp/registry.py", stdin=REGISTRY)
+
+    def pull() -> str:
+        return host.shell(NODE, f"docker pull {address}:5000/shop:1 2>&1", check=False)
+
+    def cas(text: str | None) -> tuple[str, ...]:
+        return *ROLE, "-e", json.dumps({"engine_registry_cas": {f"{address}:5000": text}})
+
+    try:
+        eventually(pull, lambda answer: "unknown authority" in answer, 30, "Docker refuses the certificate")
+        before = process(host)
+        assert role.playbook(*cas(certificate)).succeeded().planned("engine") == [f"install the CA certificate of registry {address}:5000"]
+        assert "404" in pull() and process(host) == before
+        assert role.playbook(*cas(certificate)).succeeded().plan["changes"] == []
+        role.playbook(*cas(None)).succeeded()
+        assert "unknown authority" in pull()
+    finally:
+        host.shell(NODE, "systemctl stop story-registry; rm -rf /etc/docker/certs.d")
 
 
 @pytest.fixture(scope="module")
@@ -353,7 +411,7 @@ def restarts(cluster: Machines) -> list[tuple[float, float]]:
     return sorted((float(text.split()[0]), float(text.split()[1])) for text in read.values())
 
 
-def test_B1_the_engines_of_a_swarm_are_restarted_one_at_a_time(three_managers: Machines, ansible: Ansible) -> None:
+def test_the_engines_of_a_swarm_are_restarted_one_at_a_time(three_managers: Machines, ansible: Ansible) -> None:
     before = {node: process(three_managers, node) for node in three_managers.nodes}
     requested = settings(log_opts={"max-size": "11m"})
     ansible.playbook(*ROLE, *requested, managers=3, timeout=900).succeeded()
@@ -367,7 +425,7 @@ def test_B1_the_engines_of_a_swarm_are_restarted_one_at_a_time(three_managers: M
     assert not any(result.changed for result in again.on_hosts)
 
 
-def test_B1_the_next_run_completes_an_interrupted_restart(three_managers: Machines, ansible: Ansible) -> None:
+def test_the_next_run_completes_an_interrupted_restart(three_managers: Machines, ansible: Ansible) -> None:
     requested = settings(log_opts={"max-size": "12m"})
     interrupted = ansible.playbook(*ROLE, *requested, managers=3, interrupt_at="Read the unlock key", timeout=900)
     assert interrupted.returncode != 0
@@ -377,7 +435,7 @@ def test_B1_the_next_run_completes_an_interrupted_restart(three_managers: Machin
     assert not any(three_managers.everywhere_stripped(f"ls {AVAILABILITY} 2>/dev/null || true").values())
 
 
-def test_B1_no_manager_is_restarted_while_another_one_is_down(three_managers: Machines, ansible: Ansible) -> None:
+def test_no_manager_is_restarted_while_another_one_is_down(three_managers: Machines, ansible: Ansible) -> None:
     down = three_managers.nodes[-1]
     three_managers.shell(down, "systemctl stop docker.socket docker.service", timeout=120)
     try:

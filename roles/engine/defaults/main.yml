@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-engine_source: distribution
+engine_source: auto
 engine_packages: []
 engine_version: ""
 engine_repository_url: ""
@@ -10,13 +10,14 @@ engine_repository_key: ""
 engine_repository_key_checksum: ""
 engine_repository_release: ""
 engine_repository_channel: stable
-engine_python: packages
+engine_python: auto
 engine_python_packages: []
 engine_python_requirements: ["docker>=5.0,<8", "pyroute2>=0.6,<0.10"]
 engine_venv: /opt/meshwork-swarm
 engine_system_python: /usr/bin/python3
 engine_pip_arguments: ""
 engine_daemon: {}
+engine_registry_cas: {}
 engine_swarm: true
 engine_restart: drained
 engine_allow_interruption: false

@@ -13,12 +13,13 @@ argument_specs:
       engine_source:
         description:
           - Where Docker comes from.
+          - V(auto) is V(docker) on RHEL and the distributions that are built from it, and otherwise V(distribution). An installed Docker Engine stays.
           - V(distribution) installs C(docker.io) on Debian and Ubuntu, and C(moby-engine) on Fedora. An installed Docker Engine stays.
           - V(docker) uses Docker's own repository.
           - V(present) installs nothing, and fails if Docker is missing.
         type: str
-        choices: [distribution, docker, present]
-        default: distribution
+        choices: [auto, distribution, docker, present]
+        default: auto
       engine_packages:
         description: Other packages to install. By default those of O(engine_source).
         type: list
@@ -53,12 +54,13 @@ argument_specs:
       engine_python:
         description:
           - Where the Docker SDK and pyroute2 come from.
+          - V(auto) keeps libraries that work. Otherwise it is V(packages) if the distribution has some for this Python, and else a virtual environment.
           - V(packages) installs packages of the distribution.
           - V(venv) creates a virtual environment with pip, and uses its Python for the rest of the run.
           - V(present) installs nothing, and fails if they are missing.
         type: str
-        choices: [packages, venv, present]
-        default: packages
+        choices: [auto, packages, venv, present]
+        default: auto
       engine_python_packages:
         description:
           - The packages of the libraries. With O(engine_python=venv), the packages that create the virtual environment.
@@ -76,7 +78,7 @@ argument_specs:
         type: str
         default: /opt/meshwork-swarm
       engine_system_python:
-        description: The Python that creates the virtual environment.
+        description: With O(engine_python=venv), the Python that creates the virtual environment.
         type: str
         default: /usr/bin/python3
       engine_pip_arguments:
@@ -87,6 +89,11 @@ argument_specs:
         description:
           - Settings for C(/etc/docker/daemon.json). Objects are merged, and lists and other values are replaced. V(null) removes a key.
           - Other keys stay.
+        type: dict
+        default: {}
+      engine_registry_cas:
+        description:
+          - The CA certificates of private registries, in PEM format, by C(HOST) or C(HOST:PORT). V(null) removes one. Other certificates stay.
         type: dict
         default: {}
       engine_swarm:

@@ -2,16 +2,27 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Read the distribution and the package manager
-  ansible.builtin.setup:
-    gather_subset: ["!all", "!min", distribution, pkg_mgr]
-  when:
-    - ansible_facts.pkg_mgr is not defined or ansible_facts.distribution is not defined
-    - engine_source != 'present' or engine_python != 'present'
-
-- name: Check that the role can install what is missing
-  ansible.builtin.import_tasks: check.yml
+- name: Add Docker's repository
+  ansible.builtin.include_tasks: repository.yml
+  when: __engine_install.repository | length > 0
 
 - name: Install the missing packages
-  ansible.builtin.include_tasks: packages.yml
-  when: engine_source != 'present' or engine_python != 'present'
+  ansible.builtin.import_tasks: packages.yml
+  vars:
+    __engine_list: packages
+  # before an upgrade, apt needs current lists
+  when: __engine_install.packages | length > 0 or __engine_install.upgrade | length > 0
+
+- name: Check the upgrade of the Engine before a node is drained
+  ansible.builtin.include_tasks: check_upgrade.yml
+  when: __engine_install.upgrade | length > 0
+
+- name: Create or update the virtual environment
+  ansible.builtin.include_tasks: venv.yml
+  when: __engine_install.venv
+
+- name: Configure the Engine after the installation
+  ansible.builtin.import_tasks: settings.yml
+  vars:
+    __engine_installed: true
+    __engine_up_to_date: "{{ __engine_install.upgrade | length > 0 and engine_upgrade_check is not changed }}"

@@ -9,10 +9,24 @@
   check_mode: true
   register: engine_config
 
-- name: Record why the Engine of this host must restart
-  ansible.builtin.set_fact:
-    engine_reason: "{{ engine_repairs[inventory_hostname] | default('') }}"
-    engine_upgrade: ""
+- name: Restart the Engine of a host that is not in a swarm
+  meshwork.swarm.daemon_config:
+    restart: true
+    swarm: "{{ engine_swarm }}"
+    wait_timeout: "{{ engine_wait_timeout }}"
+  when: not engine_config.member and inventory_hostname in engine_repairs and engine_restart != 'never'
 
-- name: Restart the Engines
-  ansible.builtin.import_tasks: restart.yml
+- name: Report that Docker must restart
+  ansible.builtin.debug:
+    msg: >-
+      {{ inventory_hostname }}: Docker must restart for {{ engine_repairs[inventory_hostname] }}, but engine_restart is never.
+      Run again with engine_restart: drained.
+  when: inventory_hostname in engine_repairs and engine_restart == 'never'
+
+# with engine_restart: never, the role still restores a saved availability
+- name: Restart the Engines of the swarm
+  ansible.builtin.include_tasks: restart_nodes.yml
+  vars:
+    __engine_reason: "{{ engine_repairs[inventory_hostname] | default('') if engine_config.member and engine_restart != 'never' else '' }}"
+    __engine_hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'engine_config') }}"
+  when: __engine_hosts | selectattr('saved_availability') is any or (engine_restart != 'never' and __engine_hosts | selectattr('member') is any)

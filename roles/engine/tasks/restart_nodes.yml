@@ -13,8 +13,7 @@
     engine_host:
       host: "{{ inventory_hostname }}"
       membership: "{{ live_manager_info.membership }}"
-      # with engine_restart: never, the role still restores a saved availability
-      reason: "{{ engine_reason if engine_config.member and engine_restart != 'never' else '' }}"
+      reason: "{{ __engine_reason }}"
       saved_availability: "{{ engine_config.saved_availability }}"
       saved_node_id: "{{ engine_config.saved_node_id }}"
       member: "{{ engine_config.member }}"

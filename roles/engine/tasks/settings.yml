@@ -6,15 +6,18 @@
   meshwork.swarm.daemon_config:
     settings: "{{ engine_daemon }}"
     swarm: "{{ engine_swarm }}"
-    packages: "{{ engine_needs_packages }}"
-    libraries: "{{ engine_needs_libraries }}"
+    wait_timeout: "{{ engine_wait_timeout }}"
+    _role:
+      source: "{{ engine_source }}"
+      packages: "{{ engine_packages }}"
+      version: "{{ engine_version }}"
+      repository_url: "{{ engine_repository_url }}"
+      python: "{{ engine_python }}"
+      python_packages: "{{ engine_python_packages }}"
+      python_requirements: "{{ engine_python_requirements }}"
+      venv: "{{ engine_venv }}"
+      restart: "{{ engine_restart }}"
+      registry_cas: "{{ engine_registry_cas }}"
+      installed: "{{ __engine_installed | default(false) }}"
+      up_to_date: "{{ __engine_up_to_date | default(false) }}"
   register: engine_config
-  # the next task reports the reason: ansible-core 2.22 would show the condition instead
-  failed_when: false
-
-- name: Report why the Engine cannot be configured
-  ansible.builtin.fail:
-    msg: "{{ engine_config.msg }}"
-  when:
-    - engine_config.msg is defined
-    - not engine_installs_missing or engine_config.installed is not defined or not (engine_lacks_engine or engine_lacks_libraries)

@@ -3,30 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Upgrade the packages of the Engine
+  when: hostvars[engine_node.host].engine_config['_install'].upgrade | default([]) | length > 0
   block:
-    - name: Upgrade the Engine with apt
-      ansible.builtin.apt:
-        name: "{{ hostvars[engine_node.host].engine_required }}"
-        state: present
-        install_recommends: false
-        allow_downgrade: true
-        update_cache: true
+    - name: Upgrade the Engine
+      ansible.builtin.import_tasks: packages.yml
+      vars:
+        __engine_target: "{{ engine_node.host }}"
+        __engine_list: upgrade
       run_once: true
       delegate_to: "{{ engine_node.host }}"
-      when:
-        - hostvars[engine_node.host].engine_upgrade | default('') | length > 0
-        - hostvars[engine_node.host].engine_package_manager == 'apt'
-
-    - name: Upgrade the Engine with dnf
-      ansible.builtin.dnf:
-        name: "{{ hostvars[engine_node.host].engine_required }}"
-        state: present
-        allow_downgrade: true
-      run_once: true
-      delegate_to: "{{ engine_node.host }}"
-      when:
-        - hostvars[engine_node.host].engine_upgrade | default('') | length > 0
-        - hostvars[engine_node.host].engine_package_manager == 'dnf'
   rescue:
     - name: Return the node to service, since its Engine still runs
       ansible.builtin.include_role:

@@ -5,22 +5,14 @@
 # The environment also has the packages of the system's Python, such as cryptography. pip changes nothing outside of it (PEP 668).
 - name: Install the libraries in a virtual environment
   ansible.builtin.pip:
-    name: "{{ engine_python_requirements }}"
+    name: "{{ [engine_python_requirements, __engine_install.more_requirements] | flatten }}"
     virtualenv: "{{ engine_venv }}"
-    virtualenv_command: "{{ engine_system_python }} -m venv"
+    virtualenv_command: "{{ engine_config.python }} -m venv"
     virtualenv_site_packages: true
     extra_args: "{{ engine_pip_arguments | default(omit, true) }}"
-  register: engine_venv_result
+    umask: "0022"
 
 - name: Use the Python of the virtual environment for the rest of the run
   ansible.builtin.set_fact:
     ansible_python_interpreter: "{{ engine_venv }}/bin/python"
-  # in check mode, the environment can be missing
-  when: not ansible_check_mode or engine_venv_result is not changed
-
-- name: Show the setting for other runs
-  ansible.builtin.debug:
-    msg: >-
-      The Python libraries are in {{ engine_venv }}. For runs without the role engine, set ansible_python_interpreter: {{ engine_venv }}/bin/python
-      in the inventory.
-  run_once: true
+  when: engine_python == 'venv'

@@ -38,7 +38,7 @@ NODES = [
 def test_a_node_returns_to_service_only_if_its_engine_runs(play: Play, tmp_path: Path, rolled_back: bool) -> None:
     """After a rollback, the Engine runs with its previous settings. If it does not run, the next run restores the availability."""
     answer = {"nodes": NODES, "unlock_key": "", "rolled_back": rolled_back}
-    done, output = play(TASKS, answer, {"one": {"engine_upgrade": ""}}, failing=("daemon_config",), **VARIABLES)
+    done, output = play(TASKS, answer, {"one": {"engine_config": {}}}, failing=("daemon_config",), **VARIABLES)
     returned = ["cluster_info nodes", "nodes pause"] if rolled_back else []
     assert done == ["cluster_info nodes", "nodes drain", "cluster_info nodes", "daemon_config", *returned], output
     assert "one: no room" in " ".join(output.split()) and "failed=1" in output
