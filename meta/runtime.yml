@@ -33,7 +33,7 @@ plugin_routing:
       redirect: meshwork.swarm.verify_report
     surroundings:
       redirect: meshwork.swarm.host_addresses
-  # The modules that change something. firewall, images and services have action plugins of their own.
+  # The action plugin run is for modules that change something, read for those that get a `_phase`. firewall, images and services have action plugins of their own.
   modules:
     attachments:
       action_plugin: meshwork.swarm.run
@@ -41,6 +41,12 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     cluster:
       action_plugin: meshwork.swarm.run
+    cluster_info:
+      action_plugin: meshwork.swarm.read
+    image_references:
+      action_plugin: meshwork.swarm.read
+    preflight_host:
+      action_plugin: meshwork.swarm.read
     configs:
       action_plugin: meshwork.swarm.run
     daemon_config:

@@ -5,7 +5,8 @@
 # ansible-playbook -i inventory playbooks/backup.yml
 # Run it for all hosts of the swarm. Docker stops on one manager for some seconds.
 - name: Back up the state of the swarm
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   roles:

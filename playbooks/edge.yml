@@ -6,6 +6,7 @@
 ---
 - name: Find a live manager
   hosts: "{{ groups | meshwork.swarm.swarm_group('edge') }}"
+  strategy: linear
   gather_facts: false
   become: true
   tasks:
@@ -15,7 +16,7 @@
         name: meshwork.swarm.live_manager
         tasks_from: view
       vars:
-        live_manager_extra_hosts: "{{ groups[live_manager_group] | default([]) }}"
+        live_manager_extra_hosts: "{{ query('meshwork.swarm._hosts', 'managers') }}"
         live_manager_gather: [nodes]
         live_manager_needs: [swarm, manager]
       # HAProxy can also be removed after the swarm
@@ -23,6 +24,7 @@
 
 - name: Configure HAProxy
   hosts: edge
+  strategy: linear
   gather_facts: false
   become: true
   serial: 1

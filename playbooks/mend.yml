@@ -4,7 +4,8 @@
 ---
 # Shows the plan with --check, and repairs nothing then.
 - name: Repair the swarm
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   roles:

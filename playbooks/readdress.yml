@@ -6,7 +6,8 @@
 # ansible-playbook -i inventory playbooks/readdress.yml
 # The new addresses are in the inventory: swarm_address, swarm_data_path_addr, swarm_listen_addr.
 - name: Move the nodes to the addresses in the inventory
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   roles:

@@ -4,7 +4,8 @@
 ---
 # ansible-playbook -i inventory playbooks/recover.yml -e recover_host=manager1
 - name: Recover a swarm that has lost the majority of its managers
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   vars_prompt:

@@ -5,7 +5,8 @@
 # ansible-playbook -i inventory playbooks/remove_node.yml -e removal_node=worker2
 # Run it for all hosts of the swarm: another manager does the work, and only the named node is removed.
 - name: Remove a node from the swarm
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   roles:

@@ -4,7 +4,8 @@
 ---
 # ansible-playbook -i inventory playbooks/reset.yml
 - name: Remove the swarm from all hosts
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   vars_prompt:

@@ -4,7 +4,8 @@
 ---
 # ansible-playbook -i inventory playbooks/restore.yml -e restore_host=manager1 -e restore_archive=swarm-backups/ID-TIME.tar.gz
 - name: Restore the state of a swarm
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   roles:

@@ -4,7 +4,8 @@
 ---
 # ansible-playbook -i inventory playbooks/rotate.yml -e '{"rotate_secrets": ["worker_token", "manager_token"]}'
 - name: Rotate the tokens, keys and certificates of the swarm
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   tasks:

@@ -4,7 +4,8 @@
 ---
 # ansible-playbook -i inventory playbooks/scale.yml -e '{"scale_services": {"web": 5}}'
 - name: Scale services
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   tasks:

@@ -4,7 +4,8 @@
 ---
 # ansible-playbook -i inventory playbooks/stack.yml -e stack=shop -e file=compose.yml
 - name: Deploy a Compose file
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   vars:
@@ -33,10 +34,10 @@
         images_stacks: "{{ __stacks }}"
       when: swarm_images is defined
 
-    - name: Deploy the stack
-      ansible.builtin.include_role:
-        name: meshwork.swarm.stacks
-        # also if --limit excludes the live manager
-        tasks_from: stacks
+    - name: Deploy the stack, also if --limit excludes the live manager
+      meshwork.swarm.stacks:
+        _phase: stack
       vars:
         stacks_list: "{{ __stacks }}"
+      run_once: true
+      delegate_to: "{{ stacks_manager | default(live_manager_host) }}"

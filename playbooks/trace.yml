@@ -4,7 +4,8 @@
 
 ---
 - name: Show the path of a packet through the swarm
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   tasks:

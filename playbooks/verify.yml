@@ -4,7 +4,8 @@
 
 ---
 - name: Test the swarm with real traffic
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
   gather_facts: false
   become: true
   roles:

@@ -14,7 +14,9 @@ from contextlib import contextmanager
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.renames import with_old_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible, this_run
 
 MODULE = "meshwork.swarm.firewall"
@@ -28,6 +30,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = True
 
+    @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The result of the module. It has failed if the confirmation failed. Raises the errors of the connection."""
         super().run(tmp, task_vars)
@@ -75,5 +78,6 @@ class ActionModule(ActionBase):
 def merge(result: Mapping[str, Any], confirmation: Mapping[str, Any]) -> dict[str, Any]:
     """The result of the change, with the steps or the error of the confirmation."""
     if not confirmation.get("failed"):
-        return {**result, "steps": [*result.get("steps", ()), *confirmation.get("steps", ())], "confirmation_pending": False}
+        steps = [*result.get("steps", ()), *confirmation.get("steps", ())]
+        return dict(with_old_results("firewall", {**result, "steps": steps, "confirmation_pending": False}))
     return {**result, "failed": True, "msg": confirmation.get("msg", "The change of the firewall could not be confirmed.")}

@@ -19,6 +19,7 @@ from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._images.archive import copy_missing
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible, this_run
 
 MODULE = "meshwork.swarm.images"
@@ -39,6 +40,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
 
+    @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The result of the module."""
         super().run(tmp, task_vars)

@@ -13,6 +13,7 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import preflight_summary, render_preflight
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.hosts import check_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
 
 
 class ActionModule(ActionBase):
@@ -23,11 +24,13 @@ class ActionModule(ActionBase):
     _requires_connection = False
     _VALID_ARGS = frozenset(("peers", "networks", "default_addr_pool", "data_path_port", "ignore"))
 
+    @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The results of all checks. Fails if one has an error that is not ignored."""
         super().run(tmp, task_vars)
         try:
-            results = check_hosts(self._task.args, task_vars or {})
+            variables = task_vars or {}
+            results = check_hosts(self._task.args, {host: variables["hostvars"].raw_get(host) for host in variables["ansible_play_hosts"]})
         except SwarmError as error:
             return {"failed": True, "msg": str(error)}
         for line, color in render_preflight(results):

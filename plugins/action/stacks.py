@@ -19,6 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import module_runs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merge_results, without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import COMMON, load_stacks, readable, stack_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible
 
 COLLECTION = "meshwork.swarm."
@@ -31,6 +32,7 @@ def options() -> dict[str, Any]:
         "stacks": {"type": "list", "elements": "dict", "required": True, "options": stack_options()},
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "image_references": {"type": "dict", "default": {}},
+        "_host_addresses": {"type": "dict", "default": {}},
         "wait_timeout": {"type": "int", "default": 300},
         "docker_host": {"type": "str", "default": "unix:///var/run/docker.sock"},
         "timeout": {"type": "int", "default": 60},
@@ -44,6 +46,7 @@ class ActionModule(ActionBase):
     _supports_async = False
     _VALID_ARGS = frozenset(options())
 
+    @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The result of all modules as one. Fails before the first change if a file or the plan has a problem."""
         super().run(tmp, task_vars)

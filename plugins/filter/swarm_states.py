@@ -63,7 +63,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.states import IGNORABLE, Cluster, findings, read_host, unlockable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.states import IGNORABLE, compare_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 
@@ -73,18 +73,9 @@ def swarm_states(hosts: Sequence[Mapping[str, Any]], manager: str, ignored: Sequ
     if unknown:
         raise AnsibleFilterError(f"swarm_states: {', '.join(unknown)} cannot be ignored. Use only {', '.join(IGNORABLE)}.")
     try:
-        members = tuple(read_host(host) for host in hosts)
-        nodes = next((tuple(host["info"]["nodes"]) for host in hosts if host["name"] == manager), ())
+        return compare_states(hosts, manager, ignored, unlock_key)
     except (KeyError, TypeError) as error:
         raise AnsibleFilterError(f"swarm_states: the input is not a result of cluster_info: {error!r}") from error
-    cluster = Cluster(members, manager, nodes, unlock_key)
-    found = findings(cluster, ignored)
-    return {
-        "problems": [str(finding) for finding in found if not finding.warning],
-        "warnings": [str(finding) for finding in found if finding.warning],
-        "unlock": list(unlockable(cluster)),
-        "findings": [dict(vars(finding)) for finding in found],
-    }
 
 
 class FilterModule:

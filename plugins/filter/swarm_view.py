@@ -76,7 +76,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.visibility import missing, read_view
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.visibility import read_view, show_view
 
 
 def swarm_view(
@@ -91,15 +91,7 @@ def swarm_view(
         view = read_view(list(inventory), run, targeted, managers, networks)
     except (KeyError, TypeError) as error:
         raise AnsibleFilterError(f"swarm_view: the input is not a result of cluster_info: {error!r}") from error
-    return {
-        "managers": list(view.live),
-        "all_managers": [host.name for host in view.hosts if host.membership.live_manager],
-        "new_hosts": view.new_hosts,
-        "hidden": view.hidden,
-        "unlisted": view.unlisted,
-        "errors": [f"{name}: {error}" for name, error in view.errors.items()],
-        "missing": missing(view),
-    }
+    return show_view(view)
 
 
 class FilterModule:

@@ -50,6 +50,10 @@ options:
       - If it is set, RV(host.clock_offset) is the difference between the clock of the host and this clock. So the clocks of several hosts
         can be compared.
     type: float
+  _name:
+    description: Internal. A name whose addresses on this host are returned.
+    type: str
+    version_added: 1.1.0
   offline:
     description:
       - Whether to read the files of the Engine if the Engine does not answer, or if the Docker SDK is missing. If false, the module fails
@@ -261,7 +265,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.host_network import interfaces
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses, name_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import LOCAL_NETWORKS, PARTS, read_cluster
 
@@ -280,23 +284,23 @@ OVERLAYS = "overlays"
 
 def read(module: Any) -> Mapping[str, Any]:
     """The return values: from the Engine, or from its files with `offline`."""
+    gather, name = module.params["gather"], module.params["_name"]
+    host: dict[str, Any] = {INTERFACES: {name: list(found) for name, found in interfaces().items()}} if INTERFACES in gather else {}
+    host.update({"_name_addresses": [] if name in host.get(INTERFACES, ()) else name_addresses(name)} if name else {})
     try:
-        return read_engine(module)
+        return {**host, **read_engine(module)}
     except (EngineUnreachable, MissingLibrary) as error:
         if not module.params["offline"]:
             raise
         from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read_files import read_cluster_files
 
-        return read_cluster_files(error)
+        return {**host, **read_cluster_files(error), **({ADDRESSES: host_addresses(None)} if ADDRESSES in gather else {})}
 
 
 def read_engine(module: Any) -> Mapping[str, Any]:
     """The return values from the Engine and the kernel."""
-    gather = module.params["gather"]
-    host: dict[str, Any] = {INTERFACES: {name: list(found) for name, found in interfaces().items()}} if INTERFACES in gather else {}
-    engine = client.connect(module.params)
-    if ADDRESSES in gather:
-        host[ADDRESSES] = host_addresses(engine)
+    gather, engine = module.params["gather"], client.connect(module.params)
+    host = {ADDRESSES: host_addresses(engine)} if ADDRESSES in gather else {}
     if OVERLAYS in gather:
         host[OVERLAYS] = overlays(engine)
     cluster = read_cluster(engine, gather, module.params["reference_clock"])
@@ -316,6 +320,7 @@ def main() -> None:
             "default": [],
         },
         "reference_clock": {"type": "float"},
+        "_name": {"type": "str"},
         "offline": {"type": "bool", "default": False},
     }
     run_reading(AnsibleModule(argument_spec=spec, supports_check_mode=True), read)

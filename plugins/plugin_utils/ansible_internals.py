@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from ansible._internal._datatag._tags import Origin as OriginTag
@@ -36,3 +37,20 @@ def decrypted(content: bytes) -> bytes:
     """
     context = VaultSecretsContext.current(optional=True)
     return bytes(VaultLib(context.secrets if context else []).decrypt(content)) if is_encrypted(content) else content
+
+
+def host_variables(task: Any, host: str, variables: Mapping[str, Any]) -> Mapping[str, Any]:
+    """The variables that a task would have on another host, not yet templated. `variables` are those of the task on its own host.
+
+    `hostvars` lacks the variables of the play, of roles and of the task. Without the lists of hosts, Ansible looks up all hosts each time.
+    """
+    manager, everyone = task.get_variable_manager(), variables["ansible_play_hosts_all"]
+    found: Mapping[str, Any] = manager.get_vars(
+        play=task.get_play(), host=manager._inventory.get_host(host), task=task, _hosts=variables["ansible_play_batch"], _hosts_all=everyone
+    )
+    return found
+
+
+def without_origin(task: Any) -> None:
+    """If this task fails, Ansible does not print the lines of its file below the message. No setting turns them off."""
+    task._ds = None

@@ -72,7 +72,9 @@ def load_stacks(options: Mapping[str, Any], planned: Mapping[str, Sequence[str]]
         pruned += [stack.name] if entry.get("prune") or entry.get("state") == "absent" else []
     entries = plan_entries(stacks, pruned, options.get("registries") or (), planned)
     common = {name: options[name] for name in COMMON if name in options}
-    with_common = tuple({**entry, "options": {**entry["options"], **common}} for entry in entries)
+    # the roles give the subnets and MTUs of the hosts, with which the networks are compared
+    more = {"networks": {**common, **options.get("_host_addresses", {})}}
+    with_common = tuple({**entry, "options": {**entry["options"], **more.get(entry["module"], common)}} for entry in entries)
     return Request(tuple(stacks), with_common, tuple(problems), tuple(warning for stack in stacks for warning in stack.warnings))
 
 

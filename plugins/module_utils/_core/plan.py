@@ -113,3 +113,9 @@ class Plan(Generic[State]):
             for number, step in enumerate(self.steps, 1)
         ]
         return "".join(f"{line}\n" for line in lines)
+
+
+def planned(steps: Sequence[tuple[str, str]]) -> dict[str, Any]:
+    """A plan with these steps, each with its action and its description, as the module host_plan returns it."""
+    shown = [{"action": action, "description": description} for action, description in steps]
+    return {"steps": shown, "problems": [], "warnings": [], "pending": [], "results": {}, "diff": []}

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import socket
 from typing import Any
 
 from .._engine.client import Engine
@@ -16,9 +17,9 @@ NAME_OPTION = "com.docker.network.bridge.name"
 BRIDGE_PREFIX, SHORT_ID = "br-", 12
 
 
-def host_addresses(engine: Engine) -> dict[str, Any]:
+def host_addresses(engine: Engine | None) -> dict[str, Any]:
     """The routes, addresses, nameservers and MTUs of the host, and the bridge networks of its Engine."""
-    bridges = engine.get("/networks", {"filters": {"driver": ["bridge"]}}) or ()
+    bridges = (engine.get("/networks", {"filters": {"driver": ["bridge"]}}) if engine else None) or ()
     return {
         "routes": [{"subnet": subnet, "interface": interface} for subnet, interface in host_network.routes()],
         "addresses": host_network.addresses(),
@@ -34,3 +35,11 @@ def host_addresses(engine: Engine) -> dict[str, Any]:
             for each in bridges
         ],
     }
+
+
+def name_addresses(name: str) -> list[str]:
+    """The addresses that a name has for this host. None for an alias of ssh, which only the controller knows."""
+    try:
+        return sorted({str(found[4][0]) for found in socket.getaddrinfo(name, None)})
+    except (OSError, UnicodeError):
+        return []

@@ -14,11 +14,12 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._core.item import Item
+from .._core.plan import planned
+from .._core.renames import renamed_options
 from .._core.table import write
 from .._core.work import Outcome, Reconciliation
 from .._engine import client
 from .._nodes.model import NODE
-from .plan import planned
 
 Module = tuple[Mapping[str, Any], Callable[[Any], Reconciliation[Any]]]
 """The argument spec of a module, and the function that builds its work."""
@@ -129,6 +130,7 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
     """The plan of one module, as its check mode returns it, and the state after it. An error is a problem of the plan."""
     shown = planned([])
     spec, build = _module(name)
+    options, renamed = renamed_options(name, options)
     validated = ArgumentSpecValidator(spec).validate(options)
     if validated.error_messages:
         return {**shown, "problems": validated.error_messages}, None
@@ -148,7 +150,8 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
         **shown,
         "steps": [step.shown() for step in plan.steps],
         "problems": [str(problem) for problem in plan.problems],
-        "warnings": list(plan.warnings),
+        "warnings": [*renamed, *plan.warnings],
+        "first_rules": name == "firewall" and not (work.show(current) or current.previous or options.get("published")),
         "results": {} if name in LARGE_RESULTS else outcome.returned,
         "diff": outcome.diff[1:],
     }, plan.after

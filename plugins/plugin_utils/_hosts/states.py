@@ -429,3 +429,16 @@ def _old_manager(node: Mapping[str, Any], cluster: Cluster) -> Iterator[Finding]
             reason = f"this host joins as a new node, but its old node {node['id']} still counts for the majority of the managers"
             fix = f"Remove the old node first with the playbook remove_node (removal_node={node['id']})"
             yield Finding(DOWN_DUPLICATE, host.name, reason, fix, warning=True)
+
+
+def compare_states(hosts: Sequence[Mapping[str, Any]], manager: str, ignored: Sequence[str], unlock_key: bool) -> dict[str, Any]:
+    """The problems and warnings of all hosts, and the managers that can be unlocked. Raises KeyError if a value is missing."""
+    nodes = next((tuple(host["info"]["nodes"]) for host in hosts if host["name"] == manager), ())
+    cluster = Cluster(tuple(map(read_host, hosts)), manager, nodes, unlock_key)
+    found = findings(cluster, ignored)
+    return {
+        "problems": [str(finding) for finding in found if not finding.warning],
+        "warnings": [str(finding) for finding in found if finding.warning],
+        "unlock": list(unlockable(cluster)),
+        "findings": [dict(vars(finding)) for finding in found],
+    }

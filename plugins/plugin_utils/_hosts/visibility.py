@@ -150,6 +150,19 @@ def live_managers(hosts: Sequence[Host]) -> tuple[str, ...]:
     return tuple(host.name for host in live if host.swarm == swarm)
 
 
+def show_view(view: View) -> dict[str, Any]:
+    """The view as the fact `live_manager_view`."""
+    return {
+        "managers": list(view.live),
+        "all_managers": [host.name for host in view.hosts if host.membership.live_manager],
+        "new_hosts": view.new_hosts,
+        "hidden": view.hidden,
+        "unlisted": view.unlisted,
+        "errors": [f"{name}: {error}" for name, error in view.errors.items()],
+        "missing": missing(view),
+    }
+
+
 def missing(view: View) -> dict[str, list[str]]:
     """What the run does not see, as messages by requirement. A list is empty if the requirement is met.
 
@@ -179,7 +192,7 @@ def missing(view: View) -> dict[str, list[str]]:
 def _no_managers_group(view: View) -> list[str]:
     if view.managers:
         return []
-    return ["The managers' group of the inventory has no hosts. Add them to swarm_managers, or set cluster_managers_group to their group."]
+    return ["The managers' group of the inventory has no hosts. Add them to swarm_managers, or set swarm_managers_group to their group."]
 
 
 def _no_live_manager(view: View) -> list[str]:

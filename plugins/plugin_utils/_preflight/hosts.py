@@ -16,9 +16,8 @@ REGISTERED = ("preflight_host", "preflight_job")
 """The variables with the result of the module `preflight_host`: the second one if it ran in the background."""
 
 
-def check_hosts(options: Mapping[str, Any], variables: Mapping[str, Any]) -> tuple[Result, ...]:
-    """The results of all checks for the hosts of the play. `options` are those of the module `preflight`. Raises SwarmError."""
-    hosts = {host: variables["hostvars"].raw_get(host) for host in variables["ansible_play_hosts"]}
+def check_hosts(options: Mapping[str, Any], hosts: Mapping[str, Mapping[str, Any]]) -> tuple[Result, ...]:
+    """The results of all checks. `options` are those of the module `preflight`, `hosts` the variables of each host. Raises SwarmError."""
     preflight = Preflight(
         read_peers(options["peers"]),
         {host: own[name]["facts"] for host, own in hosts.items() for name in REGISTERED if "facts" in own.get(name, ())},

@@ -2,42 +2,45 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The plan of the site as text: one table, the problems, and a summary in one line."""
+"""The plan of the site as text: the changes by role, each with a sign, then the warnings and problems, and a summary in one line."""
 
 from __future__ import annotations
 
-import textwrap
 from collections import Counter
+from dataclasses import replace
 
-from ...module_utils._site.plan import Change, SitePlan, places_text
+from ..text_table import Line, text_table, wrapped
+from .plan import SWARM, Change, SitePlan, places_text
 
 WIDTH = 100
 """The width of the table, which also fits into the log of a CI system."""
-PLACE_WIDTH = 30
-"""The width of the column with the hosts."""
-MAX_NAMES = 10
-COLORS = {
-    "create": "green",
-    "init": "green",
-    "join": "green",
-    "install": "green",
-    "remove": "red",
-    "restart": "yellow",
-    "replace": "yellow",
+PLACE_WIDTH, MAX_NAMES = 30, 10
+CREATE, CHANGE, REPLACE, REMOVE = "+", "~", "-/+", "-"
+SIGNS = {
+    **dict.fromkeys(("create", "init", "join", "install", "require", "connect", "pull", "load"), CREATE),
+    **dict.fromkeys(("remove", "delete", "disconnect", "leave"), REMOVE),
+    "replace": REPLACE,
 }
+COLORS = {CREATE: "green", CHANGE: "yellow", REPLACE: "yellow", REMOVE: "red"}
 
 
-def render(plan: SitePlan, calls: bool = False) -> list[tuple[str, str]]:
-    """The lines of the plan, each with its color ("" for none). `calls` adds the call of each change."""
-    lines = _table(plan, calls) if plan.changes else []
+def render(plan: SitePlan, details: bool = False) -> list[Line]:
+    """The lines of the plan. With `details`, each step has its own line, with its call."""
+    changes = _shown(plan, details)
+    rows = [(f"{_sign(change):>3}", *_place(change, plan.hosts)) for change in changes]
+    lines, role = [], ""
+    for change, row in zip(changes, text_table(rows, WIDTH)):
+        lines += [(change.role, "")] if change.role != role else []
+        lines += [(line, COLORS[_sign(change)]) for line in row]
+        lines += [(f"       {change.call}", "dark gray")] if details and change.call else []
+        role = change.role
     for title, texts, color in (("Warnings", plan.warnings, "purple"), ("Problems", plan.problems, "red")):
         if texts:
-            lines += [("", ""), (title, color)]
-            lines += [(line, "") for text in texts for line in _wrapped(text, "  - ", "    ")]
-    return [*lines, ("", ""), (summary(plan), "")]
+            lines += [("", ""), (title, color), *((line, "") for text in texts for line in wrapped(text, WIDTH, "  - "))]
+    return [*lines, *([("", "")] if lines else []), (summary(plan, details), "")]
 
 
-def summary(plan: SitePlan) -> str:
+def summary(plan: SitePlan, details: bool = False) -> str:
     """The last line: what will happen, in numbers."""
     hosts = f"{plan.hosts} host{'' if plan.hosts == 1 else 's'}"
     if plan.problems:
@@ -46,36 +49,33 @@ def summary(plan: SitePlan) -> str:
     if not plan.changes:
         verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
         return f"Nothing to do: {hosts}{' and the swarm' if plan.swarm else ''} {verb} as defined in the inventory."
-    counts = Counter(change.role for change in plan.changes)
-    roles = ", ".join(f"{role} {counts[role]}" for role in plan.roles)
-    return f"{len(plan.changes)} change{'' if len(plan.changes) == 1 else 's'} on {hosts}: {roles}."
+    shown = _shown(plan, details)
+    counts = Counter(map(_sign, shown))
+    numbers = f"{counts[CREATE]} to create, {counts[CHANGE] + counts[REPLACE]} to change, {counts[REMOVE]} to remove"
+    return f"Plan for {hosts}: {numbers}.{' Add -v for details.' if any(change.topic for change in shown) else ''}"
 
 
-def _table(plan: SitePlan, calls: bool) -> list[tuple[str, str]]:
-    rows = [(*_place(change, plan.hosts), change) for change in plan.changes]
-    first = max(len("where"), *(len(place) for place, _text, _change in rows))
-    second = max(len("role"), *(len(change.role) for change in plan.changes))
-    lines = [(f"{'where':<{first}}  {'role':<{second}}  change", "")]
-    for place, text, change in rows:
-        begin = f"{place:<{first}}  {change.role:<{second}}  "
-        color = COLORS.get(change.action, "")
-        lines += [(line, color) for line in _wrapped(text, begin, " " * len(begin))]
-        if calls and change.call:
-            lines.append((f"{' ' * len(begin)}{change.call}", "dark gray"))
-    return lines
+def _shown(plan: SitePlan, details: bool) -> list[Change]:
+    """The changes with one for each topic. A topic with a single change is not shorter than this change."""
+    topics = Counter(change.topic for change in plan.changes)
+    found: dict[Change, dict[str, None]] = {}
+    for change in plan.changes:
+        merged = change.topic and topics[change.topic] > 1 and not details
+        shown = Change(change.phase, (), "create", change.topic, topic=change.topic) if merged else replace(change, topic="")
+        found.setdefault(shown, {}).update(dict.fromkeys(change.where))
+    return [replace(change, where=tuple(places)) for change, places in found.items()]
+
+
+def _sign(change: Change) -> str:
+    return SIGNS.get(change.action, CHANGE)
 
 
 def _place(change: Change, hosts: int) -> tuple[str, str]:
-    """The first column, and the text of the change. Names that are too long for the column are in the text."""
+    """The column with the hosts, and the text of the change. Names that are too long for the column are in the text."""
     text = change.description + (f" ({change.impact})" if change.impact else "")
-    place = places_text(change.where, hosts)
+    place = SWARM if change.where == (SWARM,) else places_text(change.where, hosts)
     if len(place) <= PLACE_WIDTH:
         return place, text
     count, names = len(change.where), ", ".join(change.where[:MAX_NAMES])
     others = f" and {count - MAX_NAMES} more" if count > MAX_NAMES else ""
     return f"{count} host{'' if count == 1 else 's'}", f"{text}, on {names}{others}"
-
-
-def _wrapped(text: str, first: str, others: str) -> list[str]:
-    """The lines of a text. A command, an image or a host name is never broken, so that users can copy it."""
-    return textwrap.wrap(text, WIDTH, initial_indent=first, subsequent_indent=others, break_long_words=False, break_on_hyphens=False)

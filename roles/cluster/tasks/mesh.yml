@@ -7,11 +7,9 @@
 - name: Set up the ingress network again on nodes without a routing mesh
   meshwork.swarm.ingress_network:
     resume_only: true
-    repair_nodes: >-
-      {{ ansible_play_hosts | map('extract', hostvars) | selectattr('live_manager_info.host.routing_mesh', 'sameas', false)
-      | map(attribute='live_manager_info.membership.node_id') | list }}
+    repair_nodes: "{{ cluster_repairs.no_mesh }}"
   run_once: true
-  delegate_to: "{{ cluster_manager }}"
+  delegate_to: "{{ __live_manager_hosts.hosts.manager }}"
 
 - name: Wait for the routing mesh on each node
   meshwork.swarm.cluster_info:
@@ -20,17 +18,20 @@
   retries: "{{ __cluster_attempts | int }}"
   delay: 3
   vars:
-    # a node that can do it needs a few seconds
-    __cluster_attempts: "{{ 1 if ansible_check_mode else [5, (cluster_wait_timeout | int / 3) | round(0, 'ceil') | int] | min }}"
+    __cluster_attempts: "{{ cluster_repairs.attempts }}"
+
+- name: List the nodes that still have no routing mesh
+  meshwork.swarm._decide:
+    what: mesh_restarts
+  register: cluster_without_mesh
+  run_once: true
 
 - name: Restart Docker on the nodes without a routing mesh
   ansible.builtin.include_role:
     name: meshwork.swarm.engine
     tasks_from: repair
   vars:
-    engine_repairs: >-
-      {{ dict(ansible_play_hosts | map('extract', hostvars) | selectattr('cluster_mesh.host.routing_mesh', 'sameas', false)
-      | map(attribute='inventory_hostname') | product(['its missing routing mesh'])) }}
+    engine_repairs: "{{ cluster_without_mesh.restarts }}"
   when: engine_repairs | length > 0
 
 - name: Wait for the routing mesh after the restart

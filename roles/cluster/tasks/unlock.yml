@@ -7,17 +7,13 @@
     gather: [unlock_key]
   register: cluster_unlock_result
   run_once: true
-  # must be a host name even if the task is skipped
-  delegate_to: "{{ live_manager_host | default(inventory_hostname, true) }}"
+  delegate_to: "{{ __live_manager_hosts.hosts.manager }}"
   no_log: true
   when: live_manager_host | length > 0
 
 - name: Unlock this manager
   meshwork.swarm.membership:
-    role: manager
-    unlock_key: "{{ cluster_unlock_result.unlock_key | default(cluster_unlock_key, true) }}"
-    wait_timeout: "{{ cluster_wait_timeout }}"
-  when: inventory_hostname in cluster_states.unlock
+    _phase: unlock
 
 - name: Delete the unlock key from the facts
   ansible.builtin.set_fact:
@@ -25,10 +21,9 @@
   no_log: true
 
 - name: Read the new membership of the hosts
-  ansible.builtin.include_role:
-    name: meshwork.swarm.live_manager
-  when: not ansible_check_mode
+  ansible.builtin.import_tasks: read.yml
 
 - name: Check the state of all hosts again
-  ansible.builtin.import_tasks: check_hosts.yml
-  when: not ansible_check_mode
+  meshwork.swarm._decide:
+    what: cluster_states
+  run_once: true

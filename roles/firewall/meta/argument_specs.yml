@@ -41,7 +41,6 @@ argument_specs:
           - The UDP port of the overlay networks.
           - The default is the port of the running swarm. For a new swarm, it is C(swarm_settings.data_path_port), else 4789.
         type: int
-        default: 4789
       firewall_encrypted:
         description:
           - Whether to open ESP. The default is true if a network of the swarm, in C(swarm_networks) or in C(swarm_ingress) is encrypted.

@@ -3,25 +3,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Best before a host joins a swarm. On a member, the role must drain the node first, one node at a time.
-- name: Save the requested docker_gwbridge for its replacement
-  ansible.builtin.set_fact:
-    host_gwbridge_requested: "{{ host_gwbridge }}"
-
 - name: Configure docker_gwbridge
   meshwork.swarm.gwbridge:
-    subnets: "{{ host_gwbridge.subnets | default(omit) }}"
-    mtu: "{{ host_gwbridge.mtu | default(omit) }}"
-    driver_opts: "{{ host_gwbridge.driver_opts | default(omit) }}"
-    labels: "{{ host_gwbridge.labels | default(omit) }}"
-    replace: "{{ host_gwbridge_replace if ansible_check_mode else 'never' }}"
-    wait_timeout: "{{ host_wait_timeout }}"
+    _phase: gwbridge
   register: host_gwbridge_result
-  # the next task reports the reason, because ansible-core 2.22 would show the condition instead
-  failed_when: false
 
-- name: Report why docker_gwbridge cannot be configured
-  ansible.builtin.fail:
-    msg: "{{ host_gwbridge_result.msg }}"
-  when:
-    - host_gwbridge_result.msg is defined
-    - host_gwbridge_replace == 'never' or not host_gwbridge_result.needs_drain | default(false)
+- name: List the nodes on which docker_gwbridge must be recreated
+  meshwork.swarm._decide:
+    what: gwbridge_members
+  register: host_differing
+  run_once: true
+
+- name: Recreate docker_gwbridge on drained nodes
+  ansible.builtin.include_tasks:
+    file: members.yml
+    apply:
+      tags: [host]
+  when: host_differing.hosts | length > 0

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Runs on every host of the play if `host_differing` is not empty: a manager that can drain a node can be another host.
+# Runs on every host of the play: a manager that can drain a node can be another host.
 - name: Find a live manager, and read the nodes and services
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
@@ -11,13 +11,15 @@
     # only a manager can drain a node and restore its availability
     live_manager_needs: [swarm, manager]
 
-- name: Save the services that run all their tasks
-  ansible.builtin.set_fact:
-    host_running_services: "{{ hostvars[live_manager_host].live_manager_info.services | selectattr('stable') | map(attribute='name') }}"
+- name: Plan the replacements
+  meshwork.swarm._decide:
+    what: gwbridge_replacements
+  register: host_replacements
   run_once: true
 
 - name: Replace docker_gwbridge on one node
   ansible.builtin.include_tasks: replace.yml
-  loop: "{{ host_differing }}"
+  loop: "{{ host_replacements.nodes }}"
   loop_control:
     loop_var: host_member
+    label: "{{ host_member.host }}"

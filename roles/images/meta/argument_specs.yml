@@ -41,7 +41,6 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        no_log: true
       images_manager:
         description: The manager that resolves the images. The default is a live manager among the hosts of the play.
         type: str

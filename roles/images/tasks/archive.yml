@@ -17,34 +17,34 @@
     path: /var/tmp
     prefix: meshwork-swarm-
   register: images_folder
-  when: __images_become
-  delegate_to: "{{ images_copy_from }}"
+  when: images_from.become
+  delegate_to: "{{ images_from.host }}"
   become: false
 
 - name: Copy the images to the controller
   vars:
-    __images_file: "{{ images_folder.path ~ '/images.tar' if __images_become else __images_archive }}"
+    __images_file: "{{ (images_folder if images_from.become else images_local_folder).path }}/images.tar"
   block:
     - name: Save the images
       ansible.builtin.shell:
-        cmd: "umask 022 && docker image save {{ images_saved | map('quote') | join(' ') }} > {{ __images_file | quote }}"
+        cmd: "umask 022 && docker image save {{ images_missing.images | map('quote') | join(' ') }} > {{ __images_file | quote }}"
       changed_when: true
-      delegate_to: "{{ images_copy_from }}"
-      become: "{{ __images_become }}"
+      delegate_to: "{{ images_from.host }}"
+      become: "{{ images_from.become }}"
 
     - name: Fetch the archive
       ansible.builtin.fetch:
         src: "{{ __images_file }}"
-        dest: "{{ __images_archive }}"
+        dest: "{{ images_local_folder.path }}/images.tar"
         flat: true
-      when: __images_become
-      delegate_to: "{{ images_copy_from }}"
+      when: images_from.become
+      delegate_to: "{{ images_from.host }}"
       become: false
   always:
     - name: Remove the folder
       ansible.builtin.file:
         path: "{{ images_folder.path }}"
         state: absent
-      when: __images_become
-      delegate_to: "{{ images_copy_from }}"
+      when: images_from.become
+      delegate_to: "{{ images_from.host }}"
       become: true

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-ingress_network: "{{ swarm_ingress | default({}) }}"
-ingress_manager: "{{ live_manager_host | default(groups[cluster_managers_group | default('swarm_managers')] | first, true) }}"
+# meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
+ingress_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 ingress_replace: unused
 ingress_wait_timeout: 120

@@ -3,13 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Find a live manager
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: meshwork.swarm.live_manager
-  when: live_manager_host is not defined
+    tasks_from: once
 
-- name: Configure the ingress network, or complete an interrupted replacement
-  ansible.builtin.include_tasks: ingress.yml
-  when:
-    - ingress_network | length > 0 or live_manager_host | length > 0
-    # with --limit to other hosts, the swarm is not changed
-    - live_manager_host in ansible_play_hosts_all + ['']
+- name: Configure the ingress network
+  ansible.builtin.import_tasks: ingress.yml

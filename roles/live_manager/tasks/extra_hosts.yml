@@ -6,15 +6,14 @@
 # view.yml includes this file once. The tasks here must not have run_once: it would end the play if a manager is unreachable.
 - name: Read the managers outside of this run
   meshwork.swarm.cluster_info:
-    gather: "{{ __live_manager_gather }}"
-    reference_clock: "{{ now().timestamp() }}"
+    _phase: "{{ __live_manager_phase }}"
     offline: true
   loop: "{{ live_manager_extra_hosts }}"
   loop_control:
     loop_var: live_manager_extra_host
   register: live_manager_extra_results
   delegate_to: "{{ live_manager_extra_host }}"
-  # the filter swarm_view reports the errors, and live_manager_needs defines if the run can continue
+  # the comparison reports the errors, and live_manager_needs defines if the run can continue
   ignore_unreachable: true
   failed_when: false
 

@@ -4,8 +4,7 @@
 ---
 - name: Read the swarm membership of this host
   meshwork.swarm.cluster_info:
-    gather: "{{ __live_manager_gather }}"
-    reference_clock: "{{ now().timestamp() }}"
+    _phase: "{{ __live_manager_phase }}"
   register: live_manager_info
 
 - name: Compare the hosts and choose a live manager

@@ -6,6 +6,4 @@
 __live_manager_old_ansible: >-
   meshwork.swarm needs ansible-core 2.19 or newer, but this is {{ ansible_version.full }}. With older versions, a host could run commands on the
   controller. Nothing was changed.
-# the list of nodes shows which hosts are in the same swarm
-__live_manager_gather: >-
-  {{ (live_manager_gather + ['nodes']) | unique if ansible_version.full is version('2.19', '>=') else undef(hint=__live_manager_old_ansible) }}
+__live_manager_phase: "{{ 'read' if ansible_version.full is version('2.19', '>=') else undef(hint=__live_manager_old_ansible) }}"

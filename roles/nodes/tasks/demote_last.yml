@@ -4,25 +4,26 @@
 ---
 - name: Report the planned demotion
   ansible.builtin.debug:
-    msg: "One of the new managers would then demote {{ nodes_chosen_manager }}."
+    msg: "One of the new managers would then demote {{ nodes_choice.manager }}."
   changed_when: true
   run_once: true
   when: ansible_check_mode
 
-- name: Find the new managers
-  ansible.builtin.include_role:
-    name: meshwork.swarm.live_manager
+- name: Demote the manager from one of the new managers
   when: not ansible_check_mode
+  block:
+    - name: Find the new managers
+      ansible.builtin.include_role:
+        name: meshwork.swarm.live_manager
 
-- name: Demote the manager from another one
-  meshwork.swarm.nodes:
-    nodes:
-      - id: "{{ hostvars[nodes_chosen_manager].live_manager_info.membership.node_id }}"
-        name: "{{ nodes_chosen_manager }}"
-        role: worker
-    zone_label: "{{ nodes_zone_label }}"
-    wait_timeout: "{{ nodes_wait_timeout }}"
-  register: nodes_last_result
-  run_once: true
-  delegate_to: "{{ live_manager_view.managers | reject('equalto', nodes_chosen_manager) | first | default(nodes_chosen_manager) }}"
-  when: not ansible_check_mode
+    - name: Choose one that stays a manager
+      meshwork.swarm._decide:
+        what: successor
+      register: nodes_successor
+      run_once: true
+
+    - name: Demote the manager from another one
+      meshwork.swarm.nodes:
+        _phase: last_demotion
+      run_once: true
+      delegate_to: "{{ nodes_successor.manager }}"

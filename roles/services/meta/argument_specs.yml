@@ -26,20 +26,17 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        no_log: true
       services_configs:
         description: The configs, with the options of C(configs) in M(meshwork.swarm.configs). The default is C(swarm_configs).
         type: list
         elements: dict
         default: []
-        no_log: true
       services_registries:
         description:
           - Credentials of registries, with the options of C(registries) in M(meshwork.swarm.services). The default is C(swarm_registries).
         type: list
         elements: dict
         default: []
-        no_log: true
       services_networks:
         description: Names of networks that do not exist yet in check mode. The default is the networks in C(swarm_networks).
         type: list

@@ -3,15 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Find a live manager
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: meshwork.swarm.live_manager
-  when:
-    - live_manager_host is not defined
-    - __services_managed
+    tasks_from: once
 
 - name: Manage secrets, configs and services
-  ansible.builtin.include_tasks: services.yml
-  when:
-    - __services_managed
-    # if --limit excludes the live manager, the swarm is not changed
-    - live_manager_host | default('') in ansible_play_hosts_all + ['']
+  ansible.builtin.import_tasks: services.yml

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-stacks_list: "{{ swarm_stacks | default([]) }}"
-stacks_registries: "{{ swarm_registries | default([]) }}"
-stacks_image_references: "{{ images_references.images | default([]) | items2dict('name', 'reference') }}"
-stacks_manager: "{{ live_manager_host | default(groups[cluster_managers_group | default('swarm_managers')] | first, true) }}"
+# meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
+stacks_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 stacks_wait_timeout: 300

@@ -19,7 +19,6 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        no_log: true
       stacks_image_references:
         description: The references to use in place of images. The default is the result of the role P(meshwork.swarm.images#role).
         type: dict

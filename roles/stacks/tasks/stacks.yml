@@ -4,9 +4,6 @@
 ---
 - name: Deploy the Compose files
   meshwork.swarm.stacks:
-    stacks: "{{ stacks_list }}"
-    registries: "{{ stacks_registries }}"
-    image_references: "{{ stacks_image_references }}"
-    wait_timeout: "{{ stacks_wait_timeout }}"
+    _phase: stacks
   run_once: true
   delegate_to: "{{ stacks_manager }}"

@@ -28,7 +28,8 @@ name = os.path.basename(sys.argv[1]).removeprefix("AnsiballZ_").removesuffix(".p
 # modules with WANT_JSON get the path of their options; the modules of Ansible contain them
 options = json.load(open(sys.argv[2])) if len(sys.argv) > 2 else {{}}
 with open({log!r}, "a") as log:
-    log.write(json.dumps([{host!r}, name, {{key: value for key, value in options.items() if not key.startswith("_ansible")}}]) + "\\n")
+    given = {{key: value for key, value in options.items() if not key.startswith(("_ansible", "_run", "_progress"))}}
+    log.write(json.dumps([{host!r}, name, given]) + "\\n")
 answers = json.load(open({answers!r}))
 answer = answers.get(name, {{}})
 if name == "host_plan" and "failed" not in answer:
@@ -207,12 +208,10 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
     `plans` has results of the module host_plan: by host ("*" for all hosts), and then by the name of the plan. Without them, every plan has
     a change.
     """
-    # without meta/runtime.yml, no action plugin locks the hosts or shows progress
     collection = tmp_path / "ansible_collections" / "meshwork" / "swarm"
-    for folder in ("modules", "action"):
-        (collection / "plugins" / folder).mkdir(parents=True)
-    linked = ("action/host_plan.py", "action/site_plan.py", "filter", "module_utils", "plugin_utils")
-    for name in ("roles", "playbooks", *(f"plugins/{each}" for each in linked)):
+    (collection / "plugins" / "modules").mkdir(parents=True)
+    linked = ("action", "filter", "lookup", "module_utils", "plugin_utils")
+    for name in ("meta", "roles", "playbooks", *(f"plugins/{each}" for each in linked)):
         (collection / name).symlink_to(CHECKOUT / name)
     for module in (CHECKOUT / "plugins" / "modules").glob("*.py"):
         (collection / "plugins" / "modules" / module.name).write_text("#!/usr/bin/python\n# WANT_JSON\n")

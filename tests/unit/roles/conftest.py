@@ -80,7 +80,7 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
     collection = folder / "ansible_collections" / "meshwork" / "swarm"
     modules = collection / "plugins" / "modules"
     modules.mkdir(parents=True, exist_ok=True)
-    for name in ("roles", "plugins/filter", "plugins/module_utils", "plugins/plugin_utils"):
+    for name in ("meta", "roles", *(f"plugins/{each}" for each in ("action", "filter", "lookup", "module_utils", "plugin_utils"))):
         if not (collection / name).exists():
             (collection / name).symlink_to(ROLES.parent / name)
     names = (

@@ -1,0 +1,30 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Runs a module that only reads. meta/runtime.yml lists these modules."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.interpreter import execute_module
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
+
+
+class ActionModule(ActionBase):
+    """Runs the module of the task, as ansible.builtin.normal does."""
+
+    _supports_check_mode = True
+    _supports_async = True
+
+    @with_phase
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """The module's result."""
+        super().run(tmp, task_vars)
+        in_background = bool(self._task.async_val) and not self._connection.has_native_async
+        result: dict[str, Any] = execute_module(self, self._task.action, self._task.args, task_vars or {}, in_background)
+        if not in_background:
+            self._remove_tmp_path(self._connection._shell.tmpdir)
+        return result

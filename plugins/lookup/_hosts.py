@@ -1,0 +1,83 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The hosts of the swarm, for playbooks and roles."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _hosts
+short_description: "Internal: the hosts of the swarm in the inventory"
+version_added: 1.1.0
+description:
+  - Only for the playbooks and roles of this collection. It can change in any release.
+author:
+  - The meshwork.swarm contributors (@meshwork)
+options:
+  _terms:
+    description: V(managers) for the managers, V(outside) for those that are not in the play. Without a term, all hosts.
+    type: list
+    elements: str
+"""
+
+EXAMPLES = r"""
+- name: Use all hosts of the swarm
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  tasks: []
+"""
+
+RETURN = r"""
+_raw:
+  description: The names of the hosts.
+  type: list
+  elements: str
+"""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ansible import context
+from ansible.errors import AnsibleLookupError
+from ansible.inventory.manager import InventoryManager
+from ansible.plugins.lookup import LookupBase
+from ansible.vars.manager import VariableManager
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import groups as names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import targeted_hosts
+
+WITHOUT_A_RUN = ("syntax", "listhosts", "listtasks", "listtags")
+"""The options of ansible-playbook that run nothing. Many inventories are missing then, as in an editor."""
+
+
+class LookupModule(LookupBase):
+    """Finds the groups of the swarm."""
+
+    def run(self, terms: Sequence[str], variables: Mapping[str, Any], **kwargs: Any) -> list[str]:
+        """The names. Raises AnsibleLookupError if a play would have no hosts."""
+        own = Variables(variables if "inventory_hostname" in variables else self._with_inventory(variables), self._templar.template)
+        groups = names.find_groups(variables["groups"], own.text, "live_manager_group")
+        if terms:
+            inside = set(targeted_hosts(variables)) if terms[0] == "outside" else ()
+            return [host for host in groups.managers if host not in inside]
+        problem = next(iter(groups.problems), "") or ("" if groups.hosts else names.no_hosts(variables["groups"], own.text))
+        if problem and not any(context.CLIARGS.get(option) for option in WITHOUT_A_RUN):
+            raise AnsibleLookupError(f"{problem} Nothing was changed.")
+        return list(groups.hosts) or [names.SWARM]
+
+    def _with_inventory(self, variables: Mapping[str, Any]) -> Mapping[str, Any]:
+        """The variables of a play, with the names of the groups from the inventory.
+
+        The keyword `hosts` does not see variables of the inventory, so it is read again, unless the groups have the usual names.
+        """
+        groups = variables["groups"]
+        if groups.get(names.SWARM) or {names.MANAGERS, names.WORKERS} <= set(groups):
+            return variables
+        inventory = InventoryManager(self._loader, variables["ansible_inventory_sources"])
+        manager = VariableManager(self._loader, inventory)
+        for host in groups.get(self._templar.template(variables.get(names.CHOICE_VARIABLE, "all")), ()):
+            found = manager.get_vars(host=inventory.get_host(host)) if inventory.get_host(host) else {}
+            own = {name: found[name] for name in (*names.MANAGERS_VARIABLES, names.WORKERS_VARIABLE) if name in found}
+            if own:
+                return {**own, **variables}
+        return variables

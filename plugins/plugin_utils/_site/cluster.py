@@ -1,0 +1,179 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the modules for the swarm, its members and its nodes, and what the roles cluster and nodes do next."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from ...module_utils._core.table import Json
+from ...module_utils._membership.leftovers import leftovers
+from ...module_utils._membership.ports import MANAGEMENT_PORT
+from ...module_utils._networks.address_plan import list_names
+from .._hosts.states import ADDRESS_DIFFERS, compare_states
+from .networks import ingress
+from .run import Run
+
+NO_NETWORKS, NO_MESH = "networks that it cannot create", "its missing routing mesh"
+MESH_SECONDS = 15
+"""A node that can set up the ingress network without a restart needs a few seconds."""
+
+
+def addresses(run: Run, host: str) -> Json:
+    """The addresses with which a host joins."""
+    own = run.site[host]
+    found = {"listen_addr": own.cluster_listen_addr, "data_path_addr": own.cluster_data_path_addr}
+    return {"advertise_addr": run.hosts.addresses.get(host) or run.configured_address(host), **{k: v for k, v in found.items() if v}}
+
+
+def states(run: Run) -> Json:
+    """The problems of the hosts as members of the swarm, and the managers that can be unlocked."""
+    own, managers, live = run.own, set(run.site.groups.managers), run.live_manager
+    hosts = [{"name": name, "info": run.info_of(name), "manager": name in managers, **addresses(run, name)} for name in run.active]
+    # with --limit, the live manager can be outside of this run
+    hosts += [{"name": live, "info": run.info_of(live), "manager": True}] if live and live not in run.active else []
+    missing = run.view["missing"]
+    unseen = [*missing["join"], *([] if own.cluster_allow_missing_managers else missing["managers"])]
+    found = compare_states(hosts, live, own.cluster_ignored_states, bool(run.site[run.hosts.manager or run.host].cluster_unlock_key))
+    problems = [*unseen, *run.hosts.address_problems, *found["problems"]]
+    return {"unlock": found["unlock"], "warnings": found["warnings"], "problems": problems}
+
+
+def prepare(run: Run) -> Json:
+    """The first tasks of the role cluster. It reads the hosts again if the live manager has failed since, or if a host was still joining.
+
+    The join of such a host can have succeeded after the firewall has changed.
+    """
+    joining = any(run.info_of(name)["membership"]["state"] in ("pending", "error") for name in run.active)
+    if joining or (run.live_manager in run.targeted and run.live_manager not in run.active):
+        return {"tasks": ["read_again.yml", "swarm.yml"]}
+    found = states(run)
+    return {**found, "tasks": [*(["unlock.yml"] if found["unlock"] else []), "swarm.yml"]}
+
+
+def unlock(run: Run) -> Json | None:
+    """The key comes from a live manager, else from the inventory."""
+    if run.host not in run.result("cluster_states")["unlock"]:
+        return None
+    key = run.result("cluster_unlock_result").get("unlock_key") or run.own.cluster_unlock_key
+    return {"role": "manager", "unlock_key": key, "wait_timeout": run.own.cluster_wait_timeout}
+
+
+def swarm(run: Run) -> Json:
+    """The settings of the swarm. In the plan, the comparison of all hosts reports other addresses of a member."""
+    own = run.own
+    new = run.info["membership"]["state"] in (("inactive", "unknown") if run.planning else ("inactive",))
+    compared = new or not (run.planning or ADDRESS_DIFFERS in own.cluster_ignored_states)
+    key = {"signing_ca_key": own.cluster_signing_ca_key} if own.cluster_signing_ca_key else {}
+    options = {**own.cluster_settings, **key, **own.options("cluster", "availability", "wait_timeout")}
+    return {**options, **(addresses(run, run.host) if compared else {})}
+
+
+def joins(run: Run, host: str) -> str:
+    """The role with which a host joins the swarm, "" if it is a member or creates the swarm."""
+    if run.info_of(host)["membership"]["state"] != "inactive" or host == run.hosts.manager:
+        return ""
+    return "manager" if host in run.site.groups.managers else "worker"
+
+
+def after_swarm(run: Run, result: Json) -> Json:
+    """Adds the next tasks of the role cluster.
+
+    A node that joins while the ingress network is recreated may not get it until Docker restarts there. So a new swarm gets it first.
+    """
+    roles = {joins(run, name) for name in run.active} - {""}
+    created = any(step["action"] == "init" for step in result.get("steps", ())) and not run.check_mode
+    needed = {"ingress.yml": created and ingress(run), "join.yml": roles}
+    needed["read.yml"] = not run.check_mode and (roles or result.get("changed"))
+    return {**result, "tasks": [*(name for name, true in needed.items() if true), "repair.yml"]}
+
+
+def join(role: str) -> Callable[[Run], Json | None]:
+    """The options for the hosts that join with this role."""
+
+    def options(run: Run) -> Json | None:
+        if joins(run, run.host) != role:
+            return None
+        manager = run.result("cluster_result").get("membership") or run.info_of(run.hosts.manager)["membership"]
+        address = str(manager["node_addr"])
+        return {
+            "role": role,
+            "remote_addrs": [f"{f'[{address}]' if ':' in address else address}:{MANAGEMENT_PORT}"],
+            "join_token": run.result("cluster_tokens").get("join_tokens", {}).get(role, ""),
+            **addresses(run, run.host),
+            **run.own.options("cluster", "availability", "wait_timeout"),
+        }
+
+    return options
+
+
+def kept(run: Run, host: str) -> str:
+    """What a member has kept of an earlier swarm, "" if nothing. Only a restart of Docker removes it."""
+    own, manager = (run.info_of(name).get("host", {}).get("_held") for name in (host, run.live_manager or host))
+    return leftovers(own, manager) if run.info_of(host)["membership"]["state"] == "active" else ""
+
+
+def repairs(run: Run) -> Json:
+    """The hosts on which Docker must restart, with the reason, and the nodes without a routing mesh."""
+    reports = {name: run.info_of(name) for name in run.active}
+    reasons = {name: NO_NETWORKS if info["membership"]["restart_needed"] else kept(run, name) for name, info in reports.items()}
+    restarts = {name: reason for name, reason in reasons.items() if reason}
+    has_ingress = run.info_of(run.hosts.manager)["host"]["routing_mesh"] is not None
+    no_mesh = [info["membership"]["node_id"] for info in reports.values() if has_ingress and info["host"]["routing_mesh"] is False]
+    attempts = 1 if run.check_mode else -(-min(MESH_SECONDS, run.own.cluster_wait_timeout) // 3)
+    tasks = [name for name, hosts in (("restart.yml", restarts), ("mesh.yml", no_mesh)) if hosts]
+    return {"restarts": restarts, "no_mesh": no_mesh, "attempts": attempts, "tasks": tasks}
+
+
+def mesh_restarts(run: Run) -> Json:
+    """The hosts that have not set up the ingress network without a restart."""
+    reports = {name: run.site[name].result("cluster_mesh") for name in run.active}
+    return {"restarts": {name: NO_MESH for name, info in reports.items() if info["host"]["routing_mesh"] is False}}
+
+
+def _role(run: Run, host: str, managers: set[str]) -> str:
+    return run.site[host].nodes_role or ("manager" if host in managers else "worker")
+
+
+def nodes_manager(run: Run) -> Json:
+    """The manager that changes the nodes, if possible one that stays a manager. Otherwise it is `demoted_last`, by another one."""
+    staying, live = run.site.groups_of("nodes_managers_group").managers, run.view.get("managers", [])
+    chosen = run.own.nodes_manager or next((name for name in live if name in staying), run.live_manager) or next(iter(staying), "")
+    # hosts that could not be read or have failed since then are no longer in the run
+    missing = [name for name in staying if name not in run.active and name not in live]
+    managers = [name for name in run.active if run.info_of(name)["membership"]["role"] == "manager"]
+    leaving = sorted(name for name in managers if _role(run, name, set(staying)) == "worker")
+    message = (
+        f"{list_names(leaving)}: not demoted, because these hosts of the managers' group did not answer as managers: "
+        f"{list_names(missing)}. Make sure that Ansible reaches them, and run again. Remove them from the group only if they are lost."
+    )
+    found = {"manager": chosen or run.host, "demoted_last": chosen in leaving, "leaving": leaving}
+    return {**found, "problems": [message] if missing and leaving else []}
+
+
+def nodes(run: Run) -> Json:
+    """The role, availability and labels of the node of each host."""
+    managers, chosen = set(run.site.groups_of("nodes_managers_group").managers), nodes_manager(run)["manager"]
+    entries = []
+    for name in run.active:
+        own, role = run.site[name], _role(run, name, managers)
+        entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
+        entry.update({"labels": own.nodes_labels} if own.nodes_labels or "swarm_labels" in own.raw else {})
+        entry.update({"availability": own.nodes_availability} if own.nodes_availability else {})
+        entries.append(entry if role == "worker" and name == chosen else {**entry, "role": role})
+    return {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "wait_timeout")}
+
+
+def last_demotion(run: Run) -> Json:
+    """The demotion of the manager that has changed the other nodes."""
+    name = run.result("nodes_choice")["manager"]
+    node = {"id": run.info_of(name)["membership"]["node_id"], "name": name, "role": "worker"}
+    return {"nodes": [node], **run.own.options("nodes", "zone_label", "wait_timeout")}
+
+
+def demoted_restarts(run: Run) -> Json:
+    """If Docker has restarted its connection to the swarm while a node was a manager, it can no longer create networks as a worker."""
+    reports = {name: run.site[name].result("nodes_info") for name in run.active}
+    return {"restarts": {name: NO_NETWORKS for name, info in reports.items() if info.get("membership", {}).get("restart_needed")}}

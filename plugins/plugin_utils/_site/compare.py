@@ -1,0 +1,109 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the hosts, and compares their reports once for all of them."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+from dataclasses import asdict, replace
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Json
+from ...module_utils._firewall.peers import members, peers
+from ...module_utils._membership.addresses import host_part, is_address
+from ...module_utils._membership.ports import DATA_PATH_PORT
+from ...module_utils._networks.model import is_encrypted
+from ...module_utils._preflight.peers import list_peers
+from .._hosts.visibility import read_view, show_view
+from .networks import present, requested_ingress, requested_local, swarm_networks
+from .run import Hosts, Run
+
+WORK: Mapping[str, tuple[str, ...]] = {
+    "networks": ("networks_list", "networks_exclusive"),
+    "services": ("services_list", "services_secrets", "services_configs", "services_exclusive"),
+    "stacks": ("stacks_list",),
+    "attachments": ("attachments_list",),
+    "host": (),
+    "firewall": (),
+}
+"""These roles need a live manager only if one of these variables has a value. So they also run on hosts without Docker."""
+
+
+def read_options(run: Run) -> Json:
+    """The options of cluster_info for the role live_manager."""
+    own, address = run.own, host_part(run.configured_address(run.host))
+    named = [each for each in (address, own.cluster_listen_addr, own.cluster_data_path_addr) if each and not is_address(each)]
+    gather = own.live_manager_gather
+    if gather is None:
+        gather = ["addresses", "overlays", *(["networks"] if run.limited else [])]
+        gather += ["interfaces", "local_networks"] if requested_local(own) else []
+    # the list of nodes shows which hosts are in the same swarm
+    gather = list(dict.fromkeys([*gather, "nodes", *(["interfaces"] if named else [])]))
+    return {"gather": gather, "reference_clock": time.time(), **({"_name": address} if address in named else {})}
+
+
+def compare_reports(run: Run) -> Json:
+    """What the run sees of the swarm, and what follows from all hosts. Its problems are those that `live_manager_needs` names."""
+    groups = run.site.groups
+    documents = run.documents(run.names)
+    view = read_view(documents, run.active, run.targeted, groups.managers)
+    hosts = _hosts(run, next(iter(view.live), ""))
+    acting = run.site[hosts.manager or run.host]
+    shown = show_view(replace(view, networks=(*acting.networks_list, *requested_ingress(acting))))
+    problems = groups.problems or [message for need in run.own.live_manager_needs for message in shown["missing"][need]]
+    found = {"view": shown, "live_manager": next(iter(view.live), ""), "hosts": asdict(hosts)}
+    return {**found, "before_plan": _before_plan(run, hosts, shown), "problems": problems, "warnings": shown["errors"]}
+
+
+def compare_for_role(run: Run) -> Json:
+    """What follows from all hosts for a role with its own variables, and whether it must still `read` the hosts."""
+    variables = WORK.get(next((role for role in run.roles if role != "live_manager"), ""))
+    needed = variables is None or any(run.site[host].value(name) for host in run.active for name in variables)
+    read = needed and "live_manager_host" not in run.own.raw
+    return {"hosts": asdict(_hosts(run, run.live_manager)), "read": read, "problems": run.site.groups.problems}
+
+
+def _hosts(run: Run, live: str) -> Hosts:
+    managers = run.site.groups.managers
+    manager = live or next((name for name in managers if name in run.active), "")
+    acting = run.site[manager or run.host]
+    documents = run.documents(run.site.groups.hosts or run.targeted)
+    nodes, networks = members(documents), swarm_networks(acting)
+    ports = (int(run.info_of(name).get("membership", {}).get("data_path_port") or 0) for name in (*managers, *run.names))
+    addresses, problems = run.chosen_addresses
+    hosts = Hosts(
+        manager=manager or next(iter(managers), ""),
+        addresses=addresses,
+        address_problems=problems,
+        node_addresses=nodes.addresses,
+        unlisted=nodes.unlisted,
+        complete=nodes.complete,
+        encrypted=bool(nodes.encrypted) or any(map(is_encrypted, networks)),
+        data_path_port=next(filter(None, ports), 0) or int(acting.cluster_settings.get("data_path_port") or DATA_PATH_PORT),
+        attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
+    )
+    if problems:
+        return hosts
+    try:
+        return replace(hosts, peers=peers(documents), preflight_peers=list_peers(run.documents(run.active), managers))
+    except SwarmError as error:
+        return replace(hosts, address_problems=[str(error)])
+
+
+def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
+    """The tasks of roles that read more for the plan of the site."""
+    attachments = run.selects("attachments") and any(run.site[name].source("attachments_list") for name in run.active)
+    # also with --skip-tags images: without the references, services would get other images
+    images = replace(run, skipped_tags=()).selects("images", "services", "stacks")
+    at_once = int(run.own.raw.get("ansible_forks", 0)) >= len(run.active)
+    joins = view["new_hosts"] and run.selects("cluster", "preflight") and not hosts.address_problems
+    needed = {
+        ("attachments", "read"): view["managers"] and attachments,
+        ("images", "resolve"): view["managers"] and images and run.site[hosts.manager].source("swarm_images"),
+        ("preflight", "hosts" if at_once else "background"): joins,
+    }
+    return [{"role": role, "tasks": tasks} for (role, tasks), true in needed.items() if true]

@@ -1,0 +1,93 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the module host_plan plans on one host: its own phases, and on the manager those of the swarm."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+
+from ...module_utils._core.table import Json
+from ...module_utils._membership.apply_manager import ASSUMED
+from .._inventory.variables import locate
+from ..stacks import load_stacks, readable
+from .networks import absent, names
+from .phases import PHASES, TASKS, Phase, selected
+from .run import Run
+from .services import planned_objects
+from .site import OF_MANAGER
+
+LISTS = {
+    "firewall": ("firewall_published",),
+    "local_networks": ("networks_local", "swarm_host_local_networks"),
+    "networks": ("networks_list",),
+    "absent_networks": ("networks_list",),
+    "services": ("services_list",),
+    "attachments": ("attachments_list",),
+    **{f"{state}{kind}": (f"services_{kind}",) for state in ("", "absent_") for kind in ("secrets", "configs")},
+}
+"""The variables that have the entries of a phase, for the file and the line of a problem."""
+
+
+@dataclass
+class HostPlans:
+    """`entries` is the option `plans` of the module, and `phases` has the phase of each by its name."""
+
+    entries: list[Json] = field(default_factory=list)
+    phases: dict[str, str] = field(default_factory=dict)
+    problems: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+
+
+def requested_plans(run: Run) -> HostPlans:
+    """The plans of this host in the order of the phases, with all mistakes in its variables."""
+    found, acts = HostPlans(), _plans_swarm(run)
+    for phase in PHASES:
+        if phase.module and selected(run, phase) and (acts or not phase.manager):
+            found.problems += TASKS[phase.name].problems(run)
+            for entry in _entries(run, phase, found):
+                found.entries.append(entry)
+                found.phases[entry["name"]] = phase.name
+    # also those that no phase has used
+    for name in run.own.defined():
+        if run.host == run.hosts.manager or name not in OF_MANAGER:
+            run.own.value(name)
+    found.problems += run.site.problems
+    found.warnings += run.site.warnings
+    return found
+
+
+def _plans_swarm(run: Run) -> bool:
+    """Without a live manager, the comparison of all hosts reports the problem of a member once for the whole swarm."""
+    return run.host == run.hosts.manager and bool(run.live_manager or run.info["membership"]["state"] in ("inactive", "unknown"))
+
+
+def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
+    options = TASKS[phase.name].options(run)
+    if options is None or (run.hosts.address_problems and phase.name in ("firewall", "cluster") and TASKS["firewall"].problems(run)):
+        return
+    if phase.name == "stacks":
+        stacks = load_stacks(options, planned_objects(run.own))
+        found.problems += stacks.problems
+        found.warnings += stacks.warnings
+        yield from stacks.entries
+    else:
+        removed = {"removed_networks": names(absent(run.own.networks_list))} if phase.name == "local_networks" else {}
+        yield {"name": phase.name, "module": phase.module, "options": options, **removed}
+
+
+def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict[str, Json]:
+    """The plans of the module, each with its phase, and with messages that name the place in the inventory."""
+    found = {}
+    for name, plan in plans.items():
+        phase = requested.phases[name]
+        lists = [run.own.raw[source] for source in map(run.own.source, LISTS.get(phase, ())) if source]
+        # the plan of the site has the step that creates the swarm
+        warnings = [warning for warning in plan["warnings"] if warning != ASSUMED or not run.selects("cluster")]
+        messages = {"problems": [locate(problem, lists) for problem in plan["problems"]], "warnings": warnings}
+        if phase == "stacks":
+            messages = {kind: [*map(readable, texts)] for kind, texts in messages.items()}
+        found[name] = {**plan, **messages, "phase": phase}
+    return found

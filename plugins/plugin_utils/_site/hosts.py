@@ -1,0 +1,178 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the modules that configure each host: its Engine, its kernel and its firewall."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Mapping
+from typing import Any
+
+from ...module_utils._core.table import Json
+from ...module_utils._daemon.role import VARIABLES as ENGINE_VARIABLES
+from .networks import requested_ingress, swarm_networks
+from .run import Run
+
+FIXED_ENGINES = (((25, 0, 19), (26, 0, 0)), ((29, 8, 2), (999, 0, 0)))
+"""From each first version up to the second, the Engine itself keeps programs on the host from sending VXLAN into encrypted networks."""
+
+
+def engine(run: Run) -> Json:
+    """The module decides on the host what it lacks."""
+    return {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": run.own.options("engine", *ENGINE_VARIABLES)}
+
+
+def kernel(run: Run) -> Json:
+    """A host with a separate address for container traffic needs a loose check of source addresses."""
+    own = run.own
+    rp_filter = ("2" if own.cluster_data_path_addr else "") if own.host_rp_filter is None else own.host_rp_filter
+    return {
+        "encrypted": run.hosts.encrypted,
+        "nodes": len(run.site.groups.hosts) or 1,
+        **({"rp_filter": rp_filter} if rp_filter else {}),
+        **own.options("host", "state", "encrypted", "nodes", "sysctls", "interfaces_unmanaged", "offload_workaround"),
+    }
+
+
+def gwbridge(run: Run) -> Json | None:
+    """On a member, the module does not replace the bridge: the role drains the node first."""
+    own = run.own
+    if own.host_state != "present" or not own.host_gwbridge:
+        return None
+    return {**own.host_gwbridge, "replace": own.host_gwbridge_replace if run.check_mode else "never", "wait_timeout": own.host_wait_timeout}
+
+
+def after_gwbridge(run: Run, result: Json) -> Json:
+    """A bridge that needs a drain is no error if the role may drain the node."""
+    return {**result, "failed": False} if result.get("needs_drain") and run.own.host_gwbridge_replace != "never" else result
+
+
+def drained_gwbridge(run: Run) -> Json:
+    """The node is drained now."""
+    return {**(gwbridge(run) or {}), "replace": "drained"}
+
+
+def gwbridge_members(run: Run) -> Json:
+    """The hosts on which the bridge must be replaced, or on which an interrupted run has left the node drained."""
+    results = {name: run.site[name].result("host_gwbridge_result") for name in run.active}
+    found = [name for key in ("needs_drain", "saved_availability") for name, result in results.items() if result.get(key)]
+    return {"hosts": [] if run.check_mode else list(dict.fromkeys(found))}
+
+
+def gwbridge_replacements(run: Run) -> Json:
+    """The variables of the role maintenance for each of these hosts."""
+    swarm, nodes = run.info_of(run.live_manager), []
+    for name in gwbridge_members(run)["hosts"]:
+        result, node = run.site[name].result("host_gwbridge_result"), run.info_of(name)["membership"]["node_id"]
+        availability = result["saved_availability"] or next(each["availability"] for each in swarm["nodes"] if each["id"] == node)
+        found = {"host": name, "node_id": node, "availability": availability, "differs": result["needs_drain"]}
+        nodes.append({**found, "manager": other_manager(run, name)})
+    return {"nodes": nodes, "services": stable_services(swarm)}
+
+
+def other_manager(run: Run, host: str) -> str:
+    """The manager that changes the node of a host while its Docker restarts: another one, if there is one."""
+    return str(next((name for name in run.view.get("managers", ()) if name != host), host))
+
+
+def stable_services(info: Mapping[str, Any]) -> list[Json]:
+    """The services that run all their tasks, and must do so again after a restart."""
+    return [{"name": service["name"], "state": "present"} for service in info.get("services", ()) if service["stable"]]
+
+
+def firewall(run: Run) -> Json:
+    """A manager stays one for the firewall until it is demoted."""
+    own, hosts, membership = run.own, run.hosts, run.info.get("membership", {})
+    manager = run.host in run.site.groups.managers or (membership.get("role") == "manager" and not own.raw.get("nodes_demoted"))
+    encrypted = hosts.encrypted if own.firewall_encrypted is None else own.firewall_encrypted
+    # distributions add a suffix ("20.10.24+dfsg1"). An Engine that was not read counts as old
+    version = tuple(map(int, re.findall(r"\d+", membership.get("engine_version") or "")[:3]))
+    given = ("state", "backend", "role", "data_path_port", "block_others", "persistent", "published", "block_local_vxlan", "confirm_within")
+    return {
+        "role": "manager" if manager else "worker",
+        "peers": list(dict.fromkeys([*(hosts.peers if own.firewall_peers is None else own.firewall_peers), *hosts.node_addresses])),
+        "exclusive": hosts.complete,
+        "data_path_port": hosts.data_path_port,
+        "encrypted": encrypted,
+        "block_local_vxlan": encrypted and not any(first <= version < last for first, last in FIXED_ENGINES),
+        "start_firewalld": _starts_firewalld(run),
+        **own.options("firewall", *given),
+    }
+
+
+def firewall_problems(run: Run) -> list[str]:
+    """The firewall needs the address of each host."""
+    return list(run.hosts.address_problems) if run.own.firewall_peers is None else []
+
+
+def _starts_firewalld(run: Run) -> bool:
+    """Whether the module can start firewalld now. If Docker must restart as well, the role does both, one host at a time."""
+    return bool(run.own.raw.get("firewall_starting") or run.check_mode or not run.own.firewall_restart_docker or not run.info)
+
+
+def after_firewall(run: Run, result: Json) -> Json:
+    """Adds what the role must still do: `install` packages, `start` firewalld, or wait for rules of Docker that are `at_risk`."""
+    own, missing, open_ports = run.own, result.get("missing_docker_rules") or [], result.get("open_ports") or []
+    restarts = own.firewall_restart_docker and not run.check_mode
+    reloaded = result.get("docker_rules", []) if result.get("changed") and result.get("reloads_firewalld") else []
+    left = {
+        "install": [] if own.raw.get("firewall_installed") else result.get("missing_packages") or [],
+        "start": bool(result.get("starts_firewalld") and result.get("failed")) and not _starts_firewalld(run),
+        "at_risk": [*missing, *reloaded] if restarts else [],
+    }
+    notes = {
+        f"The swarm has nodes that are not in the inventory: {', '.join(run.hosts.unlisted)}. The firewalls still allow them. Add them to "
+        "the inventory, or remove them with the playbook remove_node.": run.hosts.unlisted and run.host == run.active[0],
+        f"A reload of firewalld has removed rules of Docker: {', '.join(missing)}. "
+        "Run `systemctl restart docker` on this host to restore them.": missing and not restarts,
+        "firewalld starts, and Docker restarts. The role changes one host at a time.": run.check_mode and result.get("starts_firewalld"),
+        f"Any client can reach {', '.join(open_ports)}. To limit the clients, set swarm_published.": open_ports,
+    }
+    failed = bool(result.get("failed")) and not (left["install"] or left["start"])
+    return {**result, "failed": failed, "left": left if any(left.values()) else {}, "notes": [text for text, true in notes.items() if true]}
+
+
+def docker_rules(run: Run) -> Json | None:
+    """In check mode, these options only read which rules of Docker exist."""
+    result = run.result("firewall_result")
+    return {"state": "absent", "backend": result["backend"]} if result["left"].get("at_risk") else None
+
+
+def after_docker_rules(run: Run, result: Json) -> Json:
+    """Adds the rules of Docker that are still `lost`."""
+    expected = dict.fromkeys([*run.result("firewall_result")["left"].get("at_risk", ()), *result.get("missing_docker_rules", ())])
+    return {**result, "changed": False, "lost": [rule for rule in expected if rule not in result.get("docker_rules", ())]}
+
+
+def firewall_restart(run: Run) -> Json:
+    """Why Docker restarts on this host. Without a live manager, the swarm has no majority that this could cost."""
+    lost = ", ".join(run.result("firewall_docker")["lost"])
+    return {
+        "in_swarm": run.info.get("membership", {}).get("state") == "active" and bool(run.live_manager),
+        "manager": other_manager(run, run.host),
+        "reason": f"rules that a reload of firewalld removed: {lost}" if lost else "the start of firewalld",
+    }
+
+
+def preflight_host(run: Run) -> Json:
+    """Each host exchanges test packets with all others."""
+    seconds = run.own.preflight_seconds or 30 + 2 * len(run.active)
+    return {**_preflight(run), "own": run.host, "encrypted": run.hosts.encrypted, "seconds": seconds, "reference_clock": time.time()}
+
+
+def preflight(run: Run) -> Json:
+    """The checks of all hosts together. `--limit` can exclude the managers."""
+    acting = run.site[run.hosts.manager or run.host]
+    return {
+        **_preflight(run),
+        "networks": [*([] if requested_ingress(acting) else [{"name": "ingress"}]), *swarm_networks(acting)],
+        "default_addr_pool": acting.cluster_settings.get("default_addr_pool") or [],
+        "ignore": [*run.own.preflight_ignore, *(["ManagerCount"] if run.limited else [])],
+    }
+
+
+def _preflight(run: Run) -> Json:
+    return {"peers": run.hosts.preflight_peers, "data_path_port": run.own.preflight_data_path_port or run.hosts.data_path_port}

@@ -1,0 +1,174 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the modules for the ingress network, networks and attachments, and the rules that span all networks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Json
+from ...module_utils._firewall.peers import with_separate_data_path
+from ...module_utils._networks.address_plan import collect_host_addresses, list_names, parse_host_addresses
+from ...module_utils._networks.model import is_encrypted
+from .._hosts.local_networks import local_network_problems, parse_host
+from ..stacks import load_stacks
+from .run import Run
+from .variables import Variables
+
+
+def present(entries: Iterable[Json]) -> list[Json]:
+    """The entries of a list that are to exist."""
+    return [entry for entry in entries if entry.get("state") != "absent"]
+
+
+def absent(entries: Iterable[Json]) -> list[Json]:
+    """The entries of a list that are to be removed."""
+    return [entry for entry in entries if entry.get("state") == "absent"]
+
+
+def names(entries: Iterable[Mapping[str, Any]]) -> list[str]:
+    """The names of the entries of a list."""
+    return [str(entry["name"]) for entry in entries]
+
+
+def requested_ingress(own: Variables) -> list[Json]:
+    """The ingress network of the inventory, if it has one."""
+    return [{"name": "ingress", **own.ingress_network}] if own.ingress_network else []
+
+
+def stack_networks(own: Variables) -> list[Json]:
+    """The networks in the Compose files."""
+    stacks = load_stacks({"stacks": own.stacks_list}).stacks if own.stacks_list else ()
+    return [dict(network) for stack in stacks for network in stack.networks]
+
+
+def swarm_networks(own: Variables) -> list[Json]:
+    """All networks of the swarm that the inventory defines: the ingress network, its own list, and those of stacks."""
+    return present([*requested_ingress(own), *own.networks_list, *stack_networks(own)])
+
+
+def requested_local(own: Variables) -> list[Json]:
+    """The networks of one host: those of its groups, and its own."""
+    return [*own.networks_local, *(() if "networks_local" in own.raw else own.swarm_host_local_networks or ())]
+
+
+def encryption_problems(run: Run, networks: Sequence[Json]) -> list[str]:
+    """A problem if Docker would send the traffic of one of these networks in cleartext, although it is encrypted."""
+    encrypted = names(filter(is_encrypted, present(networks)))
+    if not encrypted or run.own.networks_skip_encryption_check or run.hosts.address_problems:
+        return []
+    hosts = with_separate_data_path(run.documents(run.names))
+    message = (
+        f"{', '.join(encrypted)}: Docker does not encrypt these networks, because the hosts {list_names(hosts)} have a separate address "
+        "for container traffic. It sends the traffic unencrypted, and drops it on the other side (moby/moby#41421). Use the same address "
+        "for swarm_address and swarm_data_path_addr (playbook readdress), or remove `encrypted`. If your version of Docker Engine encrypts "
+        "such networks, set `networks_skip_encryption_check: true`."
+    )
+    return [message] if hosts else []
+
+
+def host_addresses(run: Run) -> Json:
+    """The subnets that networks of the swarm must not overlap, and the MTUs that they must fit."""
+    return collect_host_addresses(run.documents(run.active))
+
+
+def ingress(run: Run) -> Json | None:
+    """Without a requested network, only an interrupted replacement is completed. A new swarm gets an MTU that fits its hosts."""
+    own, hosts = run.own, host_addresses(run)
+    mtu = {} if run.live_manager else parse_host_addresses([], hosts["underlay"]).chosen_mtu(own.ingress_network)
+    requested = {**own.ingress_network, **mtu}
+    if not (requested or run.live_manager):
+        return None
+    return {"name": "ingress", **requested, "resume_only": not requested, **own.options("ingress", "replace", "wait_timeout"), **hosts}
+
+
+def networks(run: Run) -> Json | None:
+    """The networks of the swarm. Those that services still use are removed later, if the services follow in this run."""
+    own = run.own
+    if not (own.networks_list or own.networks_exclusive):
+        return None
+    later = _networks_of_services(own) if _services_follow(run) and absent(own.networks_list) else {}
+    options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "exclusive", "wait_timeout")}
+    return {**options, **host_addresses(run)}
+
+
+def absent_networks(run: Run) -> Json | None:
+    """The networks that the services have left in this run. In check mode, these still use them."""
+    own = run.own
+    if not absent(own.networks_list) or (run.planning and not _services_follow(run)):
+        return None
+    earlier = list(_networks_of_services(own))
+    return {"networks": absent(own.networks_list), "services_updated_earlier": earlier, **own.options("networks", "wait_timeout")}
+
+
+def _services_follow(run: Run) -> bool:
+    if run.planning:
+        return run.selects("services")
+    return run.own.networks_services_follow or "services" in run.result("site_plan").get("roles", ())
+
+
+def _networks_of_services(own: Variables) -> dict[str, list[str]]:
+    """The services that are removed or get a list of networks, with their networks after that."""
+    moved = {str(service["name"]): names(service["networks"]) for service in own.services_list if service.get("networks") is not None}
+    return {**moved, **{name: [] for name in names(absent(own.services_list))}}
+
+
+def local_networks(run: Run) -> Json | None:
+    """The local networks that are created, before the networks of the swarm that depend on them. The plan also has the others."""
+    return _local(run, requested_local(run.own) if run.planning else present(requested_local(run.own)))
+
+
+def absent_local_networks(run: Run) -> Json | None:
+    """The local networks that are removed, after the networks of the swarm that depend on them."""
+    return _local(run, absent(requested_local(run.own)))
+
+
+def _local(run: Run, entries: list[Json]) -> Json | None:
+    return {"scope": "local", "networks": entries, **run.own.options("networks", "wait_timeout")} if entries else None
+
+
+def uses_local_networks(run: Run) -> bool:
+    """Whether the local networks of all hosts must be compared."""
+    depends = any("config_from" in network for network in run.site[run.hosts.manager or run.host].networks_list)
+    return depends or any(requested_local(run.site[name]) for name in run.active)
+
+
+def compare_local_networks(run: Run, variable: str) -> list[str]:
+    """The problems of the local networks of all hosts together. Each host has the result of cluster_info in this `variable`."""
+    site = run.site
+    unread: Json = {"local_networks": (), "interfaces": {}}
+    read = [name for name in run.active if "local_networks" in site[name].result(variable)]
+    try:
+        hosts = [
+            parse_host(name, requested_local(site[name]), site[name].result(variable), site[name].nodes_availability == "drain")
+            for name in read
+        ]
+        others = [parse_host(name, requested_local(site[name]), unread, False) for name in site.groups.hosts if name not in run.targeted]
+        return local_network_problems(hosts, site[run.hosts.manager or run.host].networks_list, others) if hosts else []
+    except SwarmError as error:
+        # the plan of the networks reports an option that is not valid
+        return [] if run.planning else [str(error)]
+
+
+def swarm_containers(run: Run) -> Json | None:
+    """What a manager reads for the attachments of all hosts."""
+    used = run.live_manager and any(run.site[name].source("attachments_list") for name in run.active)
+    return {"gather": ["networks", "attachments"]} if used else None
+
+
+def attachments(run: Run) -> Json | None:
+    """The containers of this host on networks. A worker does not know the networks of the swarm, so it gets them from a manager."""
+    own, info = run.own, run.result("attachments_info")
+    if not own.attachments_list:
+        return None
+    planned = own.attachments_networks
+    return {
+        "attachments": own.attachments_list,
+        "planned_networks": [*run.hosts.attachable, *names(requested_local(own))] if planned is None else planned,
+        **({"cluster_info": {name: info[name] for name in ("networks", "attachments")}} if "networks" in info else {}),
+        **own.options("attachments", "exclusive", "wait_timeout"),
+    }

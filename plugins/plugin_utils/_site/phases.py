@@ -1,0 +1,139 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The phases of `site` in their order. The plan walks this table, and the run walks the phases that have steps."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+
+from ...module_utils._core.table import Json
+from . import cluster, compare, hosts, networks, services
+from .run import Run
+
+
+@dataclass(frozen=True)
+class Task:
+    """What a task with the option `_phase` does.
+
+    `options` returns those of its module, or None if there is nothing to do. `problems` refuses it before the module runs. `after` adds to
+    the result what the next tasks need. A task for the whole `swarm` runs on one manager, with the `variables` of this manager.
+    """
+
+    options: Callable[[Run], Json | None]
+    problems: Callable[[Run], Sequence[str]] = lambda _run: ()
+    after: Callable[[Run, Json], Json] = lambda _run, result: result
+    swarm: bool = False
+    variables: tuple[str, ...] = ()
+    reads: bool = False
+    """A task that only reads continues with the valid variables. The plan reports the others later, all at once."""
+
+
+def _swarm(options: Callable[[Run], Json | None], *variables: str, encrypted: Callable[..., list[Json]] = lambda _own: []) -> Task:
+    return Task(options, lambda run: networks.encryption_problems(run, encrypted(run.own)), swarm=True, variables=variables)
+
+
+TASKS = {
+    "read": Task(compare.read_options, reads=True),
+    "preflight_host": Task(hosts.preflight_host, lambda run: run.hosts.address_problems, reads=True),
+    "preflight": Task(hosts.preflight),
+    "engine": Task(hosts.engine),
+    "host": Task(hosts.kernel),
+    "gwbridge": Task(hosts.gwbridge, after=hosts.after_gwbridge),
+    "drained_gwbridge": Task(hosts.drained_gwbridge),
+    "firewall": Task(hosts.firewall, hosts.firewall_problems, hosts.after_firewall),
+    "docker_rules": Task(hosts.docker_rules, after=hosts.after_docker_rules),
+    "stable_services": Task(
+        lambda _run: {"gather": ["services"]}, after=lambda _run, info: {**info, "stable": hosts.stable_services(info)}
+    ),
+    "image_references": Task(services.image_references, reads=True),
+    "images": Task(services.images),
+    "load_images": Task(services.load_images),
+    "unlock": Task(cluster.unlock),
+    "cluster": Task(cluster.swarm, after=cluster.after_swarm, swarm=True, variables=("cluster_settings", "cluster_signing_ca_key")),
+    "join_managers": Task(cluster.join("manager")),
+    "join_workers": Task(cluster.join("worker")),
+    "nodes": Task(cluster.nodes),
+    "last_demotion": Task(cluster.last_demotion),
+    "ingress": _swarm(networks.ingress, "ingress_network", encrypted=networks.requested_ingress),
+    "local_networks": Task(networks.local_networks),
+    "networks": _swarm(networks.networks, "networks_list", encrypted=lambda own: own.networks_list),
+    "absent_local_networks": Task(networks.absent_local_networks),
+    "absent_networks": _swarm(networks.absent_networks),
+    **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
+    "services": _swarm(services.services, "services_list", "services_registries"),
+    **{f"old_{kind}": _swarm(services.old_contents(kind)) for kind in services.USERS},
+    **{f"absent_{kind}": _swarm(services.absent_contents(kind)) for kind in services.USERS},
+    "stacks": _swarm(services.stacks, "stacks_list", encrypted=networks.stack_networks),
+    "stack": Task(services.stacks, lambda run: networks.encryption_problems(run, networks.stack_networks(run.own))),
+    "swarm_containers": Task(networks.swarm_containers, reads=True),
+    "attachments": Task(networks.attachments),
+}
+
+
+@dataclass(frozen=True)
+class Phase:
+    """One row of the table. `module` plans it with the options of the task of the same name; without one, the controller does, or none.
+
+    The run includes the file `tasks` of the `role` if the phase has steps. It also does so if a phase that it `follows` has steps, unless
+    the plan has left it out. The changes of a phase on the `manager` belong to the whole swarm.
+    """
+
+    name: str
+    role: str
+    tasks: str
+    module: str = ""
+    manager: bool = False
+    follows: tuple[str, ...] = ()
+    tags: tuple[str, ...] = ()
+
+
+DEMOTE = "demote"
+"""In place of a phase, others can follow the steps with this action."""
+IMAGE_TAGS = ("images", "services", "stacks")
+PHASES = (
+    Phase("engine", "engine", "main", "daemon_config"),
+    Phase("host", "host", "kernel", "host"),
+    Phase("gwbridge", "host", "gwbridge", "gwbridge"),
+    Phase("read_again", "live_manager", "main", follows=("engine", "gwbridge")),
+    Phase("firewall", "firewall", "apply", "firewall"),
+    Phase("images", "images", "apply", "images", tags=IMAGE_TAGS),
+    # without a live manager, the plan does not know the images
+    Phase("first_images", "images", "again", follows=("engine", "cluster", "membership"), tags=IMAGE_TAGS),
+    Phase("cluster", "cluster", "apply", "cluster", manager=True),
+    Phase("membership", "cluster", "apply"),
+    Phase("nodes", "nodes", "apply", "nodes", manager=True),
+    Phase("last_demotion", "nodes", "apply"),
+    Phase("demoted", "nodes", "demoted", follows=(DEMOTE,)),
+    Phase("demoted_firewall", "firewall", "demoted", follows=(DEMOTE,), tags=("nodes",)),
+    # new labels or roles can let a node run other services
+    Phase("moved_images", "images", "again", follows=("nodes", "last_demotion"), tags=IMAGE_TAGS),
+    Phase("ingress", "ingress", "ingress", "ingress_network", manager=True),
+    Phase("local_networks", "networks", "local", "networks"),
+    Phase("networks", "networks", "networks", "networks", manager=True),
+    Phase("absent_local_networks", "networks", "absent_local", follows=("local_networks",)),
+    Phase("secrets", "services", "contents", "secrets", manager=True, follows=("services",)),
+    Phase("configs", "services", "contents", "configs", manager=True, follows=("services",)),
+    Phase("services", "services", "update", "services", manager=True, follows=("secrets", "configs")),
+    Phase("old_contents", "services", "old_contents", follows=("secrets", "configs", "services")),
+    Phase("absent_secrets", "services", "absent_contents", "secrets", manager=True),
+    Phase("absent_configs", "services", "absent_contents", "configs", manager=True),
+    Phase("stacks", "stacks", "stacks", "stacks", manager=True),
+    Phase("absent_networks", "networks", "removed", "networks", manager=True),
+    Phase("attachments", "attachments", "attachments", "attachments"),
+)
+BY_NAME = {phase.name: phase for phase in PHASES}
+
+
+def selected(run: Run, phase: Phase) -> bool:
+    """Whether `--tags` and `--skip-tags` select a phase. The hosts are read again whatever the tags are."""
+    return phase.role == "live_manager" or run.selects(*(phase.tags or (phase.role,)))
+
+
+def includes(planned: Collection[str], changing: Collection[str]) -> list[Json]:
+    """The files of tasks that the run includes, for the phases that are part of the plan, and those of them that have steps."""
+    due = [phase for phase in PHASES if phase.name in changing or (phase.name in planned and set(phase.follows) & set(changing))]
+    return [{"role": role, "tasks": tasks} for (role, tasks), _phases in groupby(due, lambda phase: (phase.role, phase.tasks))]

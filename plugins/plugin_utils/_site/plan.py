@@ -1,0 +1,141 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""One plan for all hosts and the swarm, from the plans of the modules on each host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from ...module_utils._core.formats import versioned
+from ...module_utils._core.table import Json
+from .phases import BY_NAME, PHASES, Phase, includes
+
+SWARM = "swarm"
+"""The place of changes that apply to the whole swarm."""
+MAX_PLACES = 3
+RESTORES = "restarts Docker, unless it restores them"
+
+
+@dataclass(frozen=True)
+class Change:
+    """One change of the site. `where` has the hosts on which it is made, or the swarm.
+
+    The table has one line for all changes with the same `topic`, such as the files and values that prepare a kernel.
+    """
+
+    phase: str
+    where: tuple[str, ...]
+    action: str
+    description: str
+    impact: str = ""
+    call: str = ""
+    topic: str = ""
+
+    @property
+    def role(self) -> str:
+        return BY_NAME[self.phase].role
+
+
+@dataclass(frozen=True)
+class SitePlan:
+    """All changes, and all reasons why they cannot be applied. `hosts` is the number of planned hosts, `phases` are the planned ones."""
+
+    changes: tuple[Change, ...]
+    problems: tuple[str, ...]
+    warnings: tuple[str, ...]
+    hosts: int
+    phases: frozenset[str] = frozenset()
+
+    @property
+    def swarm(self) -> bool:
+        """False if only hosts were planned: the run has no manager, or tags exclude the swarm. Nodes are also planned without one."""
+        return any(BY_NAME[name].manager for name in self.phases - {"nodes"})
+
+    @property
+    def roles(self) -> list[str]:
+        """The roles that have something to do."""
+        return list(dict.fromkeys(change.role for change in self.changes))
+
+    @property
+    def includes(self) -> list[Json]:
+        """The files of tasks that apply the plan."""
+        actions = {change.action for change in self.changes if change.role in ("cluster", "nodes")}
+        # the role cluster creates the ingress network of a new swarm
+        done = {"ingress"} if "init" in actions else set()
+        return includes(self.phases, {change.phase for change in self.changes} - done | actions)
+
+    def shown(self) -> Json:
+        """The plan as JSON."""
+        fields = ("role", "where", "action", "description", "impact", "call")
+        changes = [{name: getattr(change, name) for name in fields if getattr(change, name)} for change in self.changes]
+        return versioned("plan", {"changes": changes, "problems": [*self.problems], "warnings": [*self.warnings], "roles": self.roles})
+
+
+def plan_site(
+    hosts: Mapping[str, Mapping[str, Json]], other_phases: Iterable[str] = (), problems: Iterable[str] = (), warnings: Iterable[str] = ()
+) -> SitePlan:
+    """The plan of the site. `hosts` has the plans of each host by name. `problems` and `warnings` come from the comparison of the hosts."""
+    by_phase: dict[str, list[tuple[str, Json]]] = {}
+    for host, plans in hosts.items():
+        for name, plan in plans.items():
+            by_phase.setdefault(plan.get("phase", name), []).append((host, plan))
+    changes: dict[Change, dict[str, None]] = {}
+    texts: dict[str, dict[str, dict[str, None]]] = {"problems": {t: {} for t in problems}, "warnings": {t: {} for t in warnings}}
+    for phase in PHASES:
+        for host, plan in by_phase.get(phase.name, ()):
+            for change in _changes(phase, host, plan):
+                changes.setdefault(replace(change, where=()), {}).update(dict.fromkeys(change.where))
+            for kind, places in texts.items():
+                for text in plan[kind]:
+                    places.setdefault(text, {}).update({} if phase.manager else {host: None})
+    merged = tuple(replace(change, where=tuple(places)) for change, places in changes.items())
+    found = (_texts(places, len(hosts)) for places in texts.values())
+    return SitePlan(merged, next(found), next(found), len(hosts), frozenset((*by_phase, *other_phases)))
+
+
+def places_text(places: Sequence[str], hosts: int) -> str:
+    """Where a change is made or a problem was found, in short."""
+    if len(places) == hosts and hosts > 1:
+        return f"all {hosts} hosts"
+    return ", ".join(places) if len(places) <= MAX_PLACES else f"{len(places)} hosts ({', '.join(places[:MAX_PLACES])}, ...)"
+
+
+def _texts(found: Mapping[str, Iterable[str]], hosts: int) -> tuple[str, ...]:
+    """The messages, each with the hosts that returned it."""
+    return tuple(f"{places_text(tuple(places), hosts)}: {text}" if places else text for text, places in found.items())
+
+
+def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
+    """The changes of one plan: its steps, what the role restarts for it, and what it waits for."""
+    place, results = (SWARM if phase.manager else host,), plan["results"]
+    for step in plan["steps"]:
+        # a swarm begins on one host
+        where, impact = (host,) if step["action"] == "init" else place, step.get("impact") or ""
+        topic = "" if impact else _topic(phase, step["action"], plan)
+        yield Change(phase.name, where, step["action"], step["description"], impact, step.get("call") or "", topic)
+    lost, saved = ", ".join(results.get("missing_docker_rules") or ()), results.get("saved_availability")
+    others = (
+        ("_restart_reason", "restart", f"restart Docker: {results.get('_restart_reason')}", "its tasks move to other nodes"),
+        (
+            "saved_availability",
+            "update",
+            f"set the availability to {saved} again, after an interrupted run",
+            "",
+        ),
+        ("missing_docker_rules", "restart", f"restore rules of Docker that a reload of firewalld has removed: {lost}", RESTORES),
+        ("needs_drain", "replace", "recreate docker_gwbridge", "its tasks move to other nodes"),
+    )
+    yield from (Change(phase.name, place, action, text, impact) for key, action, text, impact in others if results.get(key))
+    yield from (Change(phase.name, place, "wait", f"wait: {pending}") for pending in plan["pending"])
+
+
+def _topic(phase: Phase, action: str, plan: Json) -> str:
+    """What a step is part of, if every host of a swarm needs it, and it takes nothing away. Later changes of a firewall stay visible."""
+    if phase.name == "host" and action in ("load", "set", "write", "unmanage"):
+        return "prepare the kernel and the network services for the swarm, now and at boot"
+    if plan.get("first_rules") and action != "require":
+        return "allow the ports of the swarm only between its hosts, now and at boot"
+    return ""

@@ -1,0 +1,137 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a task knows: the site, the hosts of the play, and what they have reported. All decisions take it as their only argument."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
+
+from ...module_utils._core.table import Json
+from .._hosts.addresses import choose_addresses
+from .site import Site
+from .variables import Variables
+
+HOSTS_RESULT = "__live_manager_hosts"
+
+
+@dataclass(frozen=True)
+class Hosts:
+    """What follows from all hosts. One task compares them, so that the task of a host never looks at the others.
+
+    `manager` changes the swarm: the first live manager, else the one that will create it. `addresses` are those of hosts with only a name.
+    `peers` are the addresses that the firewalls allow; they are `complete` if no node can be missing. `unlisted` are the nodes that the
+    inventory lacks. Without `address_problems`, all addresses are known. `encrypted` is true if any network is or will be.
+    `attachable` are the networks that containers can use.
+    """
+
+    manager: str = ""
+    addresses: Mapping[str, str] = field(default_factory=dict)
+    address_problems: Sequence[str] = ()
+    peers: Sequence[str] = ()
+    node_addresses: Sequence[str] = ()
+    unlisted: Sequence[str] = ()
+    complete: bool = True
+    encrypted: bool = False
+    data_path_port: int = 0
+    attachable: Sequence[str] = ()
+    preflight_peers: Sequence[Json] = ()
+
+
+@dataclass(frozen=True)
+class Run:
+    """One task on one host. `host` is the one on which its module runs.
+
+    `targeted` are the hosts for which the play was started, and `active` those of them that have not failed. `tags` and `skipped_tags` are
+    those of the command line.
+    """
+
+    site: Site
+    host: str
+    targeted: Sequence[str]
+    active: Sequence[str]
+    check_mode: bool = False
+    limited: bool = False
+    tags: Sequence[str] = ("all",)
+    skipped_tags: Sequence[str] = ()
+    roles: Sequence[str] = ()
+    """The role of the task and those that have included it, if they are of this collection."""
+    planning: bool = False
+    """True for the plan of `site`, which the run follows with all selected roles."""
+    caller: str = ""
+    """The host of the play whose task this is, if it is delegated. Tasks register their results there."""
+
+    @property
+    def own(self) -> Variables:
+        """The variables of the host."""
+        return self.site[self.host]
+
+    @property
+    def info(self) -> Mapping[str, Any]:
+        """What the role live_manager has read on the host."""
+        return self.info_of(self.host)
+
+    @property
+    def view(self) -> Mapping[str, Any]:
+        """What the role live_manager has found in the reports of all hosts."""
+        return self.result("live_manager_view")
+
+    @property
+    def live_manager(self) -> str:
+        """The first live manager, "" if there is none."""
+        return self.site[self.caller or self.host].text("live_manager_host")
+
+    @property
+    def changes_swarm(self) -> bool:
+        """False if `--limit` excludes the live manager. The swarm itself does not change then."""
+        return self.live_manager in ("", *self.targeted)
+
+    @cached_property
+    def hosts(self) -> Hosts:
+        """The comparison of all hosts."""
+        return Hosts(**self.result(HOSTS_RESULT).get("hosts", {}))
+
+    @cached_property
+    def names(self) -> tuple[str, ...]:
+        """All hosts of the swarm, its managers, and the hosts of the play."""
+        return tuple(dict.fromkeys((*self.site.groups.hosts, *self.site.groups.managers, *self.targeted)))
+
+    @cached_property
+    def chosen_addresses(self) -> tuple[dict[str, str], list[str]]:
+        """The addresses of the hosts that have only a name, and the problems with them."""
+        reports = {name: self.info_of(name) for name in self.names if "membership" in self.info_of(name)}
+        return choose_addresses({name: self.configured_address(name) for name in self.names}, reports, self.site.groups.managers)
+
+    def result(self, name: str) -> Mapping[str, Any]:
+        """What an earlier task has registered, {} if nothing."""
+        return self.site[self.caller or self.host].result(name)
+
+    def info_of(self, host: str) -> Mapping[str, Any]:
+        """What the role live_manager has read on a host, {} if nothing."""
+        return self.site[host].result("live_manager_info")
+
+    def selects(self, *tags: str) -> bool:
+        """Whether the command line selects a task with these tags."""
+        own = {"all", "tagged", *tags}
+        return bool(own.intersection(self.tags)) and not own.intersection(self.skipped_tags)
+
+    def configured_address(self, host: str) -> str:
+        """The address, interface or name that the inventory has for a host."""
+        return self.site[host].cluster_advertise_addr or self.site[host].text("ansible_host") or host
+
+    def documents(self, hosts: Sequence[str]) -> list[Json]:
+        """The hosts with their addresses and reports, for the functions that compare hosts. These also take `hostvars`."""
+        return [
+            {
+                "inventory_hostname": name,
+                "ansible_host": self.site[name].text("ansible_host"),
+                "swarm_address": self.chosen_addresses[0].get(name) or self.site[name].cluster_advertise_addr,
+                "swarm_data_path_addr": self.site[name].cluster_data_path_addr,
+                "live_manager_info": self.info_of(name),
+            }
+            for name in hosts
+        ]

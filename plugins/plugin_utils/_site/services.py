@@ -1,0 +1,135 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the modules for images, secrets, configs, services and stacks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from ...module_utils._core.table import Json
+from ...module_utils._networks.address_plan import list_names
+from ...module_utils._services.image_references import requested_images
+from ..stacks import load_stacks
+from .networks import absent, host_addresses, names, present
+from .run import Run
+from .variables import Variables
+
+Options = Callable[[Run], "Json | None"]
+USERS = {"secrets": ("secrets",), "configs": ("configs", "credential_spec")}
+"""The options with which a service uses secrets and configs."""
+
+
+def _policy(own: Variables, key: str, default: Any) -> Any:
+    """A key of swarm_images, unless the variable of the role is set."""
+    value = own.value(f"images_{key}") if own.source(f"images_{key}") else (own.swarm_images or {}).get(key)
+    return default if value is None else value
+
+
+def images_source(run: Run) -> Json:
+    """The host from which images are copied. The controller has its own user and Docker CLI."""
+    acting = run.site[run.hosts.manager or run.host]
+    host = _policy(acting, "copy_from", "localhost")
+    return {"copies": bool(_policy(acting, "copy", ())), "host": host, "become": host != "localhost"}
+
+
+def image_references(run: Run) -> Json:
+    """The images of all services and stacks."""
+    own = run.own
+    services = [*own.images_services, *(each for stack in load_stacks({"stacks": own.images_stacks}).stacks for each in stack.services)]
+    copied = _policy(own, "copy", [])
+    found = requested_images(services, [copied] if isinstance(copied, str) else copied, run.result("images_source").get("stdout_lines", ()))
+    return {"images": found, "digests": _policy(own, "digests", False), "registries": own.images_registries}
+
+
+def images(run: Run) -> Json | None:
+    """The images that this host must have."""
+    references, acting = run.result("images_references"), run.site[run.hosts.manager or run.host]
+    if "images" not in references:
+        return None
+    options = {"images": references["images"], "used": references["used"], "prune": _policy(acting, "prune", False)}
+    return {**options, "registries": run.own.images_registries or acting.images_registries, **run.own.options("images", "wait_timeout")}
+
+
+def missing_images(run: Run) -> Json:
+    """The images that any host lacks, and that must be copied."""
+    missing = [*dict.fromkeys(image for name in run.active for image in run.site[name].result("images_found").get("missing", ()))]
+    excluded = [name for name in run.site.groups.hosts if name not in run.targeted]
+    message = f"The new images would not be copied to {list_names(excluded)}, so that tasks fail there. Run again without --limit."
+    return {"images": missing, "problems": [message] if missing and excluded else []}
+
+
+def load_images(run: Run) -> Json | None:
+    """As `images`, with the archive, and what the host already has of it."""
+    found, folder = run.result("images_found"), run.result("images_local_folder")
+    archive = {"archive": f"{folder['path']}/images.tar"} if found["missing"] and not run.check_mode else {}
+    return {**(images(run) or {}), **archive, "layers": found["layers"], "free": found["free"]} if found["steps"] else None
+
+
+def _references(run: Run, role: str) -> Json:
+    resolved = {image["name"]: image["reference"] for image in run.result("images_references").get("images", ())}
+    return {"image_references": run.own.value(f"{role}_image_references") or resolved}
+
+
+def contents(kind: str) -> Options:
+    """Secrets or configs are created before the services change. These switch to them together with their other changes."""
+
+    def options(run: Run) -> Json | None:
+        own, kept = run.own, present(run.own.value(f"services_{kind}"))
+        users = [service for service in own.services_list if service.get("state") == "absent" or set(USERS[kind]) & set(service)]
+        return {kind: kept, "services_updated_later": sorted(names(users)), **own.options("services", "wait_timeout")} if kept else None
+
+    return options
+
+
+def old_contents(kind: str) -> Options:
+    """The objects of earlier contents are removed after the services have changed. In check mode, these still use them."""
+
+    def options(run: Run) -> Json | None:
+        found = run.result(f"services_{kind}_result").get(kind, ())
+        old = [{"name": each["name"], "state": "present"} for each in found if "old_objects" in each]
+        return {kind: old, **run.own.options("services", "wait_timeout")} if old and not run.check_mode else None
+
+    return options
+
+
+def absent_contents(kind: str) -> Options:
+    """Secrets or configs are removed after the services have changed."""
+
+    def options(run: Run) -> Json | None:
+        own, removed = run.own, absent(run.own.value(f"services_{kind}"))
+        earlier = {"services_updated_earlier": names(own.services_list)}
+        return {kind: removed, **earlier, **own.options("services", "wait_timeout")} if removed else None
+
+    return options
+
+
+def planned_objects(own: Variables) -> dict[str, list[str]]:
+    """The networks, secrets and configs that earlier phases create. In check mode, they do not exist yet."""
+    networks = own.services_networks if own.source("services_networks") else names(present(own.networks_list))
+    return {"networks": networks or [], "secrets": names(present(own.services_secrets)), "configs": names(present(own.services_configs))}
+
+
+def services(run: Run) -> Json | None:
+    """The services of the inventory."""
+    own = run.own
+    if not (own.services_list or own.services_exclusive):
+        return None
+    results = {kind: () if run.planning else run.result(f"services_{kind}_result").get(kind, ()) for kind in USERS}
+    newest = {f"newest_{kind}": {each["name"]: each["object"] for each in found} for kind, found in results.items()}
+    return {
+        "services": own.services_list,
+        "planned": {**planned_objects(own), **newest},
+        **_references(run, "services"),
+        **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
+    }
+
+
+def stacks(run: Run) -> Json | None:
+    """The stacks of the inventory."""
+    if not run.own.stacks_list:
+        return None
+    options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run)}
+    return {**options, **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}

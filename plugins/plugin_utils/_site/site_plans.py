@@ -1,0 +1,166 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Adds to the plans of the hosts what only the controller can plan, since it spans hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.item import parse_items
+from ...module_utils._core.plan import planned
+from ...module_utils._core.table import Json
+from ...module_utils._membership.leftovers import plan_restart
+from ...module_utils._nodes.model import NODE, read_node
+from ...module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
+from .._operations.rolling_restart import plan_restarts, read_hosts
+from .._preflight.checks import site_messages
+from .._preflight.hosts import REGISTERED, check_hosts
+from . import cluster, hosts, networks
+from .phases import PHASES, selected
+from .plan import SitePlan, plan_site
+from .run import HOSTS_RESULT, Run
+
+RESULT = "site_host_plan"
+Plans = dict[str, dict[str, Json]]
+"""The plans of each host, by their names."""
+
+
+def whole_plan(run: Run) -> SitePlan:
+    """The plan of the site from the results of host_plan."""
+    results = {name: run.site[name].result(RESULT) for name in run.active}
+    plans: Plans = {name: dict(result["plans"]) for name, result in results.items()}
+    manager, groups = run.hosts.manager, run.site.groups
+    mistakes = [*run.site.unknown_variables(run.active), *(text for result in results.values() for text in result["mistakes"])]
+    problems = [*_failures(run), *mistakes, *(run.site.differences(manager) if manager else ()), *_unseen(run)]
+    warnings = [text for result in results.values() for text in result["notes"]]
+    if groups.left_out:
+        warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
+    if manager and manager not in run.active:
+        warnings.append(f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit.")
+    for found in (_plan_members(run, plans), _plan_nodes(run, plans)):
+        problems += found.get("problems", ())
+        warnings += found.get("warnings", ())
+    # with a mistake in a variable, its networks can be incomplete
+    if not problems and run.selects("networks"):
+        problems = networks.compare_local_networks(run, "live_manager_info")
+    unfit, doubts = _preflight(run)
+    return plan_site(plans, _other_phases(run), [*problems, *unfit, *_refused_restarts(run, plans)], [*warnings, *doubts])
+
+
+def _other_phases(run: Run) -> list[str]:
+    """The phases without a plan of their own that the run needs if they follow a change."""
+    acting = run.site[run.hosts.manager or run.host]
+    images = bool(acting.source("swarm_images"))
+    needed = {
+        "first_images": images and not run.live_manager,
+        "moved_images": images,
+        "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
+        "old_contents": bool(acting.source("services_secrets") or acting.source("services_configs")),
+    }
+    return [phase.name for phase in PHASES if not phase.module and selected(run, phase) and needed.get(phase.name, True)]
+
+
+def _failures(run: Run) -> Iterator[str]:
+    """The errors of hosts that answered, but could not be planned. Without them, the plan would not be the one of the whole site."""
+    for host in set(run.targeted).difference(run.active):
+        for result in map(run.site[host].result, (RESULT, *REGISTERED)):
+            if result.get("failed") and not result.get("unreachable"):
+                yield f"{host}: {result['msg']}"
+
+
+def _unseen(run: Run) -> list[str]:
+    """What the run must see of the swarm, but does not. With --skip-tags firewall, the user manages the firewalls."""
+    needs = {
+        "firewalls": run.selects("cluster") and "firewall" not in run.skipped_tags,
+        "networks": run.selects("ingress") or run.selects("networks"),
+    }
+    return [message for need, true in needs.items() if true for message in run.view["missing"][need]]
+
+
+def _preflight(run: Run) -> tuple[list[str], list[str]]:
+    """The problems and warnings of the role preflight, if the run has tested new hosts."""
+    if not any(each["role"] == "preflight" for each in run.result(HOSTS_RESULT).get("before_plan", ())):
+        return [], []
+    try:
+        return site_messages(check_hosts(hosts.preflight(run), {name: run.site[name].raw for name in run.active}))
+    except SwarmError as error:
+        return [str(error)], []
+
+
+def _plan_members(run: Run, plans: Plans) -> Json:
+    """Adds what the role cluster does for the membership of each host. Returns the problems and warnings."""
+    if not run.selects("cluster"):
+        return {}
+    states = cluster.states(run)
+    for name in run.active:
+        info, role = run.info_of(name), cluster.joins(run, name)
+        address = f" at {run.hosts.addresses[name]}" if name in run.hosts.addresses else ""
+        restarts, problems = plan_restart(info["host"].get("_held") if role else None, "membership")
+        steps = {
+            **{("repair", step.description): True for step in restarts},
+            ("repair", f"restart Docker, which still has {cluster.kept(run, name)}"): cluster.kept(run, name),
+            ("join", f"join the swarm as a {role}{address}"): role,
+            ("unlock", "unlock this manager"): name in states["unlock"],
+            ("repair", "restart Docker, which cannot create networks of the swarm on this host"): info["membership"]["restart_needed"],
+            ("repair", "restore the routing mesh, if necessary with a restart of Docker"): info["host"]["routing_mesh"] is False,
+        }
+        plans[name]["membership"] = {**planned([step for step, true in steps.items() if true]), "problems": [*map(str, problems)]}
+    return states
+
+
+def _plan_nodes(run: Run, plans: Plans) -> Json:
+    """Adds the demotion of the manager that changes the other nodes, and their plan if `--limit` excludes it. Returns the problems."""
+    if not run.selects("nodes"):
+        return {}
+    choice = cluster.nodes_manager(run)
+    if choice["demoted_last"]:
+        plans[choice["manager"]]["last_demotion"] = planned([("demote", "demote this manager to a worker")])
+    if run.live_manager and run.live_manager not in plans:
+        plans[run.active[0]]["nodes"] = plan_listed_nodes(cluster.nodes(run)["nodes"], run.info_of(run.live_manager)["nodes"])
+    return choice
+
+
+def plan_listed_nodes(requested: Sequence[Json], listed: Sequence[Json]) -> Json:
+    """The plan of the module `nodes` for the `requested` nodes, from the nodes that `cluster_info` has `listed` on a manager."""
+    joining = [joining_node({**node, "id": node["name"]}) for node in requested if not node["id"]]
+    entries = [{**node, "id": node["id"] or node["name"]} for node in requested]
+    try:
+        plan = plan_nodes(
+            RequestedNodes(parse_items(NODE, entries, "nodes", key="id")), (*map(read_node, map(_document, listed)), *joining)
+        )
+    except SwarmError as error:
+        return {**planned([]), "problems": str(error).splitlines()}
+    shown = {"steps": [step.shown() for step in plan.steps], "problems": [*map(str, plan.problems)], "warnings": list(plan.warnings)}
+    return {**planned([]), **shown}
+
+
+def _document(node: Mapping[str, Any]) -> Json:
+    """A node as the Engine lists it."""
+    manager = {"ManagerStatus": {"Leader": node["leader"], "Reachability": node["reachability"]}} if node["reachability"] else {}
+    return {
+        "ID": node["id"],
+        "Version": {"Index": 0},
+        "Spec": {"Role": node["role"], "Availability": node["availability"], "Labels": node["labels"]},
+        "Description": {"Hostname": node["hostname"]},
+        "Status": {"State": node["state"]},
+        **manager,
+    }
+
+
+def _refused_restarts(run: Run, plans: Plans) -> list[str]:
+    """The restarts that the role engine would refuse, after it has changed the settings of all hosts."""
+    engines = {name: own["engine"]["results"] for name, own in plans.items() if "engine" in own}
+    # the role starts stopped Engines first, so the majority is not known yet
+    stopped = any(engine.get("member") and not engine.get("running") for engine in engines.values())
+    if stopped or not run.live_manager or run.own.engine_allow_interruption:
+        return []
+    members = [
+        {"host": name, "membership": run.info_of(name)["membership"], "reason": engine.get("_restart_reason")}
+        for name, engine in engines.items()
+        if run.info_of(name)["membership"]["state"] == "active"
+    ]
+    return [str(problem) for problem in plan_restarts(read_hosts(members), run.info_of(run.live_manager)["nodes"]).problems]

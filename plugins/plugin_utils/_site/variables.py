@@ -1,0 +1,186 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The variables of one host: parsed, in their long form, with today's names, and with the defaults of the roles."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.common.yaml import yaml_load
+
+from ...module_utils._core import renames
+from ...module_utils._core.table import Json
+from .._inventory.source import located
+from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
+
+ROLES = Path(__file__).resolve().parents[3] / "roles"
+OF_INVENTORY = {
+    "attachments_list": "swarm_attachments",
+    "cluster_advertise_addr": "swarm_address",
+    "cluster_availability": "swarm_availability",
+    "cluster_data_path_addr": "swarm_data_path_addr",
+    "cluster_listen_addr": "swarm_listen_addr",
+    "cluster_settings": "swarm_settings",
+    "cluster_signing_ca_key": "swarm_signing_ca_key",
+    "cluster_unlock_key": "swarm_unlock_key",
+    "firewall_published": "swarm_published",
+    "host_gwbridge": "swarm_gwbridge",
+    "images_registries": "swarm_registries",
+    "images_services": "swarm_services",
+    "images_stacks": "swarm_stacks",
+    "ingress_network": "swarm_ingress",
+    "networks_list": "swarm_networks",
+    "networks_local": "swarm_local_networks",
+    "nodes_availability": "swarm_availability",
+    "nodes_labels": "swarm_labels",
+    "services_configs": "swarm_configs",
+    "services_list": "swarm_services",
+    "services_registries": "swarm_registries",
+    "services_secrets": "swarm_secrets",
+    "stacks_list": "swarm_stacks",
+    "stacks_registries": "swarm_registries",
+}
+"""The variables of roles that take their value from a variable of the inventory, unless they are set."""
+OLD_NAMES = {new: old for old, new in renames.VARIABLES.items()}
+
+
+@functools.cache
+def role_variables() -> Mapping[str, Json]:
+    """The type and the default of each variable of a role, from the argument specs."""
+    specs = [yaml_load(path.read_bytes())["argument_specs"] for path in ROLES.glob("*/meta/argument_specs.yml")]
+    return {name: spec for role in specs for entry in role.values() for name, spec in (entry.get("options") or {}).items()}
+
+
+class Variables:
+    """Each variable is parsed when it is first used, so a task pays only for those that it needs.
+
+    A value that is not valid is left out, and its message is in `problems`. So one run can report all mistakes.
+    None means that the value follows from the swarm.
+    """
+
+    swarm_images: Json | None
+    swarm_host_local_networks: list[Json] | None
+    live_manager_gather: list[str] | None
+    live_manager_needs: list[str]
+    engine_daemon: Json
+    engine_swarm: bool
+    engine_python: str
+    engine_system_python: str
+    engine_restart: str
+    engine_allow_interruption: bool
+    host_state: str
+    host_encrypted: bool | None
+    host_nodes: int | None
+    host_rp_filter: str | None
+    host_gwbridge: Json | None
+    host_gwbridge_replace: str
+    host_wait_timeout: int
+    firewall_role: str | None
+    firewall_peers: list[str] | None
+    firewall_data_path_port: int | None
+    firewall_encrypted: bool | None
+    firewall_block_local_vxlan: bool | None
+    firewall_restart_docker: bool
+    images_services: list[Json]
+    images_stacks: list[Json]
+    images_registries: list[Json]
+    preflight_data_path_port: int | None
+    preflight_ignore: list[str]
+    preflight_seconds: int | None
+    cluster_advertise_addr: str | None
+    cluster_listen_addr: str
+    cluster_data_path_addr: str
+    cluster_availability: str
+    cluster_settings: Json
+    cluster_signing_ca_key: str
+    cluster_unlock_key: str
+    cluster_ignored_states: list[str]
+    cluster_allow_missing_managers: bool
+    cluster_wait_timeout: int
+    nodes_role: str | None
+    nodes_availability: str
+    nodes_labels: Json
+    nodes_manager: str
+    ingress_network: Json
+    networks_list: list[Json]
+    networks_local: list[Json]
+    networks_exclusive: bool
+    networks_services_follow: bool
+    networks_skip_encryption_check: bool
+    services_list: list[Json]
+    services_secrets: list[Json]
+    services_configs: list[Json]
+    services_exclusive: bool
+    services_networks: list[str] | None
+    stacks_list: list[Json]
+    attachments_list: list[Json]
+    attachments_networks: list[str] | None
+
+    def __init__(self, raw: Mapping[str, Any], template: Callable[[Any], Any]) -> None:
+        self.raw = raw
+        self.template = template
+        self._parsed: dict[str, Parsed] = {}
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any:
+            if name not in VARIABLES and name not in role_variables():
+                raise AttributeError(name)
+            return self.value(name)
+
+    @property
+    def problems(self) -> list[str]:
+        """The mistakes in the variables that were used so far."""
+        return [problem for parsed in self._parsed.values() for problem in parsed.problems]
+
+    @property
+    def warnings(self) -> list[str]:
+        """The warnings about the variables that were used so far."""
+        return [warning for parsed in self._parsed.values() for warning in parsed.warnings]
+
+    def source(self, name: str) -> str:
+        """The name under which a variable is set: its own, its old one, or that of the inventory. "" if it is not set."""
+        return next((each for each in (name, OLD_NAMES.get(name), OF_INVENTORY.get(name)) if each and each in self.raw), "")
+
+    def value(self, name: str) -> Any:
+        """The value of a variable of the inventory or of a role."""
+        source, spec = self.source(name), role_variables().get(name, {})
+        if source and source not in self._parsed:
+            self._parsed[source] = self._parse(source)
+        value = self._parsed[source].value if source else None
+        return spec.get("default") if value is None else value
+
+    def text(self, name: str) -> str:
+        """The value of any variable as text, "" if it is not set."""
+        return str(self.template(self.raw[name]) or "") if name in self.raw else ""
+
+    def result(self, name: str) -> Mapping[str, Any]:
+        """What a task has registered for this host, {} if nothing."""
+        found = self.raw.get(name)
+        return found if isinstance(found, Mapping) else {}
+
+    def options(self, role: str, *names: str) -> Json:
+        """Options of a module that are the variables of a role without its prefix. Those without a value are left out."""
+        return {name: value for name in names for value in [self.value(f"{role}_{name}")] if value is not None}
+
+    def defined(self) -> Iterator[str]:
+        """Today's names of all variables of the inventory and of the roles that are set."""
+        names = (renames.VARIABLES.get(name, name) for name in self.raw)
+        return (name for name in names if name in VARIABLES or name in role_variables())
+
+    def _parse(self, source: str) -> Parsed:
+        name = renames.VARIABLES.get(source, source)
+        spec = VARIABLES.get(name) or role_variables()[name]
+        # the argument specs of the roles do not repeat the options of the entries
+        spec = VARIABLES[OF_INVENTORY[name]] if name in OF_INVENTORY and spec.get("type") in ("list", "dict") else spec
+        parsed = parse_variable(source, self.raw[source], self.template, spec)
+        # a boolean or a null has no place of its own
+        problems = [located(where(self.raw, source), text) if text.startswith(source) else text for text in parsed.problems]
+        old = OLD_NAMES.get(name, "")
+        renamed = [renames.warning(where(self.raw, old), old, name, ignored=source != old)] if old in self.raw else []
+        return Parsed(parsed.value, tuple(problems), (*renamed, *parsed.warnings))

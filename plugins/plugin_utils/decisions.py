@@ -1,0 +1,34 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The decisions that roles ask for with `meshwork.swarm._decide`, by name. The task fails if the result has `problems`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from ..module_utils._core.table import Json
+from ._site import cluster, compare, hosts, networks, services
+from ._site.run import Run
+
+DECISIONS: Mapping[str, Callable[[Run], Json]] = {
+    "view": compare.compare_reports,
+    "role": compare.compare_for_role,
+    "gwbridge_members": hosts.gwbridge_members,
+    "gwbridge_replacements": hosts.gwbridge_replacements,
+    "firewall_restart": hosts.firewall_restart,
+    "images_source": services.images_source,
+    "missing_images": services.missing_images,
+    "cluster_prepare": cluster.prepare,
+    "cluster_states": cluster.states,
+    "cluster_repairs": cluster.repairs,
+    "mesh_restarts": cluster.mesh_restarts,
+    "nodes_manager": cluster.nodes_manager,
+    "successor": lambda run: {"manager": hosts.other_manager(run, run.result("nodes_choice")["manager"])},
+    "demoted_restarts": cluster.demoted_restarts,
+    "local_networks_used": lambda run: {"used": networks.uses_local_networks(run)},
+    "local_networks": lambda run: {"problems": networks.compare_local_networks(run, "networks_info")},
+}
+BEFORE_PLAN = ("view", "images_source")
+"""These continue with the valid variables. The plan reports the others later, all at once."""

@@ -1,0 +1,121 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Connects a task of Ansible with the functions that decide: it builds their `Run`, and hands their options to the module."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from ansible.utils.display import Display
+
+from ..module_utils._core.table import Json
+from ._site.phases import TASKS
+from ._site.run import Run
+from ._site.site import Site
+from ._site.variables import Variables, role_variables
+from .ansible_internals import host_variables, without_origin
+
+COLLECTION = "meshwork.swarm."
+PHASE = "_phase"
+WITH_SERIAL = ("attachments", "drain", "edge", "firewall", "host", "ingress", "live_manager", "maintenance", "services", "stacks")
+"""These roles treat the hosts of other batches like those outside of --limit."""
+WITH_FREE = ("edge", "firewall", "host")
+"""These roles need no other host, until they look for a live manager."""
+ActionRun = Callable[..., Json]
+
+# Ansible imports this file before it forks, so no task reads the files again
+role_variables()
+
+
+def targeted_hosts(variables: Mapping[str, Any]) -> list[str]:
+    """The hosts for which the play was started, without those of other batches."""
+    other_batches = set(variables["ansible_play_hosts"]).difference(variables["ansible_play_batch"])
+    return [host for host in variables["ansible_play_hosts_all"] if host not in other_batches]
+
+
+def current_run(action: Any, variables: Mapping[str, Any], planning: bool = False) -> Run:
+    """The run of an action plugin."""
+    caller = str(variables["inventory_hostname"])
+
+    def variables_of(host: str) -> Variables:
+        raw = variables if host == caller else host_variables(action._task, host, variables)
+        return Variables(raw, lambda value: templar(host, raw).template(value))
+
+    templars: dict[str, Any] = {caller: action._templar}
+
+    def templar(host: str, raw: Mapping[str, Any]) -> Any:
+        if host not in templars:
+            templars[host] = action._templar.copy_with_new_env(available_variables=raw)
+        return templars[host]
+
+    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
+    return Run(
+        site=Site(variables["groups"], variables_of, caller),
+        host=action._task.delegate_to or caller,
+        targeted=targeted_hosts(variables),
+        active=variables["ansible_play_batch"],
+        check_mode=planning or bool(action._task.check_mode),
+        limited=bool(variables.get("ansible_limit")) or len(variables["ansible_play_batch"]) < len(variables["ansible_play_hosts"]),
+        tags=variables.get("ansible_run_tags") or ("all",),
+        skipped_tags=variables.get("ansible_skip_tags") or (),
+        roles=[role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)],
+        planning=planning,
+        caller=caller,
+    )
+
+
+def play_problems(run: Run, strategy: str, serial: bool, compares: bool) -> list[str]:
+    """Why a role cannot run in this play. A task that `compares` the hosts needs all of them at the same task."""
+    role = run.roles[-1] if run.roles else "live_manager"
+    if strategy.endswith(("free", "host_pinned")) and (compares or role not in WITH_FREE):
+        reason = f"the strategy {strategy}, because it compares the hosts with each other"
+        return [f"The role {role} does not support {reason}. Set `strategy: linear` in the play."]
+    if serial and role not in WITH_SERIAL:
+        return [f"The role {role} does not support `serial`, because it must see all hosts at once. Remove `serial` from the play."]
+    return []
+
+
+def refusal(action: Any, problems: Iterable[str]) -> Json:
+    """The result of a task that does not run. The place of the task in our roles would not help, so Ansible does not show it."""
+    without_origin(action._task)
+    return {"failed": True, "changed": False, "msg": "\n".join(dict.fromkeys(problems))}
+
+
+def variable_warnings(run: Run) -> list[str]:
+    """The warnings about the variables that a task has used, unless the plan of `site` has shown them."""
+    return [] if run.result("site_plan") else run.site.warnings
+
+
+def with_phase(run_module: ActionRun) -> ActionRun:
+    """For the method `run` of an action plugin: a task with the private option `_phase` gets its options from `TASKS`."""
+
+    @functools.wraps(run_module)
+    def run_phase(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
+        given = action._task.args
+        if PHASE not in given:
+            return run_module(action, tmp, task_vars)
+        task, run = TASKS[given[PHASE]], current_run(action, task_vars or {})
+        acts = run.changes_swarm or not task.swarm
+        options = task.options(run) if acts else None
+        problems = [*run.site.differences(run.host, task.variables), *task.problems(run)] if acts else []
+        problems += [] if task.reads else run.site.problems
+        if problems:
+            return refusal(action, problems)
+        # module_defaults can add options, such as docker_host
+        action._task.args = {**{name: value for name, value in given.items() if name != PHASE}, **(options or {})}
+        try:
+            result = task.after(run, {"changed": False} if options is None else run_module(action, tmp, task_vars))
+        finally:
+            # a task with `until` runs again
+            action._task.args = given
+        for note in result.get("notes", ()):
+            Display().display(f"{run.host}: {note}")
+        for warning in () if task.reads else variable_warnings(run):
+            Display().warning(warning)
+        return result
+
+    return run_phase

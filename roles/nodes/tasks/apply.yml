@@ -1,0 +1,16 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Choose the manager that changes the nodes
+  meshwork.swarm._decide:
+    what: nodes_manager
+  register: nodes_choice
+  run_once: true
+
+- name: Set the role, availability and labels of the nodes
+  meshwork.swarm.nodes:
+    _phase: nodes
+  register: nodes_result
+  run_once: true
+  delegate_to: "{{ nodes_choice.manager }}"

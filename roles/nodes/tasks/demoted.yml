@@ -1,0 +1,15 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Record whether the node of this host is demoted
+  ansible.builtin.set_fact:
+    nodes_demoted: "{{ inventory_hostname in nodes_choice.leaving }}"
+
+- name: Demote the manager that made the changes
+  ansible.builtin.include_tasks: demote_last.yml
+  when: nodes_choice.demoted_last
+
+- name: Check the demoted nodes
+  ansible.builtin.include_tasks: workers.yml
+  when: nodes_choice.leaving | length > 0 and not ansible_check_mode
