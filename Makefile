@@ -9,6 +9,8 @@ SHELL := /bin/bash
 
 # Debian's Python needs a fifth less time than one that pyenv has compiled.
 PYTHON ?= $(or $(wildcard /usr/bin/python3),python3)
+# The newest community.docker and ansible-core need a newer Python than Debian has.
+NEWEST_PYTHON ?= $(or $(lastword $(shell ls -v $${PYENV_ROOT:-$$HOME/.pyenv}/versions/3.1[2-9].*/bin/python3 2>/dev/null)),$(PYTHON))
 # Labs with different names are isolated: `make test` uses the lab "test", the demo "demo", and you "main".
 DEMO_LAB := $(or $(LAB_NAME),demo)
 TEST_LAB := $(or $(LAB_NAME),test)
@@ -107,10 +109,17 @@ unit: venv ## run the tests that need neither Docker nor a lab
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
 	@pytest tests/unit tests/integration/contract -m "not lab" --junitxml=$(RESULTS)/unit.xml
 
+.PHONY: unit-newest
+unit-newest: venv ## run the unit tests of the controller with the newest ansible-core, if a Python for it is installed
+	@tests/bin/newest-core.sh $(NEWEST_PYTHON) $(RESULTS)/unit-newest.xml
+
 .PHONY: properties
-properties: venv ## run the property tests with new random examples; counterexamples do not fail the build
-	@pytest tests/unit -m hypothesis --hypothesis-profile random || { [ $$? -eq 1 ] && \
-	    echo "Fix the cause of each counterexample above, and add its arguments to the test as @example(...)."; }
+properties: venv ## run the property tests with new random examples; add each counterexample to its test as @example(...)
+	@pytest tests/unit -m hypothesis --hypothesis-profile random
+
+.PHONY: fuzz
+fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED repeats a run
+	@PYTHONPATH=tests:.build/collections python -m fuzz.parsers $(or $(FUZZ_SECONDS),60) $(SEED)
 
 .PHONY: test-quick
 test-quick: unit lint ## run unit and lint, before each commit
@@ -184,12 +193,12 @@ demo: ## create and test a swarm on three virtual machines; the lab keeps runnin
 $(PEER)/installed:
 	@echo "Installing community.docker in $(PEER)"
 	@rm -rf $(PEER)
-	@$(PYTHON) -m venv $(PEER)
+	@$(NEWEST_PYTHON) -m venv $(PEER)
 	@$(PEER)/bin/python -m pip install -qq --disable-pip-version-check ansible
 	@touch $@
 
 .PHONY: bench
-bench: system controller $(PEER)/installed ## compare the playbook site with community.docker and the docker CLI
+bench: system controller $(PEER)/installed ## compare the playbook site with community.docker, and its controller with two pings
 	@LAB_NAME=$(BENCH_LAB) .venv/bin/python tests/bin/bench.py
 
 .PHONY: clean

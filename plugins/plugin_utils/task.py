@@ -43,7 +43,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
 
     def variables_of(host: str) -> Variables:
         raw = variables if host == caller else host_variables(action._task, host, variables)
-        return Variables(raw, lambda value: templar(host, raw).template(value))
+        return Variables(raw, lambda value: templar(host, raw).template(value), strict=planning)
 
     templars: dict[str, Any] = {caller: action._templar}
 

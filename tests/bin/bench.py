@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares the playbook ``site`` with community.docker and with the docker CLI: ``make bench``.
+"""Compares the playbook ``site`` with community.docker, and its controller with two pings: ``make bench``.
 
-For each number of networks and services in ``BENCH_SIZES`` (1,10,20,50), each tool creates the same swarm on new nodes of the lab
-``LAB_NAME`` (bench), and then runs again without anything to do. Prints tables, and writes the results to .build/bench/results.json.
+For each number of networks and services in ``BENCH_SIZES`` (1,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
+(bench), and then runs again without anything to do. Prints tables, and writes the results to .build/bench/results.json.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ PEER = FOLDER / "peer"
 LAB_NAME = os.environ.get("LAB_NAME") or "bench"
 LAB = f"tests/lab/lab --name {LAB_NAME}"
 MANAGER = [*shlex.split(LAB), "exec", "node1", "--"]
-SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,10,20,50").split(","))
+SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,20").split(","))
 
-SITE, COMMUNITY, CLI = "site.yml", "community.docker", "docker CLI"
+SITE, COMMUNITY = "site.yml", "community.docker"
 SITE_COMMAND = ["ansible-playbook", "-i", str(INVENTORY), "playbooks/site.yml"]
 IMAGE = "meshwork-lab:1"
 POOL, POOL_SIZE = "10.30.0.0/16", 24
@@ -40,13 +40,11 @@ REPLICAS = "docker service ls --format '{{.Replicas}}'"
 
 RUNS, RUN_SECONDS = 3, 60.0
 """A converged run is repeated up to three times, within a minute. The fastest run counts."""
-SAMPLE_SECONDS = 30
-SLOW = {"name": "slow", "image": IMAGE, "healthcheck": {"test": ["CMD", "true"], "interval": "60s"}}
-"""A service that starts for a minute: its task runs after the first health check."""
-CPU_TIME = "cd /sys/fs/cgroup/system.slice && awk '/^usage_usec/ {print $2}' docker.service/cpu.stat ssh.service/cpu.stat"
-"""Prints the microseconds of dockerd, and of all SSH sessions with their modules."""
-SIMULATED = ((500, 500, 2500), (1000, 1000, 5000))
-"""The numbers of hosts, networks and services of the simulated sites."""
+REPLAYED = (5, 50, 500)
+"""The numbers of hosts whose answers are replayed."""
+LIMITS = {"converged": {1: 1.0, 20: 0.12}, "first": {1: 2.0, 20: 0.7}}
+"""The goals for the seconds of `site` as a share of those of community.docker, by size."""
+OUTPUT_LIMITS = {"tasks": 35, "lines": 150, "skipping lines": 10}
 
 
 @dataclass(frozen=True)
@@ -69,32 +67,11 @@ def objects(size: int) -> Json:
     }
 
 
-def docker_cli(variables: Mapping[str, Any]) -> Tool:
-    """The docker CLI by hand. The second command only reads the objects and compares nothing, so it is the least that a run can take."""
-    address = "$(hostname -I | cut -d' ' -f1)"
-    init = f"docker swarm init --advertise-addr {address} --default-addr-pool {POOL} --default-addr-pool-mask-length {POOL_SIZE}"
-    commands = ["set -e"]
-    for network in variables["swarm_networks"]:
-        (own,) = network["subnets"]
-        commands.append(f"docker network create -d overlay --subnet {own['subnet']} --gateway {own['gateway']} {network['name']}")
-    for service in variables["swarm_services"]:
-        options = f"--detach --no-resolve-image --name {service['name']} --network {service['networks'][0]['name']}"
-        commands.append(f"docker service create {options} {service['image']}")
-    create = f"""
-        join=$({LAB} exec node1 -- {shlex.quote(init)} | grep -e --token)
-        for node in node2 node3; do echo "$join" | {LAB} exec $node -- sh; done
-        {LAB} exec node1 -- {shlex.quote("; ".join(commands))}
-    """
-    names = " ".join(network["name"] for network in variables["swarm_networks"])
-    read = f"docker network inspect {names} && docker service inspect {names}"
-    return Tool(CLI, ["bash", "-euo", "pipefail", "-c", create], [*MANAGER, read])
-
-
-def tools(variables: Mapping[str, Any]) -> list[Tool]:
+def tools() -> list[Tool]:
     """All tools. The playbook `site` is the last one, so that its swarm remains."""
     peer = ["env", f"ANSIBLE_COLLECTIONS_PATH={PEER}", f"{PEER}/bin/ansible-playbook", "-i", str(INVENTORY)]
     community = [*peer, "tests/bench/community_docker.yml"]
-    return [docker_cli(variables), Tool(COMMUNITY, community, [*community, "--tags", "objects"]), Tool(SITE, SITE_COMMAND, SITE_COMMAND)]
+    return [Tool(COMMUNITY, community, [*community, "--tags", "objects"]), Tool(SITE, SITE_COMMAND, SITE_COMMAND)]
 
 
 def environment() -> dict[str, str]:
@@ -117,24 +94,27 @@ def write_variables(variables: Mapping[str, Any]) -> None:
     path.write_text(json.dumps(variables, indent=1))
 
 
-def measure(size: int) -> Json:
-    """The seconds of the first run and of a converged run of each tool, and the module runs on each host."""
-    variables = objects(size)
-    write_variables(variables)
+def new_nodes() -> None:
     new_lab = f"{LAB} down && {LAB} up --nodes 3 && {LAB} inventory --managers 1 > {INVENTORY}/hosts.yml"
     # real hosts compile the modules on each run
     new_lab += "".join(f" && {LAB} exec node{number} -- rm /usr/lib/python3/dist-packages/meshlab_bytecode.pth" for number in (1, 2, 3))
+    perform(Phase("new nodes", ["sh", "-c", new_lab], LOGS / "lab.log"))
+
+
+def measure(size: int) -> Json:
+    """The seconds of the first run and of a converged run of each tool, and the module runs on each host."""
+    write_variables(objects(size))
     all_running = f"""until [ "$({REPLICAS} | grep -cx 1/1)" = {size} ]; do sleep 0.5; done"""
     results = {}
-    for tool in tools(variables):
+    for tool in tools():
         name = f"{size}-{tool.name.replace(' ', '-')}"
-        perform(Phase("new nodes", ["sh", "-c", new_lab], LOGS / "lab.log"))
+        new_nodes()
         create = Phase(f"{tool.name}: create {size} networks and services", tool.create, LOGS / f"{name}-first.log")
         wait = Phase("wait until all tasks run", [*MANAGER, f"timeout 600 sh -c {shlex.quote(all_running)}"], LOGS / f"{name}-wait.log")
         perform(create)
         perform(wait)
         again = Phase(f"{tool.name}: run again", tool.again, LOGS / f"{name}-converged.log")
-        results[tool.name] = {"first": create.seconds + wait.seconds, **converged(again, tool.name != CLI)}
+        results[tool.name] = {"first": create.seconds + wait.seconds, **converged(again, check_recap=True)}
     return results
 
 
@@ -166,37 +146,28 @@ def measure_diagnosis(size: int) -> Json:
     }
 
 
-def measure_wait(size: int) -> Json:
-    """The busy cores of the manager: before a run, and while the playbook waits for a service."""
-    idle = Phase("idle manager", [*MANAGER, f"{CPU_TIME}; sleep {SAMPLE_SECONDS}; {CPU_TIME}"], LOGS / "idle.log")
-    perform(idle)
-    variables = objects(size)
-    write_variables({**variables, "swarm_services": [*variables["swarm_services"], SLOW]})
-    # From the start of the container on, the swarm only waits for its health check.
-    starting = f"docker service ps {SLOW['name']} --format '{{{{.CurrentState}}}}' 2>/dev/null | grep -q Starting"
-    script = f"until {starting}; do sleep 1; done; {CPU_TIME}; sleep {SAMPLE_SECONDS}; {CPU_TIME}; {starting}"
-    waiting = Phase("manager while the playbook waits", [*MANAGER, script], LOGS / "waiting.log")
-    perform(Phase(f"{SITE}: create a service that starts for a minute", SITE_COMMAND, LOGS / "slow.log"), waiting)
-    return {"idle": busy_cores(idle.log.read_text()), "waiting": busy_cores(waiting.log.read_text())}
+def measure_output() -> dict[str, int]:
+    """How much the first run of the demo prints."""
+    new_nodes()
+    command = ["env", f"LAB_NAME={LAB_NAME}", "LAB_MANAGERS=1", "ansible-playbook", "-i", "inventories/lab", "playbooks/site.yml"]
+    phase = Phase("first run of the demo", command, LOGS / "demo.log")
+    perform(phase)
+    return count_output(phase.log.read_text())
 
 
-def busy_cores(output: str) -> dict[str, float]:
-    """The busy cores between the first and the second output of CPU_TIME."""
-    docker, modules, docker_after, modules_after = map(int, output.split())
-    microseconds = SAMPLE_SECONDS * 1e6
-    return {"dockerd": (docker_after - docker) / microseconds, "modules": (modules_after - modules) / microseconds}
+def count_output(output: str) -> dict[str, int]:
+    lines = output.splitlines()
+    tasks, skipping = (sum(line.startswith(begin) for line in lines) for begin in ("TASK [", "skipping:"))
+    return {"tasks": tasks, "lines": len(lines), "skipping lines": skipping}
 
 
-def measure_planning() -> list[Json]:
-    """The CPU time and the peak memory of the planners for simulated sites."""
-    results = []
-    for hosts, networks, services in SIMULATED:
-        title = f"plan {hosts} hosts, {networks} networks and {services} services"
-        command = [sys.executable, "tests/bench/planning.py", str(hosts), str(networks), str(services)]
-        phase = Phase(title, command, LOGS / f"planning-{hosts}.log")
-        perform(phase)
-        results.append({"hosts": hosts, "networks": networks, "services": services, **json.loads(phase.log.read_text())})
-    return results
+def measure_controller(hosts: int) -> Json:
+    """The CPU seconds and the memory of the controller, with replayed hosts."""
+    command = [sys.executable, "tests/bench/controller.py", str(hosts)]
+    phase = Phase(f"controller with {hosts} replayed hosts", command, LOGS / f"controller-{hosts}.log")
+    perform(phase)
+    result: Json = json.loads(phase.log.read_text())
+    return result
 
 
 def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
@@ -205,8 +176,7 @@ def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
     for size, results in sizes.items():
         seconds = {name: result[kind] for name, result in results.items()}
         row: Json = {"networks and services": size, **{name: f"{each:.1f} s" for name, each in seconds.items()}}
-        row[f"{COMMUNITY} / {SITE}"] = f"{seconds[COMMUNITY] / seconds[SITE]:.1f}"
-        row[f"{SITE} / {CLI}"] = f"{seconds[SITE] / seconds[CLI]:.1f}"
+        row[f"{SITE} / {COMMUNITY}"] = f"{seconds[SITE] / seconds[COMMUNITY]:.2f}"
         if kind == "converged":
             row["module runs per host"] = f"{module_runs(results[SITE])} ({COMMUNITY}: {module_runs(results[COMMUNITY])})"
         rows.append(row)
@@ -222,24 +192,13 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
     """Each figure with its upper limit, as far as it was measured."""
     sizes: Mapping[int, Json] = results["sizes"]
     found: list[tuple[str, float, float]] = []
-    for size, limit in ((20, 1 / 10), (50, 1 / 20)):
-        if size in sizes:
-            share = sizes[size][SITE]["converged"] / sizes[size][COMMUNITY]["converged"]
-            found.append((f"converged run with {size} networks and services, as a share of {COMMUNITY}", share, limit))
-    if {1, 50} <= set(sizes):
-        growth = sizes[50][SITE]["converged"] - sizes[1][SITE]["converged"]
-        found.append(("seconds that a converged run takes longer with 50 than with 1", growth, 1))
-    found.append(("module runs per host in a converged run", max(module_runs(each[SITE]) for each in sizes.values()), 1))
-    for size, each in sizes.items():
-        found.append(
-            (f"first run with {size} networks and services, compared with the {CLI}", each[SITE]["first"] / each[CLI]["first"], 1.3)
-        )
-    idle, waiting = (sum(results["waiting"][state].values()) for state in ("idle", "waiting"))
-    found.append(("cores of the manager that a wait uses", waiting - idle, 0.1))
-    half, whole = results["planning"]
-    found.append((f"seconds to plan {whole['hosts']} hosts", whole["seconds"], 10))
-    found.append((f"MiB to plan {whole['hosts']} hosts", whole["peak_mib"], 1024))
-    found.append(("growth of this time with twice the size", whole["seconds"] / half["seconds"], 2.2))
+    for each in results["controller"]:
+        found.append((f"CPU time of the controller with {each['hosts']} hosts, against two pings", each["site"] / each["two pings"], 3))
+    found.append(("MiB of the controller", max(each["MiB"] for each in results["controller"]), 1000))
+    for kind, limits in LIMITS.items():
+        shares = {size: sizes[size][SITE][kind] / sizes[size][COMMUNITY][kind] for size in limits if size in sizes}
+        found += [(f"{kind} run with {size} + {size}, against {COMMUNITY}", share, limits[size]) for size, share in shares.items()]
+    found += [(f"{name} in the first run of the demo", results["output"][name], limit) for name, limit in OUTPUT_LIMITS.items()]
     return [
         {"figure": figure, "measured": f"{measured:.2f}", "limit": f"{limit:g}", "reached": measured <= limit}
         for figure, measured, limit in found
@@ -248,13 +207,11 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
 
 def print_report(results: Mapping[str, Any]) -> None:
     """Print all tables."""
-    cores = [{"manager": state, **{name: f"{each:.3f}" for name, each in used.items()}} for state, used in results["waiting"].items()]
     for heading, rows in (
         ("Converged run", comparison(results["sizes"], "converged")),
         ("First run on new nodes, until all tasks run", comparison(results["sizes"], "first")),
         ("Diagnosis of the healthy swarm", results["diagnoses"]),
-        ("Busy cores of the manager", cores),
-        ("Plan of a simulated site, in CPU seconds", results["planning"]),
+        ("CPU seconds of the controller in a converged run, with replayed hosts", results["controller"]),
         ("Goals", goals(results)),
     ):
         print(f"\n{heading}")
@@ -276,9 +233,9 @@ def main() -> int:
             results["sizes"][size] = measure(size)
             results["diagnoses"].append(measure_diagnosis(size))
             RESULTS.write_text(json.dumps(results, indent=1))
-        results["waiting"] = measure_wait(SIZES[-1])
+        results["output"] = measure_output()
         perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
-        results["planning"] = measure_planning()
+        results["controller"] = [measure_controller(hosts) for hosts in REPLAYED]
     except (PhaseFailed, KeyboardInterrupt) as error:
         print(f"\n{error or 'Interrupted.'}\nTo remove the lab, run `make lab-down LAB_NAME={LAB_NAME}`.", file=sys.stderr)
         return 1

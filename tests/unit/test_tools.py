@@ -19,7 +19,7 @@ import phases
 import pytest
 import sanity
 import suite
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -233,7 +233,7 @@ def test_a_refused_run_returns_the_problems_of_its_plan(monkeypatch: pytest.Monk
     problem = f"networks[1] (back): it is in use by {', '.join(f'shop-service-with-a-long-name-{number}' for number in range(9))}."
     step = {"action": "create", "description": "create network front"}
     networks = {"steps": [step], "problems": [problem], "warnings": [], "results": {}, "pending": []}
-    plan = plan_site({"node1": {"networks": networks}}, ["other"])
+    plan = plan_site({"node1": {"networks": networks}}, problems=["other"])
     output = "\n".join(line for line, _color in render(plan))
     failed = playing.Result("node1", "Show the plan", "meshwork.swarm.site_plan", "failed", 0, {"msg": "2 problems. Nothing was changed."})
     run = playing.Run(2, output, 0, [failed], plan.shown())

@@ -34,9 +34,9 @@ def find_groups(groups: Mapping[str, Sequence[str]], value_of: Callable[[str], s
     problems = [_unknown(name, group, groups) for name, group in named.items() if group and group not in groups]
     managers = groups.get(named[variable] or MANAGERS, ())
     workers = groups.get(named[WORKERS_VARIABLE] or WORKERS, ())
-    # the group `swarm` decides alone, unless the inventory names its groups: managers of other swarms can be in their group, too
-    listed = groups.get(SWARM) and not (named[WORKERS_VARIABLE] or variable == MANAGERS_VARIABLES[1])
-    hosts = dict.fromkeys(groups[SWARM] if listed else (*managers, *workers))
+    # the group `swarm` decides alone, unless the inventory names its own groups
+    alone = groups.get(SWARM) and not (named[WORKERS_VARIABLE] or variable == MANAGERS_VARIABLES[1])
+    hosts = dict.fromkeys((*groups.get(SWARM, ()), *(() if alone else (*managers, *workers))))
     if not named[CHOICE_VARIABLE]:
         return Groups(tuple(hosts), tuple(managers), problems=tuple(problems))
     chosen = dict.fromkeys(groups.get(named[CHOICE_VARIABLE], ()))

@@ -88,14 +88,14 @@ class Site:
         ours, theirs = self[manager].raw, self[host].raw
         fix = "Set it once for all hosts of the swarm. If the inventory has several swarms, choose one with -e swarm_group=GROUP."
         if not source:
-            return f"{other} is set for {_at(host, theirs[other])}, but not for {manager}, the manager that changes the swarm. {fix}"
+            return f"{other} is set for {_at(host, theirs, other)}, but not for {manager}, the manager that changes the swarm. {fix}"
         cause = next((name for name in used if ours.get(name) != theirs.get(name)), "") if ours[source] == theirs[other] else ""
-        places = f"{_at(manager, ours.get(cause or source))} and {_at(host, theirs.get(cause or other))}"
+        places = f"{_at(manager, ours, cause or source)} and {_at(host, theirs, cause or other)}"
         return f"{source}{f' uses {cause}, which' if cause else ''} differs between {places}, but the swarm can have only one value. {fix}"
 
 
-def _at(host: str, raw: Any) -> str:
-    return f"{host} ({where(raw)})" if where(raw) else host
+def _at(host: str, raw: Mapping[str, Any], name: str) -> str:
+    return f"{host} ({where(raw, name)})" if where(raw, name) else host
 
 
 def _definition(host: Variables, source: str, used: Sequence[str]) -> list[Any]:

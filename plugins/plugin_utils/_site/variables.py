@@ -121,7 +121,9 @@ class Variables:
     attachments_list: list[Json]
     attachments_networks: list[str] | None
 
-    def __init__(self, raw: Mapping[str, Any], template: Callable[[Any], Any]) -> None:
+    def __init__(self, raw: Mapping[str, Any], template: Callable[[Any], Any], strict: bool = False) -> None:
+        """For a role alone, a variable without a value is not set. In the `strict` plan of the site, it is a mistake."""
+        self._strict = strict
         self.raw = raw
         self.template = template
         self._parsed: dict[str, Parsed] = {}
@@ -150,6 +152,7 @@ class Variables:
     def value(self, name: str) -> Any:
         """The value of a variable of the inventory or of a role."""
         source, spec = self.source(name), role_variables().get(name, {})
+        source = source if source and (self._strict or self.raw[source] is not None) else ""
         if source and source not in self._parsed:
             self._parsed[source] = self._parse(source)
         value = self._parsed[source].value if source else None

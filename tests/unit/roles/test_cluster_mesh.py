@@ -6,23 +6,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Membership, show_membership
 
 Play = Callable[..., tuple[list[str], str]]
-ROLE = Path(__file__).resolve().parents[3] / "roles" / "cluster"
-TASKS = [{"ansible.builtin.import_tasks": str(ROLE / "tasks" / "mesh.yml")}]
+TASKS = [{"ansible.builtin.import_role": {"name": "meshwork.swarm.cluster", "tasks_from": "repair"}}]
 MEMBERSHIP = show_membership(Membership(state="active", node_id="n1", node_addr="10.0.0.11", control=True, cluster_id="c1"))
 MORE = {"clock": 0, "clock_offset": 0, "address_here": True, "address_interface": "eth0", "manager_addr": "", "manager_addr_here": None}
 NODE = {"id": "n1", "role": "manager", "leader": True, "state": "ready", "reachability": "reachable", "availability": "active"}
 HERE = {"one": {"live_manager_info": {"membership": MEMBERSHIP, "host": {"routing_mesh": False}}}}
 VARIABLES = {
     "cluster_managers_group": "swarm",
-    "cluster_manager": "one",
+    "__live_manager_hosts": {"hosts": {"manager": "one"}},
+    "ansible_host": "10.0.0.11",
     "cluster_wait_timeout": 1,
     "engine_wait_timeout": 3,
     "engine_allow_interruption": True,
@@ -77,29 +75,8 @@ def test_docker_is_not_restarted_if_the_first_repair_helps(play: Play, mesh: boo
     assert (done, "failed=0" in output) == (["ingress_network", "cluster_info", "cluster_info"], True), output
 
 
-@pytest.mark.parametrize(
-    ("manager", "worker", "repaired"),
-    [(True, True, False), (True, False, True), (False, True, True), (None, False, False), (True, None, False)],
-)
-def test_the_repair_runs_if_a_node_has_no_routing_mesh(play: Play, manager: bool | None, worker: bool | None, repaired: bool) -> None:
-    """A swarm without an ingress network has no routing mesh. Only its managers know that."""
-    check, task = [task for task in yaml.safe_load((ROLE / "tasks" / "main.yml").read_text()) if "cluster_mesh_missing" in str(task)]
-    hosts = {
-        name: {"live_manager_info": {"membership": MEMBERSHIP, "host": {"routing_mesh": mesh}}}
-        for name, mesh in (("one", manager), ("two", worker))
-    }
-    shown = {"ansible.builtin.debug": {"msg": "repair"}, "when": task["when"]}
-    _done, output = play([check, shown], hosts=hosts, cluster_manager="one")
-    assert output.count('"msg": "repair"') == (2 if repaired else 0), output
-
-
 def test_docker_is_restarted_on_a_worker_that_cannot_create_networks(play: Play) -> None:
     """The role nodes checks the same after a demotion."""
-    check, restart, *_mesh = [task for task in yaml.safe_load((ROLE / "tasks" / "main.yml").read_text()) if "cluster_restarts" in str(task)]
     stuck = {"one": {"live_manager_info": {"membership": {**MEMBERSHIP, "restart_needed": True}, "host": {"routing_mesh": True}}}}
-    done, output = play([check, restart], answer(True), stuck, **VARIABLES)
-    assert done[0] == "daemon_config" and "one (manager, active): restart the Engine for networks that it cannot create" in " ".join(
-        output.split()
-    ), output
-    done, output = play([check, restart], answer(True), HERE, **VARIABLES)
-    assert "restart the Engine" not in output
+    _done, output = play(TASKS, answer(True), stuck, **VARIABLES)
+    assert "one (manager, active): restart the Engine for networks that it cannot create" in " ".join(output.split()), output

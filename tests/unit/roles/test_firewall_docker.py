@@ -7,10 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any
 
 import pytest
-import yaml
 
 Play = Callable[..., tuple[list[str], str]]
 MAIN = Path(__file__).resolve().parents[3] / "roles" / "firewall" / "tasks" / "main.yml"
@@ -29,7 +27,14 @@ def restart(
     info = {"membership": {"state": state, "node_id": "n1"}}
     variables = {"live_manager_host": manager, "live_manager_view": {"managers": [manager] if manager else []}}
     answer = {"nodes": list(nodes), "unlock_key": key}
-    return play(TASKS, answer, {"one": {"live_manager_info": info}}, __firewall_lost=["8080/tcp"], __firewall_waits=False, **variables)
+    return play(
+        TASKS,
+        answer,
+        {"one": {"live_manager_info": info}},
+        firewall_docker={"lost": ["8080/tcp"]},
+        firewall_result={"left": {}},
+        **variables,
+    )
 
 
 def test_a_locked_manager_is_unlocked_after_the_restart(play: Play) -> None:
@@ -67,15 +72,6 @@ def test_docker_is_restarted_without_a_swarm(play: Play, state: str, manager: st
     assert done == RESTART, output
 
 
-@pytest.mark.parametrize(("docker", "hosts"), [({"changed": False, "skipped": True}, 0), ({"changed": False}, 3)])
-def test_the_loop_over_all_hosts_runs_only_if_docker_can_have_lost_rules(play: Play, docker: dict[str, Any], hosts: int) -> None:
-    restarting = next(task for task in yaml.safe_load(MAIN.read_text()) if "loop" in task)
-    length = restarting["loop"].replace("{{ ", "{{ (", 1).replace(" }}", ") | length }}")
-    shown = {"ansible.builtin.debug": {"msg": f"hosts: {length}"}, "run_once": True}
-    _done, output = play([shown], hosts={"one": {}, "two": {}, "six": {}}, firewall_docker=docker, __firewall_waits=False)
-    assert f"hosts: {hosts}" in output
-
-
 def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
     """Docker runs again on the first host before the published ports of the next one are unavailable."""
     managers = [node(1), node(2), node(3)]
@@ -90,5 +86,5 @@ def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
     one_host = ["cluster_info", "cluster_info", "cluster_info", "firewall", "reset-failed", "restart", "cluster_info"]
     assert [line.split()[0] for line in done] == ["firewall", "firewall", *one_host, *one_host], output
     planned, output = play(role, answer, hosts, failing=("firewall",), check=True, **swarm)
-    assert "firewalld starts on node2, and Docker restarts there. The role changes one host at a time." in output
+    assert "node2: firewalld starts, and Docker restarts. The role changes one host at a time." in output
     assert [line.split()[0] for line in planned[len(done) :]] == ["firewall", "firewall"]

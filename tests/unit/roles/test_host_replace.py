@@ -14,15 +14,16 @@ import yaml
 
 Play = Callable[..., tuple[list[str], str]]
 FOLDER = Path(__file__).resolve().parents[3] / "roles" / "host" / "tasks"
-TASKS = [{"ansible.builtin.import_tasks": str(FOLDER / "replace.yml")}]
-VARIABLES = {"host_member": "one", "live_manager_host": "one", "host_running_services": [], "host_wait_timeout": 3}
+PLAN = {"meshwork.swarm._decide": {"what": "gwbridge_replacements"}, "register": "host_replacements"}
+TASKS = [PLAN, {"ansible.builtin.import_tasks": str(FOLDER / "replace.yml")}]
+VARIABLES = {"host_member": "{{ host_replacements.nodes[0] }}", "live_manager_host": "one", "host_wait_timeout": 3}
 
 
 def member(availability: str = "active", differs: bool = True, saved: str = "") -> dict[str, Any]:
     """The variables of a host in the swarm."""
     return {
         "live_manager_info": {"membership": {"node_id": "n1"}, "nodes": [{"id": "n1", "availability": availability}]},
-        "host_gwbridge_requested": {},
+        "host_gwbridge": {"mtu": 1400},
         "host_gwbridge_result": {"needs_drain": differs, "saved_availability": saved},
     }
 
@@ -50,7 +51,7 @@ def test_a_locked_manager_is_unlocked_after_the_restart(play: Play, tmp_path: Pa
 def test_the_availability_is_restored_if_the_bridge_cannot_be_replaced(play: Play, tmp_path: Path) -> None:
     tasks = yaml.safe_load((FOLDER / "replace.yml").read_text())
     tasks[0]["block"][1].update(retries=1, delay=0)
-    done, output = play(tasks, {"nodes": [ready()]}, {"one": member("pause")}, failing=("gwbridge",), **VARIABLES)
+    done, output = play([PLAN, *tasks], {"nodes": [ready()]}, {"one": member("pause")}, failing=("gwbridge",), **VARIABLES)
     drained = ["cluster_info nodes", "nodes drain", "cluster_info nodes"]
     assert done == [*drained, "gwbridge", "gwbridge", "cluster_info nodes", "nodes pause"], output
     assert "failed=1" in output and not (tmp_path / "state" / "availability").exists()
@@ -66,19 +67,3 @@ def test_an_interrupted_replacement_is_completed(play: Play, tmp_path: Path, dif
     replaced = ["cluster_info nodes", "nodes drain", "cluster_info nodes", "gwbridge"] if differs else []
     assert done == [*replaced, "cluster_info nodes", "nodes pause"], output
     assert not file.exists()
-
-
-@pytest.mark.parametrize(
-    ("result", "hosts"),
-    [
-        ({"needs_drain": False, "saved_availability": "active"}, ["one"]),
-        ({"needs_drain": True}, ["one"]),
-        ({"needs_drain": False, "saved_availability": ""}, []),
-    ],
-)
-def test_a_node_that_is_still_drained_is_included(play: Play, result: dict[str, Any], hosts: list[str]) -> None:
-    tasks = yaml.safe_load((FOLDER / "main.yml").read_text())
-    (task,) = [task for task in tasks if "host_differing" in task.get("ansible.builtin.set_fact", {})]
-    shown = {"ansible.builtin.debug": {"msg": "hosts: {{ host_differing | to_json }}"}}
-    _done, output = play([task, shown], hosts={"one": {"host_gwbridge_result": result}, "two": {}})
-    assert f"hosts: {hosts}".replace("'", '\\"') in output, output

@@ -23,6 +23,6 @@ NETWORKS = [
 def test_overlapping_ranges_stop_the_role(play: Play) -> None:
     answer = {"interfaces": {"eth1": []}, "local_networks": []}
     hosts = {"one": {}, "two": {}}
-    tasks = [{"ansible.builtin.import_tasks": str(ROLE / "tasks" / "local.yml")}]
+    tasks = [{"ansible.builtin.import_tasks": str(ROLE / "tasks" / "compare.yml")}]
     _done, output = play(tasks, answer, hosts, networks_local=NETWORKS, networks_list=[])
     assert "the address ranges of network lan-config overlap" in " ".join(output.split()), output

@@ -14,7 +14,7 @@ import pytest
 Play = Callable[..., tuple[list[str], str]]
 ROLE = Path(__file__).resolve().parents[3] / "roles" / "services"
 TASKS = [{"ansible.builtin.import_tasks": str(ROLE / "tasks" / "services.yml")}]
-FILES = (ROLE / "defaults" / "main.yml", ROLE / "vars" / "main.yml")
+FILES = (ROLE / "defaults" / "main.yml",)
 SERVICES = [
     {"name": "api", "image": "shop:2", "secrets": [{"source": "db"}]},
     {"name": "web", "image": "shop:2"},

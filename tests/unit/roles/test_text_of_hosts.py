@@ -15,17 +15,12 @@ Play = Callable[..., tuple[list[str], str]]
 CHECKOUT = Path(__file__).resolve().parents[3]
 CHECK_HOSTS = [
     {"ansible.builtin.include_role": {"name": "meshwork.swarm.live_manager"}},
-    {"ansible.builtin.import_tasks": str(CHECKOUT / "roles" / "cluster" / "tasks" / "check_hosts.yml")},
+    {"meshwork.swarm._decide": {"what": "cluster_states"}},
 ]
 
 
 HOST = {"clock": 1.0, "clock_offset": 0.0, "address_here": True, "address_interface": "", "manager_addr": "", "manager_addr_here": None}
-INVENTORY = {
-    "cluster_managers_group": "swarm",
-    "cluster_ignored_states": [],
-    "cluster_unlock_key": "",
-    **dict.fromkeys(("cluster_advertise_addr", "cluster_listen_addr", "cluster_data_path_addr"), ""),
-}
+INVENTORY = {"cluster_managers_group": "swarm", "ansible_host": "10.0.0.1"}
 
 
 def test_a_command_in_the_error_of_a_host_is_not_run(play: Play, tmp_path: Path) -> None:

@@ -9,14 +9,10 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import (
-    Change,
-    plan_demotion,
-    plan_membership,
-    plan_site,
-    planned,
-)
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.nodes import plan_listed_nodes
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import planned
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import Change, plan_site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import plan_listed_nodes, whole_plan
+from fakes.site import report, run_of
 
 NOTHING = planned([])
 
@@ -27,11 +23,11 @@ def changes(name: str, **plan: Any) -> list[tuple[str, str, str]]:
 
 
 def test_the_same_change_on_several_hosts_is_listed_once() -> None:
-    load, other = planned([("load", "load module ip_vs")]), planned([("load", "load module esp4")])
+    load, other = planned([("delete", "delete vx-1")]), planned([("delete", "delete vx-2")])
     plan = plan_site({"n1": {"host": load}, "n2": {"host": other}, "n3": {"host": load}})
     assert plan.changes == (
-        Change("host", ("n1", "n3"), "load", "load module ip_vs"),
-        Change("host", ("n2",), "load", "load module esp4"),
+        Change("host", ("n1", "n3"), "delete", "delete vx-1"),
+        Change("host", ("n2",), "delete", "delete vx-2"),
     )
 
 
@@ -48,7 +44,7 @@ def test_changes_are_in_the_order_in_which_the_roles_apply_them() -> None:
         "services",
         "attachments",
     ]
-    assert plan.roles == ("engine", "cluster", "networks", "services", "attachments")
+    assert plan.roles == ["engine", "cluster", "networks", "services", "attachments"]
 
 
 def test_swarm_changes_have_no_host_but_a_swarm_begins_on_one() -> None:
@@ -61,39 +57,22 @@ def test_the_role_services_applies_all_plans_about_services(name: str) -> None:
     assert changes(name, steps=[{"action": "remove", "description": "remove"}]) == [("services", "remove", "remove")]
 
 
-ENGINE: dict[str, Any] = {"installed": True, "running": True, "enabled": True, "member": False, "pending_restart": []}
-
-
 @pytest.mark.parametrize(
     ("results", "expected"),
     [
-        ({}, []),
-        ({"installed": False, "running": False}, [("install", "install Docker"), ("start", "start Docker, now and at boot")]),
-        ({"missing_packages": ["docker-ce=28.*"]}, [("install", "install the packages docker-ce=28.*")]),
-        (
-            {"missing_libraries": ["docker 5.0 or newer", "pyroute2"]},
-            [("install", "install the Python libraries docker 5.0 or newer, pyroute2")],
-        ),
-        ({"enabled": False}, [("start", "start Docker, now and at boot")]),
-        ({"pending_restart": ["ipv6"]}, [("restart", "restart Docker: ipv6")]),
-        ({"running": False, "pending_restart": ["ipv6"]}, [("start", "start Docker, now and at boot")]),
+        ({"_restart_reason": "", "saved_availability": ""}, []),
+        ({"_restart_reason": "ipv6"}, [("restart", "restart Docker: ipv6")]),
         ({"saved_availability": "active"}, [("update", "set the availability to active again, after an interrupted run")]),
     ],
-    ids=lambda value: "-".join(value) if isinstance(value, dict) else "",
 )
 def test_the_plan_has_what_the_role_engine_does_around_its_module(results: dict[str, Any], expected: list[tuple[str, str]]) -> None:
-    assert changes("engine", results={**ENGINE, **results}) == [("engine", *each) for each in expected]
+    assert changes("engine", results=results) == [("engine", *each) for each in expected]
 
 
-@pytest.mark.parametrize(("is_member", "impact"), [(True, "its tasks move to other nodes"), (False, "stops its containers")])
-def test_the_impact_of_a_restart_depends_on_the_membership(is_member: bool, impact: str) -> None:
-    results = {**ENGINE, "member": is_member, "pending_restart": ["ipv6"]}
-    assert plan_site({"n1": {"engine": {**NOTHING, "results": results}}}).changes[0].impact == impact
-
-
-def test_the_impact_of_an_upgrade_in_a_swarm_is_shown() -> None:
-    results = {**ENGINE, "member": True, "missing_packages": ["docker-ce=28.*"]}
-    assert plan_site({"n1": {"engine": {**NOTHING, "results": results}}}).changes[0].impact.startswith("restarts Docker")
+def test_the_ingress_network_of_a_new_swarm_is_created_once() -> None:
+    ingress = {"ingress": planned([("create", "create overlay network ingress")])}
+    new, old = (plan_site({"m1": {"cluster": planned([(action, action)]), **ingress}}) for action in ("init", "update"))
+    assert ([each["role"] for each in new.includes], [each["role"] for each in old.includes]) == (["cluster"], ["cluster", "ingress"])
 
 
 def test_unfinished_work_is_a_change_so_that_its_role_waits_for_it() -> None:
@@ -105,8 +84,8 @@ def test_messages_are_listed_once_with_their_hosts() -> None:
     clock = {**NOTHING, "warnings": ["the clock is wrong"], "problems": ["no room"]}
     plan = plan_site(
         {"n1": {"host": clock, "firewall": clock}, "n2": {"host": clock}, "n3": {"networks": {**NOTHING, "problems": ["networks[0]: no"]}}},
-        ["invalid inventory", "invalid inventory"],
-        ["one manager"],
+        problems=["invalid inventory", "invalid inventory"],
+        warnings=["one manager"],
     )
     assert plan.problems == ("invalid inventory", "n1, n2: no room", "networks[0]: no")
     assert plan.warnings == ("one manager", "n1, n2: the clock is wrong")
@@ -115,6 +94,7 @@ def test_messages_are_listed_once_with_their_hosts() -> None:
 def test_the_plan_can_be_written_as_json() -> None:
     plan = plan_site({"n1": {"cluster": planned([("init", "create a swarm")])}, "n2": {"engine": {**NOTHING, "problems": ["too old"]}}})
     assert json.loads(json.dumps(plan.shown())) == {
+        "format_version": 1,
         "changes": [{"role": "cluster", "where": ["n1"], "action": "init", "description": "create a swarm"}],
         "problems": ["n2: too old"],
         "warnings": [],
@@ -122,29 +102,34 @@ def test_the_plan_can_be_written_as_json() -> None:
     }
 
 
-def member(state: str, routing_mesh: bool | None = True, restart_needed: bool = False) -> dict[str, Any]:
-    return {"membership": {"state": state, "restart_needed": restart_needed}, "host": {"routing_mesh": routing_mesh}}
+def plan_of(**reports: dict[str, Any]) -> list[tuple[str, str]]:
+    """The hosts and the actions of the changes that only the controller plans."""
+    planned_by_host = {"plans": {}, "mistakes": [], "notes": []}
+    hosts = {name: {"live_manager_info": info, "site_host_plan": planned_by_host} for name, info in reports.items()}
+    plan = whole_plan(run_of(hosts, planning=True, skipped_tags=["preflight"]))
+    return [(" ".join(change.where), change.action) for change in plan.changes]
 
 
 @pytest.mark.parametrize(
-    ("info", "joins", "unlock", "actions"),
+    ("worker", "actions"),
     [
-        (member("active"), True, False, []),
-        (member("inactive", None), True, False, ["join"]),
-        (member("inactive", None), False, False, []),
-        (member("locked", None), True, True, ["unlock"]),
-        (member("active", False), True, False, ["repair"]),
-        (member("active", restart_needed=True), True, False, ["repair"]),
+        (report(2, "worker", True), []),
+        (report(2), ["join"]),
+        (report(2, "worker", False), ["repair"]),
+        (report(2, "worker", True, restart_needed=True), ["repair"]),
     ],
-    ids=["member", "new host", "first manager", "locked manager", "no routing mesh", "no new networks"],
+    ids=["member", "new host", "no routing mesh", "no new networks"],
 )
-def test_membership_of_a_host(info: dict[str, Any], joins: bool, unlock: bool, actions: list[str]) -> None:
-    assert [step["action"] for step in plan_membership(info, joins, "worker", unlock)["steps"]] == actions
+def test_membership_of_a_host(worker: dict[str, Any], actions: list[str]) -> None:
+    assert plan_of(m1=report(1, "manager", True), w1=worker) == [("w1", action) for action in actions]
+
+
+def test_the_first_manager_does_not_join() -> None:
+    assert plan_of(m1=report(1), m2=report(2)) == [("m2", "join")]
 
 
 def test_the_role_nodes_demotes_the_manager_of_the_run() -> None:
-    plan = plan_site({"m1": {"demotion": plan_demotion()}})
-    assert (plan.roles, plan.changes[0].where) == (("nodes",), ("m1",))
+    assert plan_of(w1=report(1, "manager", True), m1=report(2, "worker", True)) == [("w1", "demote")]
 
 
 LISTED: dict[str, Any] = {"labels": {}, "availability": "active", "state": "ready", "leader": False, "reachability": ""}

@@ -10,12 +10,10 @@ import json
 from collections.abc import Callable, Mapping
 from typing import Any
 
-import pyroute2
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable, NoLeader
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 from fakes.engine import FakeEngine
 from fakes.module import INTERFACES, Runner, simulate_host
 
@@ -165,15 +163,6 @@ def test_a_host_without_docker_is_planned_as_the_first_of_a_new_swarm(plan: Plan
     assert [each["problems"] for each in plans.values()] == [[], [], [], [], []]
     assert [len(found) for found in steps(plans).values()] == [1, 1, 1, 1, 1]
     assert steps(plans)["attachments"] == ["connect container db to network back"]
-
-
-def test_the_addresses_of_a_host_without_pyroute2_are_read_with_ip(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The role engine installs pyroute2 after the plan."""
-    links = importlib.import_module(UTILITIES + "_kernel.links")
-    monkeypatch.delattr(pyroute2, "IPRoute")
-    answer = [{"ifname": "lo", "addr_info": [{"local": "127.0.0.1"}, {"local": "::1"}]}, {"ifname": "eth0", "addr_info": []}]
-    monkeypatch.setattr(Host, "output", lambda _host, command: json.dumps(answer) if command.argv[0] == "ip" else "")
-    assert links.interfaces() == {"lo": ("127.0.0.1", "::1"), "eth0": ()}
 
 
 def test_the_plan_waits_for_a_leader(engine: FakeEngine, run_module: Runner) -> None:

@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import Item, parse_items
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, planned
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import write
 from ansible_collections.meshwork.swarm.plugins.module_utils._host.plan import plan_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model import NETWORK, Networks, RequestedNetworks
@@ -25,7 +25,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.plan import 
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import SitePlan, plan_site, planned
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
 
 from ..host.test_plan import BARE, desired

@@ -6,44 +6,55 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import Change, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import Change, SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import WIDTH, render, summary
 
 HOSTS = ("node1", "node2", "node3")
+SWARM = frozenset(("networks",))
 CHANGES = (
-    Change("host", HOSTS, "load", "load the kernel modules ip_vs and esp4", call="modprobe --all ip_vs esp4"),
     Change("engine", ("node2",), "restart", "restart Docker: ipv6", "its tasks move to other nodes"),
+    Change("host", HOSTS, "load", "load the kernel modules ip_vs and esp4", call="modprobe --all ip_vs esp4", topic="prepare the kernel"),
+    Change("host", HOSTS[:2], "set", "set net.ipv4.ip_forward=1", topic="prepare the kernel"),
     Change("networks", ("swarm",), "create", "create overlay network back", call="POST /networks/create"),
-    Change("services", ("swarm",), "create", "create service web"),
+    Change("networks", ("swarm",), "remove", "remove network old"),
 )
 
 
-def text(plan: SitePlan, calls: bool = False) -> str:
-    return "\n".join(line for line, _color in render(plan, calls))
+def text(plan: SitePlan, details: bool = False) -> str:
+    return "\n".join(line for line, _color in render(plan, details))
 
 
-def test_the_table_shows_where_each_change_is_made_with_its_impact() -> None:
+def test_each_change_has_a_sign_its_hosts_and_its_impact() -> None:
     assert text(SitePlan(CHANGES, (), (), 3)) == (
-        "where        role      change\n"
-        "all 3 hosts  host      load the kernel modules ip_vs and esp4\n"
-        "node2        engine    restart Docker: ipv6 (its tasks move to other nodes)\n"
-        "swarm        networks  create overlay network back\n"
-        "swarm        services  create service web\n"
+        "engine\n"
+        "  ~  node2        restart Docker: ipv6 (its tasks move to other nodes)\n"
+        "host\n"
+        "  +  all 3 hosts  prepare the kernel\n"
+        "networks\n"
+        "  +  swarm        create overlay network back\n"
+        "  -  swarm        remove network old\n"
         "\n"
-        "4 changes on 3 hosts: engine 1, host 1, networks 1, services 1."
+        "Plan for 3 hosts: 2 to create, 1 to change, 1 to remove. Add -v for details."
     )
 
 
-def test_colors_and_calls_do_not_change_the_text() -> None:
-    plan = SitePlan(CHANGES, (), (), 3)
-    colors = {line.split()[-1]: color for line, color in render(plan) if color}
-    assert colors == {"nodes)": "yellow", "back": "green", "web": "green"}
-    added = [line for line in text(plan, calls=True).splitlines() if line not in text(plan).splitlines()]
-    assert [line.strip() for line in added] == ["modprobe --all ip_vs esp4", "POST /networks/create"]
+def test_the_details_have_each_step_with_its_call() -> None:
+    shown = text(SitePlan(CHANGES, (), (), 3), details=True)
+    assert [each for change in CHANGES for each in (change.description, change.call) if each not in shown] == []
+    assert "prepare the kernel" not in shown and "Add -v" not in shown
+
+
+def test_a_single_step_of_a_topic_is_shown_as_it_is() -> None:
+    assert "  ~  node1, node2  set net.ipv4.ip_forward=1" in text(SitePlan(CHANGES[2:3], (), (), 3))
+
+
+def test_the_color_follows_the_sign() -> None:
+    colors = {line.split()[0]: color for line, color in render(SitePlan(CHANGES, (), (), 3)) if color}
+    assert colors == {"~": "yellow", "+": "green", "-": "red"}
 
 
 def test_warnings_and_problems_follow_the_table() -> None:
-    shown = text(SitePlan(CHANGES[2:3], ("networks[1] (front): no subnet is free.",), ("node1: the clock is wrong.",), 3))
+    shown = text(SitePlan(CHANGES[3:4], ("networks[1] (front): no subnet is free.",), ("node1: the clock is wrong.",), 3))
     assert shown.splitlines()[2:] == [
         "",
         "Warnings",
@@ -59,9 +70,9 @@ def test_warnings_and_problems_follow_the_table() -> None:
 @pytest.mark.parametrize(
     ("plan", "line"),
     [
-        (SitePlan((), (), (), 3), "Nothing to do: 3 hosts and the swarm are as defined in the inventory."),
-        (SitePlan((), (), (), 1, swarm=False), "Nothing to do: 1 host is as defined in the inventory."),
-        (SitePlan(CHANGES[:1], (), (), 1), "1 change on 1 host: host 1."),
+        (SitePlan((), (), (), 3, SWARM), "Nothing to do: 3 hosts and the swarm are as defined in the inventory."),
+        (SitePlan((), (), (), 1), "Nothing to do: 1 host is as defined in the inventory."),
+        (SitePlan(CHANGES[:1], (), (), 1), "Plan for 1 host: 0 to create, 1 to change, 0 to remove."),
         (SitePlan((), ("a", "b"), (), 1), "2 problems. Nothing was changed."),
     ],
 )
@@ -70,7 +81,7 @@ def test_the_last_line_is_the_summary(plan: SitePlan, line: str) -> None:
 
 
 def test_a_converged_site_is_one_line() -> None:
-    assert len(text(SitePlan((), (), (), 3)).split()) == len(summary(SitePlan((), (), (), 3)).split())
+    assert len(render(SitePlan((), (), (), 3))) == 1
 
 
 def test_the_plan_fits_into_100_columns() -> None:

@@ -8,49 +8,45 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-import pytest
 import yaml
-from ansible.parsing.dataloader import DataLoader
-from ansible_collections.meshwork.swarm.plugins.action.host_plan import add_addresses, add_warnings, requested_stacks
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.plan import AREAS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.role_options import RoleOptions
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import Request
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.host_plans import HostPlans, explained, requested_plans
+from fakes.site import report, run_of
 
 INVENTORY = {
-    "groups": {"swarm_managers": ["node1"]},
     "swarm_networks": [{"name": "front"}, {"name": "old", "state": "absent"}],
     "swarm_secrets": [{"name": "tls", "content": "x"}],
     "swarm_registries": [{"server": "registry.example.org", "username": "deploy"}],
 }
 
 
-def request(folder: Path, service: dict[str, Any]) -> Request:
-    """The stack `shop` of an inventory, with one service."""
+ADDRESSES = {"routes": [{"subnet": "192.168.1.0/24", "interface": "eth0"}], "addresses": [], "nameservers": [], "mtus": {}, "networks": []}
+
+
+def request(folder: Path, service: dict[str, Any] | None) -> HostPlans:
+    """The plans of the stack `shop` of an inventory, with one service."""
     file = folder / "compose.yml"
     file.write_text(yaml.safe_dump({"services": {"web": service}}))
-    stacks = [{"name": "shop", "files": [str(file)], "prune": True}]
-    return requested_stacks(RoleOptions(DataLoader(), {**INVENTORY, "swarm_stacks": stacks}))
+    stacks = [{"name": "shop", "files": [str(file)], "prune": True}] if service else []
+    manager = {**INVENTORY, "swarm_stacks": stacks, "live_manager_info": {**report(1, "manager"), "addresses": ADDRESSES}}
+    return requested_plans(run_of({"m1": manager}, planning=True, tags=["stacks"]))
 
 
 def test_stacks_can_use_what_the_inventory_creates(tmp_path: Path) -> None:
     found = request(tmp_path, {"image": "web:1"})
-    assert {entry["name"] for entry in found.entries} <= set(AREAS)
+    assert set(found.phases.values()) == {"stacks"}
     (services,) = (entry["options"] for entry in found.entries if entry["name"] == "stack_services")
     assert services["planned"] == {"networks": ["front", "shop_default"], "secrets": ["tls"], "configs": []}
     assert (services["registries"], services["wait_timeout"]) == (INVENTORY["swarm_registries"], 300)
 
 
-def test_networks_of_stacks_are_compared_with_the_addresses_of_the_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    addresses = {"used_subnets": [{"subnet": "192.168.1.0/24", "used_by": "route on eth0"}], "underlay": {"mtu": 1500}}
-    monkeypatch.setattr(RoleOptions, "module", lambda *_role: {"networks": [], **addresses})
-    plans = [{"module": "networks", "options": {"networks": [{"name": "shop_default"}]}}, {"module": "services", "options": {}}]
-    add_addresses(plans, RoleOptions(DataLoader(), INVENTORY))
-    assert plans[0]["options"] == {"networks": [{"name": "shop_default"}], **addresses}
-    assert plans[1]["options"] == {}
+def test_networks_of_stacks_are_compared_with_the_addresses_of_the_hosts(tmp_path: Path) -> None:
+    options = {entry["name"]: entry["options"] for entry in request(tmp_path, {"image": "web:1"}).entries}
+    assert options["stack_networks"]["used_subnets"] == [{"subnet": "192.168.1.0/24", "used_by": "route on eth0 of m1"}]
+    assert "used_subnets" not in options["stack_services"]
 
 
-def test_an_inventory_without_stacks_has_no_plans() -> None:
-    assert requested_stacks(RoleOptions(DataLoader(), INVENTORY)).entries == ()
+def test_an_inventory_without_stacks_has_no_plans(tmp_path: Path) -> None:
+    assert request(tmp_path, None).entries == []
 
 
 def test_a_variable_that_is_not_set_is_named_if_the_file_is_not_valid(tmp_path: Path) -> None:
@@ -62,9 +58,6 @@ def test_a_variable_that_is_not_set_is_named_if_the_file_is_not_valid(tmp_path: 
 def test_problems_and_warnings_of_files_are_in_the_plan(tmp_path: Path) -> None:
     found = request(tmp_path, {"image": "web:1", "privileged": True, "container_name": "web"})
     assert [problem.partition(" does")[0] for problem in found.problems] == ["stack shop: services.web: Docker Swarm"]
-    plans: dict[str, Any] = {"stack_services": {"problems": ["services[0] (shop_web): no image."], "warnings": []}}
-    add_warnings(found, plans)
-    assert plans["stack_services"] == {
-        "problems": ["service shop_web: no image."],
-        "warnings": ["stack shop: Docker Swarm ignores these options: container_name (web)."],
-    }
+    assert found.warnings == ["stack shop: Docker Swarm ignores these options: container_name (web)."]
+    plans = {"stack_services": {"problems": ["services[0] (shop_web): no image."], "warnings": []}}
+    assert explained(run_of({"m1": {}}), found, plans)["stack_services"]["problems"] == ["service shop_web: no image."]

@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A `Run` for the functions that decide, without a play."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ansible.template import Templar
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Membership, show_membership
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import compare
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import HOSTS_RESULT, Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site import Site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
+
+HOST = {"clock": 1.0, "clock_offset": 0.0, "address_here": True, "address_interface": "eth0", "manager_addr": "", "manager_addr_here": None}
+
+
+def report(number: int, role: str = "", mesh: bool | None = None, **membership: Any) -> dict[str, Any]:
+    """The result of cluster_info on the host 10.0.0.NUMBER. Without a `role`, it is in no swarm."""
+    own = {"state": "active", "node_id": f"n{number}", "node_addr": f"10.0.0.{number}"} if role else {"state": "inactive"}
+    shown = show_membership(Membership(**own, control=role == "manager", cluster_id="c1" if role == "manager" else ""))
+    return {"membership": {**shown, "role": role, **membership}, "host": {**HOST, "certificate": None, "routing_mesh": mesh}, "nodes": []}
+
+
+def site(hosts: Mapping[str, Mapping[str, Any]], groups: Mapping[str, Sequence[str]] | None = None, strict: bool = False) -> Site:
+    """Without `groups`, the hosts whose names begin with m are managers."""
+    usual = {"swarm": list(hosts), "swarm_managers": [name for name in hosts if name.startswith("m")]}
+
+    def variables_of(name: str) -> Variables:
+        return Variables(hosts[name], Templar(variables=dict(hosts[name])).template, strict)
+
+    return Site({"all": list(hosts), **(usual if groups is None else groups)}, variables_of, next(iter(hosts)))
+
+
+def run_of(hosts: Mapping[str, Mapping[str, Any]], host: str = "", common: Mapping[str, Any] | None = None, **options: Any) -> Run:
+    """The run of a task on `host`, after the hosts were compared. The n-th host has the address 10.0.0.n, and all have `common`."""
+    variables = {name: {"ansible_host": f"10.0.0.{n}", **(common or {}), **own} for n, (name, own) in enumerate(hosts.items(), 1)}
+    given = {"host": host or next(iter(hosts)), "targeted": list(hosts), "active": list(hosts), **options}
+    found = compare.compare_reports(Run(site(variables), **given))
+    facts = {HOSTS_RESULT: found, "live_manager_host": found["live_manager"], "live_manager_view": found["view"]}
+    return Run(site({name: {**facts, **own} for name, own in variables.items()}, strict=options.get("planning", False)), **given)
