@@ -30,7 +30,9 @@ def inventory(hosts: int) -> dict[str, Any]:
     for number in range(hosts):
         groups["swarm_managers" if number < MANAGERS else "swarm_workers"]["hosts"][f"host{number}"] = {"ansible_host": address(number)}
     variables = {
-        "ansible_connection": "replay", "ansible_python_interpreter": "/usr/bin/python3", "replay_hosts": hosts,
+        "ansible_connection": "replay",
+        "ansible_python_interpreter": "/usr/bin/python3",
+        "replay_hosts": hosts,
         "swarm_networks": [{"name": f"net{number}"} for number in range(OBJECTS)],
         "swarm_services": [{"name": f"web{number}", "image": "shop:1", "networks": [f"net{number}"]} for number in range(OBJECTS)],
     }

@@ -27,6 +27,7 @@ WORK: Mapping[str, tuple[str, ...]] = {
     "services": ("services_list", "services_secrets", "services_configs", "services_exclusive"),
     "stacks": ("stacks_list",),
     "attachments": ("attachments_list",),
+    "engine": (),
     "host": (),
     "firewall": (),
 }

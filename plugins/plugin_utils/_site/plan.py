@@ -48,6 +48,8 @@ class SitePlan:
     warnings: tuple[str, ...]
     hosts: int
     phases: frozenset[str] = frozenset()
+    assumed: bool = False
+    """True if the Engine of a node could not be read. Its swarm can then need more than the plan shows."""
 
     @property
     def swarm(self) -> bool:
@@ -62,6 +64,8 @@ class SitePlan:
     @property
     def includes(self) -> list[Json]:
         """The files of tasks that apply the plan."""
+        if self.assumed and self.changes:
+            return includes(self.phases, self.phases)
         actions = {change.action for change in self.changes if change.role in ("cluster", "nodes")}
         # the role cluster creates the ingress network of a new swarm
         done = {"ingress"} if "init" in actions else set()

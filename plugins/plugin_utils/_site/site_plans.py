@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ...module_utils._core.errors import SwarmError
@@ -48,7 +49,8 @@ def whole_plan(run: Run) -> SitePlan:
     if not problems and run.selects("networks"):
         problems = networks.compare_local_networks(run, "live_manager_info")
     unfit, doubts = _preflight(run)
-    return plan_site(plans, _other_phases(run), [*problems, *unfit, *_refused_restarts(run, plans)], [*warnings, *doubts])
+    plan = plan_site(plans, _other_phases(run), [*problems, *unfit, *_refused_restarts(run, plans)], [*warnings, *doubts])
+    return replace(plan, assumed=not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active))
 
 
 def _other_phases(run: Run) -> list[str]:

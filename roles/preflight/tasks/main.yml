@@ -8,7 +8,8 @@
     tasks_from: "{{ 'once' if live_manager_view is defined else 'before_install' }}"
 
 - name: Read each host, and test the ports between the hosts
-  ansible.builtin.include_tasks: "{{ 'hosts' if ansible_forks >= ansible_play_hosts | length else 'background' }}.yml"
+  ansible.builtin.include_tasks:
+    file: "{{ 'hosts' if ansible_forks >= ansible_play_hosts | length else 'background' }}.yml"
 
 - name: Show the results of all checks
   meshwork.swarm.preflight:

@@ -45,19 +45,37 @@ def cluster_info(number: int, hosts: int) -> dict[str, Any]:
     """The first answer of a host."""
     own, manager = address(number), number < MANAGERS
     membership = {
-        "state": "active", "role": node(number)["role"], "node_id": f"id{number}", "hostname": f"host{number}", "error": "",
-        "node_addr": own, "listen_addr": "0.0.0.0:2377", "data_path_addr": own, "data_path_port": 4789 if manager else 0,
-        "cluster_id": "swarm" if manager else "", "live_manager": manager, "engine_version": "28.5.2", "restart_needed": False,
+        "state": "active",
+        "role": node(number)["role"],
+        "node_id": f"id{number}",
+        "hostname": f"host{number}",
+        "error": "",
+        "node_addr": own,
+        "listen_addr": "0.0.0.0:2377",
+        "data_path_addr": own,
+        "data_path_port": 4789 if manager else 0,
+        "cluster_id": "swarm" if manager else "",
+        "live_manager": manager,
+        "engine_version": "28.5.2",
+        "restart_needed": False,
         "managers": [f"{address(each)}:2377" for each in range(min(MANAGERS, hosts))],
     }
     host = {
-        "clock": 0.0, "clock_offset": 0.0, "address_here": True, "address_interface": "eth0", "certificate": None, "routing_mesh": True,
-        "manager_addr": f"{own}:2377" if manager else "", "manager_addr_here": manager or None,
+        "clock": 0.0,
+        "clock_offset": 0.0,
+        "address_here": True,
+        "address_interface": "eth0",
+        "certificate": None,
+        "routing_mesh": True,
+        "manager_addr": f"{own}:2377" if manager else "",
+        "manager_addr_here": manager or None,
     }
     addresses = {
         "networks": [{"name": "bridge", "interface": "docker0", "subnets": ["172.17.0.0/16"]}],
         "routes": [{"subnet": "0.0.0.0/0", "interface": "eth0"}, {"subnet": "172.20.0.0/16", "interface": "eth0"}],
-        "addresses": [own, "172.17.0.1"], "nameservers": ["172.20.255.1"], "mtus": {"eth0": 1500, "docker0": 1500},
+        "addresses": [own, "172.17.0.1"],
+        "nameservers": ["172.20.255.1"],
+        "mtus": {"eth0": 1500, "docker0": 1500},
     }
     # each node knows the peers of the ingress network, which are all nodes
     overlays = {"peers": [address(each) for each in range(hosts)], "encrypted": []}

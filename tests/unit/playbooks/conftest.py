@@ -20,6 +20,7 @@ import pytest
 from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]
+STUBBED = ("images", "stacks")
 READING = ("cluster_info", "host_plan", "preflight_host", "stat", "find")
 """Modules that only read."""
 PYTHON = """#!{python}
@@ -183,7 +184,7 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
 
 
 def inventory(nodes: Mapping[str, Node], groups: Mapping[str, Sequence[str]] | None, folder: Path, log: Path) -> dict[str, Any]:
-    """The inventory. Each host has its own Python interpreter."""
+    """The groups of the inventory. Each host has its own Python interpreter."""
     hosts = {}
     for name, node in nodes.items():
         unreachable = {"ansible_connection": "ssh", "ansible_port": 9, "ansible_ssh_host": "127.0.0.1"}
@@ -198,7 +199,7 @@ def inventory(nodes: Mapping[str, Node], groups: Mapping[str, Sequence[str]] | N
         "swarm_workers": [name for name, node in nodes.items() if node.role != "manager"],
     }
     children = {group: {"hosts": {name: hosts[name] for name in members}} for group, members in named.items()}
-    return {"swarm": {"children": children}}
+    return {"children": children}
 
 
 @pytest.fixture
@@ -210,7 +211,11 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
     """
     collection = tmp_path / "ansible_collections" / "meshwork" / "swarm"
     (collection / "plugins" / "modules").mkdir(parents=True)
-    linked = ("action", "filter", "lookup", "module_utils", "plugin_utils")
+    # these modules get their options, and their action plugins read no files
+    (collection / "plugins" / "action").mkdir()
+    for action in (CHECKOUT / "plugins" / "action").glob("*.py"):
+        (collection / "plugins" / "action" / action.name).symlink_to(action.with_stem("run") if action.stem in STUBBED else action)
+    linked = ("filter", "lookup", "module_utils", "plugin_utils")
     for name in ("meta", "roles", "playbooks", *(f"plugins/{each}" for each in linked)):
         (collection / name).symlink_to(CHECKOUT / name)
     for module in (CHECKOUT / "plugins" / "modules").glob("*.py"):
@@ -223,14 +228,16 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
         groups: Mapping[str, Sequence[str]] | None = None,
         listing: Mapping[str, Any] | None = None,
         plans: Mapping[str, Any] | None = None,
+        parent: str = "swarm",
         **variables: Any,
     ) -> Played:
         log = tmp_path / "log"
         log.write_text("")
-        (tmp_path / "hosts.json").write_text(json.dumps(inventory(nodes, groups, tmp_path, log)))
+        (tmp_path / "hosts.json").write_text(json.dumps({parent: inventory(nodes, groups, tmp_path, log)}))
         for name in nodes:
             (tmp_path / f"{name}.json").write_text(json.dumps(answers(name, nodes, listing or {}, plans or {})))
-        command = ["-i", str(tmp_path / "hosts.json"), "-e", json.dumps(variables), f"meshwork.swarm.{playbook}", *arguments]
+        name = playbook if playbook.endswith(".yml") else f"meshwork.swarm.{playbook}"
+        command = ["-i", str(tmp_path / "hosts.json"), "-e", json.dumps(variables), name, *arguments]
         done = ansible.play(command, tmp_path, {"ANSIBLE_REMOTE_TEMP": str(tmp_path / "remote")})
         calls = [Called(*json.loads(line)) for line in log.read_text().splitlines()]
         return Played(done.returncode, done.output, calls)

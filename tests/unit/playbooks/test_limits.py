@@ -50,7 +50,7 @@ def test_a_run_for_one_worker_uses_the_state_of_its_managers(play: Play) -> None
     assert done.changes == [("w2", "firewall"), ("m1", "nodes")]
     assert done.of("firewall")["w2"]["data_path_port"] == 4790
     assert [node["name"] for node in done.of("nodes")["m1"]["nodes"]] == ["w2"]
-    assert "swarm nodes update node w2: labels from {} to {'zone': 'w2'}" in done.text
+    assert "nodes ~ swarm update node w2: labels from {} to {'zone': 'w2'}" in done.text
 
 
 def test_a_worker_whose_managers_are_down_is_not_changed(play: Play) -> None:
@@ -151,7 +151,10 @@ def test_managers_are_demoted_only_after_the_new_ones_have_joined(play: Play) ->
 @pytest.mark.parametrize("playbook", sorted(path.stem for path in (CHECKOUT / "playbooks").glob("*.yml")))
 def test_a_misspelled_group_is_an_error(play: Play, playbook: str) -> None:
     done = play(playbook, {}, "-i", "node1,", groups={})
-    assert f"The inventory has no hosts in the group {'edge' if playbook == 'edge' else 'swarm'}" in done.text
+    assert (
+        f"The inventory has no hosts in the {'group edge' if playbook == 'edge' else 'groups swarm_managers and swarm_workers'}"
+        in done.text
+    )
     assert done.returncode != 0, done.output
 
 

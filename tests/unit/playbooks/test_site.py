@@ -11,8 +11,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
-from .conftest import CHANGED, Node, Play, Played
+from .conftest import CHANGED, CHECKOUT, Node, Play, Played
 
 SITE = {"m1": Node("manager"), "w1": Node(), "w2": Node()}
 NOTHING: dict[str, Any] = {"*": {"*": {}}}
@@ -36,12 +37,11 @@ def test_a_converged_site_runs_two_modules_on_each_host(play: Play) -> None:
 def test_only_roles_with_changes_run(play: Play) -> None:
     done = play("site", SITE, plans={**NOTHING, "m1": {"services": CHANGED}}, swarm_services=SERVICES, swarm_networks=[FRONT])
     assert done.changes == [("m1", "services")], done.output
-    assert "1 change on 3 hosts: services 1." in done.text
+    assert "Plan for 3 hosts: 0 to create, 1 to change, 0 to remove." in done.text
 
 
 def test_a_restart_of_the_only_manager_is_refused_before_any_change(play: Play) -> None:
-    ready = {"installed": True, "running": True, "enabled": True, "member": True, "missing_packages": [], "missing_libraries": []}
-    restart = {"engine": {**CHANGED, "results": {**ready, "pending_restart": ["log-driver"]}}}
+    restart = {"engine": {**CHANGED, "results": {"running": True, "member": True, "_restart_reason": "log-driver"}}}
     done = play("site", SITE, plans={**NOTHING, "m1": restart, "w1": restart})
     assert "m1: its Engine must be restarted for log-driver, and during the restart the swarm would have no manager" in done.text
     assert (done.returncode, done.changes) == (2, [])
@@ -52,14 +52,14 @@ def test_a_restart_of_the_only_manager_is_refused_before_any_change(play: Play) 
 def test_networks_are_removed_after_their_services(play: Play) -> None:
     old = {"name": "old", "state": "absent"}
     variables = {"swarm_networks": [FRONT, old], "swarm_services": [{"name": "web", "networks": [{"name": "front"}]}, old]}
-    done = play("site", SITE, plans={**NOTHING, "m1": {"services": CHANGED, "absent_networks": CHANGED}}, **variables)
+    done = play("site", SITE, plans={**NOTHING, "m1": dict.fromkeys(("networks", "services", "absent_networks"), CHANGED)}, **variables)
     assert done.changes == [("m1", "networks"), ("m1", "services"), ("m1", "networks")], done.output
     first, _services, last = (call.options for call in done.calls if (call.host, call.module) in done.changes)
     assert first["planned_services"] == {"web": ["front"], "old": []}
     assert (last["networks"], last.get("planned_services")) == ([old], None)
     planned = {each["name"]: each["options"] for each in done.of("host_plan")["m1"]["plans"]}
     assert planned["networks"]["planned_services"] == first["planned_services"]
-    assert planned["absent_networks"] == {"networks": [old], "services_updated_earlier": ["web", "old"]}
+    assert planned["absent_networks"] == {"networks": [old], "services_updated_earlier": ["web", "old"], "wait_timeout": 120}
 
 
 def test_check_mode_shows_the_same_plan_and_ends(play: Play) -> None:
@@ -68,10 +68,10 @@ def test_check_mode_shows_the_same_plan_and_ends(play: Play) -> None:
     for arguments in ((), ("--check",)):
         done = play("site", SITE, *arguments, plans=changes)
         lines = done.output.splitlines()
-        tables.append(lines[lines.index("where   role  change") : lines.index("1 change on 3 hosts: host 1.") + 1])
+        tables.append(lines[lines.index("host") : lines.index("Plan for 3 hosts: 0 to create, 1 to change, 0 to remove.") + 1])
         assert sorted(done.changes) == ([] if arguments else [(host, "host") for host in SITE]), done.output
     assert tables[0] == tables[1]
-    assert tables[0][1] == "w1, w2  host  apply what the inventory defines"
+    assert tables[0][1] == "  ~  w1, w2  apply what the inventory defines"
 
 
 def test_five_mistakes_in_five_areas_are_reported_by_one_run_that_changes_nothing(play: Play, tmp_path: Path) -> None:
@@ -160,14 +160,72 @@ def test_a_run_without_a_manager_leaves_the_swarm_as_it_is(play: Play) -> None:
 
 def test_a_host_that_does_not_answer_is_not_part_of_the_plan(play: Play) -> None:
     done = play("site", {**SITE, "gone": Node(up=False)}, plans={**NOTHING, "w1": {"host": CHANGED}})
-    assert "1 change on 3 hosts: host 1." in done.text, done.output
+    assert "Plan for 3 hosts: 0 to create, 1 to change" in done.text, done.output
     assert sorted(done.changes) == [(host, "host") for host in SITE]
 
 
-def test_an_inventory_without_the_group_swarm_is_an_error(play: Play) -> None:
-    done = play("site", {}, "-i", "node1,", groups={})
-    assert "The inventory has no hosts in the group swarm." in done.text
-    assert done.returncode != 0, done.output
+def names_of(done: Played) -> list[str]:
+    return sorted(done.of("host_plan"))
+
+
+TWO_SWARMS = {"m1": Node("manager"), "w1": Node(), "m2": Node("manager", "swarm2", variables={"swarm_services": SERVICES})}
+
+
+def test_two_groups_with_other_names_are_enough(play: Play) -> None:
+    """The keyword `hosts` does not see variables of the inventory."""
+    named = {"swarm_managers_group": "leaders", "swarm_workers_group": "others"}
+    nodes = {name: Node(node.role, variables=named) for name, node in {**SITE, "db": Node(swarm="")}.items()}
+    done = play("site", nodes, plans=NOTHING, groups={"leaders": ["m1"], "others": ["w1", "w2"], "databases": ["db"]}, parent="all")
+    assert (done.returncode, names_of(done)) == (0, ["m1", "w1", "w2"]), done.output
+
+
+def test_one_of_several_swarms_is_chosen(play: Play) -> None:
+    groups = {"swarm_managers": ["m1", "m2"], "swarm_workers": ["w1"], "production": ["m1", "w1"], "staging": ["m2"]}
+    done = play("site", TWO_SWARMS, groups=groups, parent="all", swarm_group="staging")
+    assert (done.returncode, {call.host for call in done.calls}) == (0, {"m2"}), done.output
+    assert (done.of("firewall")["m2"]["peers"], done.of("services")["m2"]["services"]) == (["10.97.0.13"], SERVICES)
+
+
+def test_a_variable_of_the_swarm_on_the_workers_is_a_problem(play: Play) -> None:
+    done = play("site", {**SITE, "w2": Node(variables={"swarm_services": SERVICES, "firewall_bakend": "ufw"})}, plans=NOTHING)
+    assert "swarm_services is set for w2 (hosts.json), but not for m1, the manager that changes the swarm." in done.text, done.output
+    assert "firewall_bakend: unknown variable. Did you mean firewall_backend?" in done.text
+    assert (done.returncode, "Origin" in done.text) == (2, False), "Ansible shows no lines of our playbook below the problems"
+
+
+def test_an_old_variable_has_its_effect_and_one_warning(play: Play) -> None:
+    done = play("site", SITE, "--tags", "firewall", firewall_guard=False)
+    assert [options["block_others"] for options in done.of("firewall").values()] == [False] * 3, done.output
+    assert done.text.count("firewall_guard was renamed to firewall_block_others") == 1
+
+
+@pytest.mark.parametrize(
+    ("keyword", "role", "refused"),
+    [
+        ({"serial": 1}, "cluster", "The role cluster does not support `serial`"),
+        ({"serial": 1}, "networks", "The role networks does not support `serial`"),
+        ({"serial": 1}, "engine", "The role engine does not support `serial`"),
+        ({"strategy": "free"}, "cluster", "The role cluster does not support the strategy free"),
+        ({"strategy": "host_pinned"}, "services", "The role services does not support the strategy host_pinned"),
+        ({"serial": 1}, "services", ""),
+        ({"strategy": "free"}, "host", ""),
+    ],
+)
+def test_a_role_works_in_a_play_or_refuses_it_by_name(play: Play, tmp_path: Path, keyword: dict[str, Any], role: str, refused: str) -> None:
+    (tmp_path / "own.yml").write_text(
+        json.dumps([{"hosts": "swarm", "gather_facts": False, "roles": [f"meshwork.swarm.{role}"], **keyword}])
+    )
+    done = play("own.yml", SITE, swarm_services=SERVICES)
+    assert refused in done.text and done.returncode == (2 if refused else 0), done.output
+    assert {module for _host, module in done.changes} == (set() if refused else {role})
+
+
+def test_each_playbook_has_its_strategy() -> None:
+    """With `strategy = free` in ansible.cfg, a play would continue without the hosts that are slower."""
+    plays = {
+        (path.name, each.get("strategy")) for path in (CHECKOUT / "playbooks").glob("*.yml") for each in yaml.safe_load(path.read_text())
+    }
+    assert {strategy for _name, strategy in plays} == {"linear"}, plays
 
 
 def test_a_host_that_cannot_be_planned_stops_the_run(play: Play) -> None:
@@ -188,7 +246,7 @@ def test_the_last_demotion_is_a_change_of_the_role_nodes(play: Play) -> None:
     groups = {"swarm_managers": ["m2"], "swarm_workers": ["m1"]}
     nodes = {"m1": Node("manager"), "m2": Node("worker")}
     done = play("site", nodes, "--check", plans=NOTHING, groups=groups)
-    assert "m1 nodes demote this manager to a worker" in done.text, done.output
+    assert "nodes ~ m1 demote this manager to a worker" in done.text, done.output
 
 
 def test_the_python_of_the_inventory_can_be_missing_until_the_role_engine_has_run(play: Play, tmp_path: Path) -> None:
@@ -200,6 +258,7 @@ def test_the_python_of_the_inventory_can_be_missing_until_the_role_engine_has_ru
 def test_the_plan_is_written_as_json(play: Play, tmp_path: Path) -> None:
     play("site", SITE, "--check", plans={**NOTHING, "w1": {"host": CHANGED}}, site_plan_path="plan.json")
     assert json.loads((tmp_path / "plan.json").read_text()) == {
+        "format_version": 1,
         "changes": [{"role": "host", "where": ["w1"], "action": "update", "description": "apply what the inventory defines"}],
         "problems": [],
         "warnings": [],
@@ -235,7 +294,7 @@ def test_secrets_of_the_inventory_are_not_in_the_output(play: Play) -> None:
     done = play("site", nodes, "--check", "--diff", "-vvvv")
     assert SECRET in json.dumps(done.of("host_plan")["m1"]), "the module needs the secrets"
     assert SECRET not in done.output
-    assert "changes on 3 hosts" in done.text
+    assert "Plan for 3 hosts" in done.text
 
 
 ADDRESSES = ("advertise_addr", "listen_addr", "data_path_addr")
