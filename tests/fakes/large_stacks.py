@@ -41,6 +41,7 @@ SHAPES: dict[str, Callable[[int], Files]] = {
     "overrides": lambda n: {"compose.yml": WEB + lines(n, "  s#: {image: a}"), "override.yml": WEB + lines(n, "  s#: {user: !override b}")},
     "merge keys": lambda n: {"compose.yml": WEB + "    environment:\n      <<:\n" + lines(n, "        - {A#: a}")},
     "dotenv": lambda n: {"compose.yml": WEB, ".env": "A0=a\n" + lines(n, "A#=$A@")},
+    "spaces in dotenv": lambda n: {"compose.yml": WEB, ".env": "export" + " " * n + "!"},
     "env_file": lambda n: {"compose.yml": WEB + "    env_file: e", "e": lines(n, "A#=a")},
     "unset variables": lambda n: {"compose.yml": WEB + "    labels:\n" + lines(n, "      a#: $UNSET#")},
     "braces": lambda n: {"compose.yml": WEB + "    user: '" + "${A:-{}" * n + "'"},

@@ -107,11 +107,12 @@ class _Reader:
             written = base64.b64decode(node.text).decode() if node.tag == _YAML + "binary" else node.text
         except ValueError:
             raise place.error("the value of !!binary is not a text in Base64. Write the text without !!binary.") from None
+        place.tally.count(place, written.count("$"), len(written))
         try:
             value = substitute(written, self._variables, self._root.unset)
         except ValueError as error:
             raise place.error(str(error)) from None
-        place.tally.count(place, characters=max(len(value), len(written)))
+        place.tally.count(place, characters=max(len(value) - len(written), 0))
         if "$" in written or node.tag not in _RESOLVED or (node.quoted and not node.tag.startswith(_YAML)):
             return value
         return None if value in NULLS else Plain(value)

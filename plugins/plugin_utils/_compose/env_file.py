@@ -20,7 +20,7 @@ from .model import NOT_TEXT, Place
 
 _BLANK = "[ \t\v\f\x85\xa0]"
 _BETWEEN = re.compile(r"[\s\ufeff]+|#[^\n]*")
-_NAME = re.compile(rf"(?:export{_BLANK}+(?![=:]))?([\w.\-\[\]]*){_BLANK}*(?:([=:]){_BLANK}*|$)", re.MULTILINE)
+_NAME = re.compile(rf"(?:export{_BLANK}+(?![\s=:]))?([\w.\-\[\]]*){_BLANK}*(?:([=:]){_BLANK}*|$)", re.MULTILINE)
 _QUOTE_OR_ESCAPE = {quote: re.compile(rf"\\.|({quote})", re.DOTALL) for quote in "'\""}
 _ESCAPE = re.compile(r"\\([abfnrtv\"\\$]|0[0-9]{0,3})")
 _ESCAPED = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v", '"': '"', "\\": "\\", "$": "$$"}

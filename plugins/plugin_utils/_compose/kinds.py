@@ -132,7 +132,7 @@ def path(value: Any, place: Place) -> str:
 _PART = re.compile(r"""([ \t\r\n]+)|\\(.)|(['"])|([^ \t\r\n\\'"]+|\\)""", re.DOTALL)
 
 
-def _words(written: str) -> list[str]:
+def _words(written: str, place: Place) -> list[str]:
     """The words of a command, as Docker's CLI splits it (google/shlex). Unlike shlex.split(), it drops each backslash in double quotes."""
     words: list[list[str]] = []
     position, between, quote = 0, True, ""
@@ -143,6 +143,7 @@ def _words(written: str) -> list[str]:
             continue
         if found[0] == "\\":
             raise ValueError("No escaped character")
+        place.tally.count(place, between)
         words += [[]] if between else []
         between = bool(found[1]) and not quote
         if found[3] == "'" and not quote:
@@ -165,11 +166,9 @@ def command(value: Any, place: Place) -> list[str] | None:
     if value is None or isinstance(value, list):
         return value and [text(each, place.entry(index)) for index, each in enumerate(value)]
     try:
-        found = _words(text(value, place))
+        return _words(text(value, place), place)
     except ValueError as error:
         raise place.error(f"the command is not valid: {error}. Check its quotes.") from None
-    place.tally.count(place, len(found))
-    return found
 
 
 def listed(entry: Kind, key: Callable[[Any], Any] = lambda each: each, what: str = "") -> Kind:

@@ -129,7 +129,7 @@ class Files:
         variables: Mapping[str, str] = ChainMap[str, Any](self.variables, environment)  # type: ignore[arg-type]
         for entry in entries:
             text, there = self.texts.text(entry["path"], place, entry.get("required", True)), self.place(entry["path"])
-            self.tally.count(there, text.count("\n") + 1, len(text))
+            self.tally.count(there, text.count("\n") + text.count("$") + 1, len(text))
             line = line_that_is_not_raw(text) if entry.get("short") else 0
             if line:
                 fix = "To choose these rules, write the entry of env_file as `- path: FILE`"

@@ -89,6 +89,7 @@ def _parse_short(value: str, place: Place) -> Json:
     match = _SHORT.fullmatch(value)
     if match is None:
         raise invalid(place, "VOLUME:/path/in/container or /path/on/host:/path/in/container, and :ro for a read-only mount", value)
+    place.tally.count(place, value.count(","))
     source = match["source"]
     on_host = source and _HOST_PATH.match(source)
     found: Json = {"type": "bind" if on_host else "volume", **({"source": source} if source else {}), "target": match["target"]}
@@ -109,6 +110,7 @@ def _parse_tmpfs(value: Any, place: Place) -> Json:
     """
     target, _colon, words = text(value, place).partition(":")
     found: Json = {"target": target}
+    place.tally.count(place, words.count(","))
     for word in words.split(","):
         name, _equals, content = word.partition("=")
         if name in ("size", "mode"):

@@ -63,6 +63,7 @@ def _hosts(value: Any, place: Place) -> dict[str, list[str]]:
         if not addresses:
             place.entry(index).warn(f"{each!r} has no address, and Docker ignores it. Use NAME=ADDRESS.")
         for address in addresses:
+            place.tally.count(place, address.count(","))
             found.setdefault(name, []).extend(one.strip("[] ") for one in address.split(","))
     return found
 

@@ -31,6 +31,7 @@ REFUSED = {
     "include chain": (500, "`include` is nested more than 50 levels deep."),
     "documents": (50_000, "the stack has more than 1000 Compose files and YAML documents."),
     "mistakes": (5000, "The files have more than these 100 mistakes."),
+    "spaces in dotenv": (10**6, ".env: line 1 is not valid."),
     "long name": (5000, "line 4 has a name with more than 1024 characters."),
     "long file": (10 * 2**20, "cannot be read: The file is larger than 10 MiB."),
     "long secret": (500 * 1024, "secrets.k: the content is too large, since a secret must be smaller than 500 KiB."),
