@@ -5,9 +5,8 @@ minor_changes:
   - stacks - warn about ``restart`` with the value ``no``, and about ``encrypted`` with the value ``false``, which encrypts a network in Docker.
 bugfixes:
   - stacks - read ``.env`` as ``docker compose`` does, so a value can begin with ``#``. An ``env_file`` with ``export A=1`` sets the variable ``A``.
-  - >-
-    stacks - numbers and dates without quotes in ``environment``, labels and options get the text that Docker gives them, with a warning if it
-    differs from the file. A date such as ``2026-01-31`` becomes ``2026-01-31 00:00:00 +0000 UTC``. Put it in quotes to keep it.
+  - stacks - numbers without quotes in ``environment``, labels and options get the text that Docker gives them, with a warning if it differs from the file.
+  - stacks - a value without quotes in ``env``, such as ``1.10`` or ``NO``, stays as it is written.
   - stacks - the ``mode`` 400 of a secret, config or tmpfs is 0400 and no longer 0620, with a warning.
   - stacks - write images as ``docker stack deploy`` does, such as ``nginx:latest``. Existing services keep their spelling and their tasks.
   - stacks - replace ``~`` with the home folder in all paths, and refuse a misspelled ``restart``.

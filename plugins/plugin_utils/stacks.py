@@ -24,6 +24,7 @@ from ._compose.load import load_project
 from ._compose.plan import plan_entries
 from ._compose.read_files import read_bytes, read_text
 from ._compose.unsupported import DANGEROUS, DANGEROUS_VALUES
+from ._inventory.source import WORDS, Sources
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
@@ -105,7 +106,7 @@ def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], tally: 
         return Stack(name)
     if not entry.get("files"):
         raise SwarmError(f"stack {name}: files is empty. Add the Compose file, or set `state: absent` to remove the stack.")
-    environment = {**os.environ, **{str(variable): _text(value) for variable, value in (entry.get("env") or {}).items()}}
+    environment = {**os.environ, **_variables(entry.get("env") or {}, f"stack {name}: env", tally)}
     files = [os.path.abspath(os.path.expanduser(str(file))) for file in entry["files"]]
     project = load_project(files, read_text, environment, entry.get("profiles") or (), name, tally)
     stack = convert_project(project, read_bytes, entry.get("ignore") or ())
@@ -124,6 +125,16 @@ def _with_option(objects: Sequence[Mapping[str, Any]], entry: Mapping[str, Any],
     return tuple({**each, **({} if each.get("mode") in JOBS else value)} for each in objects)
 
 
-def _text(value: Any) -> str:
-    """A variable as text. YAML has booleans, and Compose files compare with `true`."""
-    return str(value).lower() if isinstance(value, bool) else "" if value is None else str(value)
+def _variables(env: Mapping[Any, Any], where: str, tally: Tally) -> dict[str, str]:
+    """The variables as they were typed. In the options of a task, YAML has made 1.1 of `1.10`, and false of `NO`."""
+    sources, found = Sources(), {}
+    for name, value in env.items():
+        if isinstance(value, bool):
+            word = sources.boolean(value, env, name) or ""
+            typed: str | None = word if word.lower() in WORDS else str(value).lower()
+        else:
+            typed = "" if value is None else str(value) if isinstance(value, str) else sources.number(value)
+        if typed is None and isinstance(value, float):
+            tally.warn(f"{where}.{name}: YAML reads the value as a number and can change it, such as 1.10 to 1.1. Put it in quotes.")
+        found[str(name)] = str(value) if typed is None else typed
+    return found

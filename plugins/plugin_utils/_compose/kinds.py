@@ -20,7 +20,7 @@ from ...module_utils._core import values
 from ...module_utils._core.errors import OptionErrors, SwarmError
 from ...module_utils._core.private import hide
 from .model import Json, Place
-from .scalars import Plain, docker_text, number_of
+from .scalars import DATE, Plain, docker_text, number_of
 
 MAX_SHOWN = 200
 """No port, number, duration or size is as long. A longer value is not parsed, and no message repeats it."""
@@ -65,11 +65,13 @@ def text(value: Any, place: Place) -> str:
 
 
 def _resolved(value: Any, place: Place) -> str:
-    """The value in a mapping such as `environment`, where Docker accepts numbers and dates, and formats them again."""
+    """The value in a mapping such as `environment`, where Docker accepts numbers, and formats them again."""
     found = docker_text(value) if isinstance(value, Plain) else text(value, place)
     if isinstance(value, Plain) and found.lower() != value.lower():
         # without the value, which can be a password
-        place.warn("Docker reads the value as a number or date and changes it, such as 1.10 to 1.1. Put the value in quotes.")
+        place.warn("Docker reads the value as a number and changes it, such as 1.10 to 1.1. Put the value in quotes.")
+    elif isinstance(value, Plain) and DATE.fullmatch(value):
+        place.warn("the date stays as it is written, but newer versions of Docker change its format. Put the value in quotes.")
     return str(found)
 
 

@@ -8,16 +8,14 @@ from __future__ import annotations
 
 import math
 import re
-from contextlib import suppress
-from datetime import datetime
 from decimal import Decimal
 
 NULLS = ("", "~", "null", "Null", "NULL")
 _BOOLEANS = {form: word for word in ("true", "false") for form in (word, word.upper(), word.capitalize())}
 _INTEGER = re.compile(r"([-+]?)(?:(0|[1-9][0-9]{0,19})|0o?([0-7]+)|0x([0-9a-f]+)|0b([01]+))", re.IGNORECASE)
 _FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
-_TIME = r"([0-9]{1,2}):([0-9]{1,2}):([0-9]{1,2})(?:[.,]([0-9]+))?"
-_TIMESTAMP = re.compile(rf"([0-9]{{4}})-([0-9]{{1,2}})-([0-9]{{1,2}})(?:([Tt]| +){_TIME}(Z|[-+][0-9]{{2}}:[0-9]{{2}})?)?")
+DATE = re.compile(r"[0-9]{4}-(0?[1-9]|1[0-2])-[0-3]?[0-9]([Tt][0-9:.]+(Z|[-+][0-9:]{5})| +[0-9]+:[0-9]+:[0-9.]+)?")
+"""Newer versions of Docker write a date as "2026-01-31 00:00:00 +0000 UTC". Older ones keep its text, and so do we."""
 
 
 class Plain(str):
@@ -40,24 +38,10 @@ def number_of(text: str) -> int | float | None:
 
 
 def docker_text(text: str) -> str:
-    """The text that Docker makes of a scalar where a number, a date or a boolean is allowed, as in `environment` (`%v` of Go)."""
+    """The text that Docker makes of a scalar where a number or a boolean is allowed, as in `environment` (`%v` of Go)."""
     number = number_of(text)
     if not isinstance(number, float):
-        return _BOOLEANS.get(text) or _timestamp(text) or (text if number is None else str(number))
+        return _BOOLEANS.get(text) or (text if number is None else str(number))
     shortest = Decimal(repr(number)).normalize()
     exponent = shortest.adjusted()
     return f"{shortest:f}" if -4 <= exponent < 6 else f"{shortest.scaleb(-exponent):f}e{exponent:+03d}"
-
-
-def _timestamp(text: str) -> str:
-    found = _TIMESTAMP.fullmatch(text)
-    if found is None:
-        return ""
-    year, month, day, separator, hour, minute, second, fraction, zone = found.groups("")
-    offset = "+0000 UTC" if zone in ("", "Z", "+00:00", "-00:00") else f"{zone} {zone}".replace(":", "")
-    # a time has either a T and a zone, or a space and no zone
-    if bool(separator.strip()) == bool(zone):
-        with suppress(ValueError):
-            moment = datetime(int(year), int(month), int(day), int(hour or 0), int(minute or 0), int(second or 0))
-            return f"{moment}{f'.{fraction[:9]}'.rstrip('0').rstrip('.')} {offset}"
-    return ""

@@ -45,14 +45,19 @@ def warned(request: Request, text: str) -> None:
         ("0.00001", "1e-05"),
         ("0123456789", "1.23456789e+08"),
         ("18446744073709551616", "1.8446744073709552e+19"),
-        ("2024-1-2", "2024-01-02 00:00:00 +0000 UTC"),
-        ("2024-01-02T03:04:05.120+02:00", "2024-01-02 03:04:05.12 +0200 +0200"),
     ],
 )
 def test_unquoted_value_is_that_of_docker_with_a_warning_if_it_changes(tmp_path: Path, typed: str, value: str) -> None:
     request = load_folder(tmp_path, service(f"environment:\n      A: {typed}"))
     assert container(request)["Env"] == [f"A={value}"]
-    warned(request, "" if typed == value else "services.a.environment.A: Docker reads the value as a number or date")
+    warned(request, "" if typed == value else "services.a.environment.A: Docker reads the value as a number")
+
+
+@pytest.mark.parametrize("typed", ["2024-01-02", "2024-1-2", "2024-01-02 03:04:05", "2024-01-02T03:04:05.120+02:00"])
+def test_unquoted_date_stays_as_with_docker_26_with_a_warning(tmp_path: Path, typed: str) -> None:
+    request = load_folder(tmp_path, service(f"environment:\n      A: {typed}"))
+    assert container(request)["Env"] == [f"A={typed}"]
+    warned(request, "services.a.environment.A: the date stays as it is written, but newer versions of Docker change its format.")
 
 
 @pytest.mark.parametrize(
@@ -205,6 +210,12 @@ def test_env_of_the_stack_stays_text(tmp_path: Path) -> None:
     files = {"compose.yml": "services:\n  a:\n    image: nginx:${TAG}\n    environment:\n      COUNTRY:\n      UMASK: $UMASK"}
     found = container(load_folder(tmp_path, files, env={"TAG": "1.10", "COUNTRY": "NO", "UMASK": "022"}))
     assert (found["Image"], found["Env"]) == ("nginx:1.10", ["COUNTRY=NO", "UMASK=022"])
+
+
+def test_number_in_env_of_the_stack_with_an_unknown_text_is_a_warning(tmp_path: Path) -> None:
+    request = load_folder(tmp_path, service("environment: [A, B, C]"), env={"A": 1.10, "B": 3, "C": True})
+    assert container(request)["Env"] == ["A=1.1", "B=3", "C=true"]
+    warned(request, "stack s: env.A: YAML reads the value as a number")
 
 
 @pytest.mark.parametrize("line", ["export A=1", "A = 1", "A: 1"])

@@ -86,10 +86,10 @@ CASES = {
         "environment: {DEBUG: 'true', EMPTY: '', URL: 'http://a/?x=1', PASSED: from the controller, UNKNOWN: null}",
     ),
     "environment: a mapping": (
-        "environment: {DEBUG: true, ANSWER: yes, RATIO: 1.50, MASK: 022, TIME: 22:22, PASSED: }",
+        "environment: {DEBUG: true, ANSWER: yes, RATIO: 1.50, MASK: 022, DAY: 2026-01-31, TIME: 22:22, PASSED: }",
         """
         environment:
-          {DEBUG: 'true', ANSWER: 'yes', RATIO: '1.5', MASK: '18', TIME: '22:22', PASSED: from the controller}
+          {DEBUG: 'true', ANSWER: 'yes', RATIO: '1.5', MASK: '18', DAY: '2026-01-31', TIME: '22:22', PASSED: from the controller}
         """,
     ),
     "labels and sysctls": (

@@ -147,6 +147,18 @@ def test_the_documentation_matches_the_options() -> None:
     assert flattened(documented, "suboptions") == flattened(own, "options")
 
 
+def test_env_in_the_options_of_a_task_stays_as_it_was_typed(engine: FakeEngine, ansible: Ansible, tmp_path: Path) -> None:
+    (tmp_path / "compose.yml").write_text("services: {web: {image: 'web:$TAG', environment: [COUNTRY, DEBUG, UMASK]}}")
+    stack = "{name: shop, files: [compose.yml], env: {TAG: 1.10, COUNTRY: NO, DEBUG: True, UMASK: 022}}"
+    with served(engine) as address:
+        task = f"meshwork.swarm.stacks: {{stacks: [{stack}], docker_host: '{address}'}}"
+        (tmp_path / "play.yml").write_text(f"- {{hosts: localhost, gather_facts: false, tasks: [{task}]}}")
+        done = ansible.play([str(tmp_path / "play.yml")], tmp_path, {"ANSIBLE_COLLECTIONS_PATH": str(COLLECTIONS)})
+    assert (done.returncode, "DEPRECATION" in done.output) == (0, False), done.output
+    container = engine.get("/services")[0]["Spec"]["TaskTemplate"]["ContainerSpec"]
+    assert (container["Image"], container["Env"]) == ("web:1.10", ["COUNTRY=NO", "DEBUG=true", "UMASK=022"])
+
+
 def test_stacks_of_a_variable_are_loaded_without_a_deprecation_warning(ansible: Ansible, tmp_path: Path) -> None:
     (tmp_path / "compose.yml").write_text("services: {web: {image: web}}")
     task = {"ansible.builtin.debug": {"msg": "{{ requested | meshwork.swarm.stack_networks }}"}}
