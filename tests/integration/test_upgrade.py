@@ -147,3 +147,10 @@ def test_a_backup_of_the_release_is_restored_with_its_secret(machines: Machines,
     machines.shell(machines.manager, f"docker service create --name reader {options} meshwork-lab:1")
     (container,) = eventually(lambda: machines.containers("reader", machines.manager), bool, 120, "the task of reader runs")
     assert machines.shell(machines.manager, f"docker exec {container} cat /run/secrets/restored") == CONTENT
+
+
+@pytest.mark.usefixtures("release")
+def test_the_next_backup_has_a_format_version(ansible: Ansible, tmp_path: Path) -> None:
+    ansible.playbook("backup.yml", "-e", f"backup_folder={tmp_path}", "-e", "backup_allow_interruption=true").succeeded()
+    (found,) = tmp_path.glob("*.tar.gz")
+    assert json.loads(run(["tar", "xOzf", str(found), "manifest.json"]).stdout)["format_version"] == 1

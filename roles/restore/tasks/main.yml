@@ -57,6 +57,6 @@
   ansible.builtin.debug:
     msg: >-
       Nodes of this swarm that know {{ restore_host }} by its address reconnect within a minute. Make all other hosts leave their old swarm
-      (docker swarm leave, on managers with --force), and run site to join them. Remove the nodes of lost hosts with the playbook remove_node and
-      removal_force=true.
+      (docker swarm leave, on managers with --force). Then run site in any case: it joins them, and repairs nodes that hold a newer ingress network.
+      Remove the nodes of lost hosts with the playbook remove_node and removal_force=true.
   run_once: true
