@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 from stories.machines import CHECKOUT, Machines, eventually, run
-from stories.playing import LOGS, Ansible, Run
+from stories.playing import CALLBACKS, LOGS, Ansible, Run
 
 RELEASE = "81e35ac9"
 CONTENT = "written by the first release"
@@ -62,11 +62,17 @@ class Release:
         )
         run(["tar", "-xf", str(folder / "release.tar"), "-C", str(self.folder)])
         self.ansible = Ansible(lab, LOGS / RELEASE)
-        self.ansible.environment["ANSIBLE_COLLECTIONS_PATH"] = str(folder)
+        # without the callback warm_start, whose cache has today's modules under the same names
+        (folder / "story_results.py").symlink_to(CALLBACKS / "story_results.py")
+        self.ansible.environment.update(ANSIBLE_COLLECTIONS_PATH=str(folder), ANSIBLE_CALLBACK_PLUGINS=str(folder))
 
     def playbook(self, name: str, **variables: object) -> Run:
         path = os.path.relpath(self.folder / "playbooks" / name, CHECKOUT / "playbooks")
         return self.ansible.playbook(path, "-e", json.dumps({**VARIABLES, **variables}))
+
+
+def manifest(archive: Path) -> dict[str, object]:
+    return dict(json.loads(run(["tar", "xOzf", str(archive), "manifest.json"]).stdout))
 
 
 @pytest.fixture(scope="module")
@@ -81,6 +87,7 @@ def release(machines: Machines, bare: None, tmp_path_factory: pytest.TempPathFac
 def archive(release: Release) -> Path:
     release.playbook("backup.yml", backup_folder=str(release.folder / "archives"), backup_allow_interruption=True).succeeded()
     (found,) = release.folder.glob("archives/*.tar.gz")
+    assert "taken" in manifest(found), "the release has written it"
     return found
 
 
@@ -153,4 +160,4 @@ def test_a_backup_of_the_release_is_restored_with_its_secret(machines: Machines,
 def test_the_next_backup_has_a_format_version(ansible: Ansible, tmp_path: Path) -> None:
     ansible.playbook("backup.yml", "-e", f"backup_folder={tmp_path}", "-e", "backup_allow_interruption=true").succeeded()
     (found,) = tmp_path.glob("*.tar.gz")
-    assert json.loads(run(["tar", "xOzf", str(found), "manifest.json"]).stdout)["format_version"] == 1
+    assert manifest(found)["format_version"] == 1
