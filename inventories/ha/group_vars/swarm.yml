@@ -8,17 +8,14 @@ swarm_settings:
   autolock_managers: false
 
 swarm_ingress:
-  subnets:
-    - subnet: 10.20.0.0/24
-      gateway: 10.20.0.1
+  subnet: 10.20.0.0/24
+  gateway: 10.20.0.1
 
 swarm_networks:
   - name: front
-    subnets:
-      - subnet: 10.20.1.0/24
+    subnet: 10.20.1.0/24
   - name: back
-    subnets:
-      - subnet: 10.20.2.0/24
+    subnet: 10.20.2.0/24
     encrypted: true
 
 # Only the hosts of the group edge can reach the published port.
@@ -45,12 +42,8 @@ swarm_services:
   - name: web
     image: nginx:1.27
     replicas: 4
-    networks:
-      - name: front
-      - name: back
-    publish:
-      - target_port: 80
-        published_port: 8080
+    networks: [front, back]
+    publish: ["8080:80"]
     secrets:
       - source: web_session_key
         mode: '0400'
@@ -62,7 +55,7 @@ swarm_services:
       io.meshwork.edge.host: www.example.org
       io.meshwork.edge.check: /healthz
     healthcheck:
-      test: [CMD, curl, -fsS, http://localhost/healthz]
+      test: curl -fsS http://localhost/healthz
       interval: 5s
     update_config:
       order: start-first

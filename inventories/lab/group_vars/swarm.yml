@@ -10,20 +10,17 @@ swarm_settings:
 
 # The ingress network of the routing mesh
 swarm_ingress:
-  subnets:
-    - subnet: 10.20.0.0/24
-      gateway: 10.20.0.1
+  subnet: 10.20.0.0/24
+  gateway: 10.20.0.1
 
 swarm_networks:
   - name: front
-    subnets:
-      - subnet: 10.20.1.0/24
-        gateway: 10.20.1.1
+    subnet: 10.20.1.0/24
+    gateway: 10.20.1.1
     attachable: true
   - name: back
-    subnets:
-      - subnet: 10.20.2.0/24
-        gateway: 10.20.2.1
+    subnet: 10.20.2.0/24
+    gateway: 10.20.2.1
     encrypted: true
 
 swarm_services:
@@ -34,10 +31,8 @@ swarm_services:
     networks:
       - name: front
         aliases: [www]
-      - name: back
-    publish:
-      - target_port: 8080
-        published_port: 8080
+      - back
+    publish: ["8080:8080"]
     update_config:
       order: start-first
   # web reaches api over the encrypted network, without a virtual IP
@@ -45,14 +40,12 @@ swarm_services:
     image: meshwork-lab:1
     replicas: 2
     endpoint_mode: dnsrr
-    networks:
-      - name: back
+    networks: [back]
   # port 9100 answers only on the nodes with a task, which are the workers
   - name: agent
     image: meshwork-lab:1
     mode: global
-    networks:
-      - name: front
+    networks: [front]
     publish:
       - target_port: 8080
         published_port: 9100
