@@ -22,7 +22,7 @@ DRAINED = "drained"
 
 
 @dataclass(frozen=True)
-class Host:
+class EngineHost:
     """A host of the play: the state of its membership, and its node.
 
     `reason` says why its Engine must be restarted, "" if it need not. `saved` is the availability that an interrupted run has saved, "" if
@@ -63,13 +63,13 @@ class Restarts:
 
     restarts: tuple[Restart, ...] = ()
     problems: tuple[Problem, ...] = ()
-    outdated: tuple[Host, ...] = ()
+    outdated: tuple[EngineHost, ...] = ()
 
 
-def read_hosts(shown: Sequence[Mapping[str, Any]]) -> list[Host]:
+def read_hosts(shown: Sequence[Mapping[str, Any]]) -> list[EngineHost]:
     """The hosts from the input of the filter `restart_plan`. Raises KeyError if a value is missing."""
     return [
-        Host(
+        EngineHost(
             str(host["host"]),
             str(host["membership"]["state"]),
             str(host["membership"]["node_id"]),
@@ -89,7 +89,11 @@ def _outdated(host: Mapping[str, Any]) -> bool:
 
 
 def plan_restarts(
-    hosts: Sequence[Host], nodes: Sequence[Node], method: str = DRAINED, allow_interruption: bool = False, managers: Sequence[str] = ()
+    hosts: Sequence[EngineHost],
+    nodes: Sequence[Node],
+    method: str = DRAINED,
+    allow_interruption: bool = False,
+    managers: Sequence[str] = (),
 ) -> Restarts:
     """The restarts of all hosts in the swarm. `nodes` are the nodes from cluster_info, [] without a live manager.
 
@@ -112,7 +116,7 @@ def plan_restarts(
     return Restarts(tuple(sorted(restarts, key=lambda restart: restart.rank)), outdated=outdated)
 
 
-def _not_manageable(host: Host, by_id: Mapping[str, Node]) -> list[Problem]:
+def _not_manageable(host: EngineHost, by_id: Mapping[str, Node]) -> list[Problem]:
     """A problem if no manager can drain the node, or see that it is back."""
     work = "its Engine must be restarted" if host.reason else f"an interrupted run must restore its availability ({host.saved})"
     yourself = ", or set engine_restart: never and restart Docker yourself" if host.reason else ""
@@ -128,7 +132,7 @@ def _not_manageable(host: Host, by_id: Mapping[str, Node]) -> list[Problem]:
     return []
 
 
-def _restart(host: Host, by_id: Mapping[str, Node], method: str, live: Sequence[str]) -> Restart:
+def _restart(host: EngineHost, by_id: Mapping[str, Node], method: str, live: Sequence[str]) -> Restart:
     node = by_id[host.node_id]
     others = [other for other in by_id.values() if other["id"] != host.node_id]
     has_room = any(other["state"] == "ready" and other["availability"] == "active" for other in others)
