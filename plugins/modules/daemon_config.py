@@ -35,6 +35,11 @@ options:
     description:
       - The run of Ansible that the locks of the host and of the swarm name. The action plugin of this module sets it.
     type: dict
+  _installed:
+    description:
+      - Private. The role has installed what was missing. With V(up_to_date), the package manager has found nothing to upgrade.
+    type: str
+    choices: [done, up_to_date]
   _role:
     description:
       - Private. The variables of the role C(meshwork.swarm.engine), without their prefix. The module then also returns what the role must install.

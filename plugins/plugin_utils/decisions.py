@@ -9,12 +9,14 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
-from ._site import cluster, compare, hosts, networks, services
+from ._site import cluster, compare, engine, hosts, networks, services
 from ._site.run import Run
 
 DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "view": compare.compare_reports,
     "role": compare.compare_for_role,
+    "engine_waiting": engine.waiting,
+    "engine_restarts": engine.restarts,
     "gwbridge_members": hosts.gwbridge_members,
     "gwbridge_replacements": hosts.gwbridge_replacements,
     "firewall_restart": hosts.firewall_restart,

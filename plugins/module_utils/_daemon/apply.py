@@ -54,7 +54,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._rolled_back = False
         self._marker = Marker()
         self._version: tuple[int, ...] = ()
-        self._role = None if params.get("_role") is None else parse_role(params["_role"])
+        self._role = None if params.get("_role") is None else parse_role(params["_role"], params.get("_installed"))
         self.requested = RequestedDaemon(
             params["path"], params["settings"], params["swarm"], tuple(params["packages"]), params["libraries"], params["restart"]
         )
@@ -272,5 +272,6 @@ def options() -> dict[str, Any]:
         "restart": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
         "_role": {"type": "dict"},
+        "_installed": {"type": "str", "choices": ["done", "up_to_date"]},
         **run_option(),
     }

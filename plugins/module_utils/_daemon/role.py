@@ -37,10 +37,10 @@ class Role:
 VARIABLES = tuple(each.name for each in fields(Role))[:-2]
 
 
-def parse_role(given: Mapping[str, Any]) -> Role:
-    """The role from the option. The argument spec of the role has checked the values, but does not convert them."""
-    values = {name: _like(default, given[name]) for name, default in vars(Role()).items() if given.get(name) is not None}
-    return Role(**values)
+def parse_role(given: Mapping[str, Any], installed: str | None = None) -> Role:
+    """The role from `_role` and `_installed`. The argument spec of the role has checked the values, but does not convert them."""
+    values = {name: _like(getattr(Role(), name), given[name]) for name in VARIABLES if given.get(name) is not None}
+    return Role(**values, installed=bool(installed), up_to_date=installed == "up_to_date")
 
 
 def _like(default: Any, value: Any) -> Any:

@@ -22,7 +22,8 @@
   when: __engine_install.venv
 
 - name: Configure the Engine after the installation
-  ansible.builtin.import_tasks: settings.yml
-  vars:
-    __engine_installed: true
-    __engine_up_to_date: "{{ __engine_install.upgrade | length > 0 and engine_upgrade_check is not changed }}"
+  meshwork.swarm.daemon_config:
+    _phase: engine
+    _installed: "{{ 'up_to_date' if __engine_install.upgrade and engine_upgrade_check is not changed else 'done' }}"
+    wait_timeout: "{{ engine_wait_timeout }}"
+  register: engine_config

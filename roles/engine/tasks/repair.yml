@@ -23,10 +23,5 @@
       Run again with engine_restart: drained.
   when: inventory_hostname in engine_repairs and engine_restart == 'never'
 
-# with engine_restart: never, the role still restores a saved availability
-- name: Restart the Engines of the swarm
-  ansible.builtin.include_tasks: restart_nodes.yml
-  vars:
-    __engine_reason: "{{ engine_repairs[inventory_hostname] | default('') if engine_config.member and engine_restart != 'never' else '' }}"
-    __engine_hosts: "{{ ansible_play_hosts | map('extract', hostvars, 'engine_config') }}"
-  when: __engine_hosts | selectattr('saved_availability') is any or (engine_restart != 'never' and __engine_hosts | selectattr('member') is any)
+- name: Restart the nodes of the swarm
+  ansible.builtin.import_tasks: restart.yml

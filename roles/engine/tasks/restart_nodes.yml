@@ -8,31 +8,10 @@
   vars:
     live_manager_gather: [swarm, nodes, services]
 
-- name: Collect why the Engine of this host must restart
-  ansible.builtin.set_fact:
-    engine_host:
-      host: "{{ inventory_hostname }}"
-      membership: "{{ live_manager_info.membership }}"
-      reason: "{{ __engine_reason }}"
-      saved_availability: "{{ engine_config.saved_availability }}"
-      saved_node_id: "{{ engine_config.saved_node_id }}"
-      member: "{{ engine_config.member }}"
-
 - name: Plan the restarts
-  ansible.builtin.set_fact:
-    engine_plan: >-
-      {{ ansible_play_hosts | map('extract', hostvars, 'engine_host') | list
-      | meshwork.swarm.restart_plan(__engine_swarm.nodes | default([]), __engine_swarm.services | default([]), engine_restart,
-                                    engine_allow_interruption | bool, live_manager_view.managers) }}
-  vars:
-    __engine_swarm: "{{ (hostvars[live_manager_host] | default({})).live_manager_info | default({}) }}"
-  run_once: true
-
-- name: Check that the Engines can restart
-  ansible.builtin.assert:
-    that: engine_plan.problems | length == 0
-    fail_msg: "{{ engine_plan.problems | join('\n') }}"
-    quiet: true
+  meshwork.swarm._decide:
+    what: engine_restarts
+  register: engine_plan
   run_once: true
 
 - name: Show the plan

@@ -6,6 +6,3 @@
 __engine_install: "{{ engine_config['_install'] }}"
 # The module hides the password in a URL.
 __engine_repository: "{{ engine_repository_url | default(__engine_install.repository, true) }}"
-# action/host_plan.py reads these two.
-engine_lacks_engine: false
-engine_lacks_libraries: false

@@ -47,7 +47,7 @@ def running(name: str = "debian13", member: bool = False, **values: Any) -> Daem
 
 
 def planned(found: Daemon, checking: bool = True, settings: dict[str, Any] | None = None, **variables: Any) -> Plan[Daemon]:
-    return plan_role(parse_role(variables), RequestedDaemon(DEFAULT_FILE, settings or {}), found, checking)
+    return plan_role(parse_role(variables, variables.get("installed")), RequestedDaemon(DEFAULT_FILE, settings or {}), found, checking)
 
 
 def install(found: Daemon, **variables: Any) -> dict[str, Any]:
@@ -105,7 +105,7 @@ def test_the_engine_of_a_member_is_upgraded_at_its_restart() -> None:
     assert work["packages"] == work["prerequisites"] == ["python3-libdnf5"]
     assert planned(found, **role).steps[-1].impact == "removes moby-engine, containerd and what depends on them"
     assert role_results(parse_role(role), found)["_restart_reason"] == f"the packages {' '.join(work['upgrade'])}"
-    assert role_results(parse_role({**role, "up_to_date": True}), found)["_restart_reason"] == ""
+    assert role_results(parse_role(role, "up_to_date"), found)["_restart_reason"] == ""
 
 
 @pytest.mark.parametrize(
@@ -142,8 +142,8 @@ def test_the_path_of_another_virtual_environment_is_recorded_once() -> None:
         (bare("arch"), {"packages": "docker"}, "neither apt nor dnf, so the role cannot install docker"),
         (bare(), {"python": "present"}, "/usr/bin/python3 does not have docker 5.0 or newer and pyroute2"),
         (running(python=BROKEN), {"python": "packages"}, "Docker SDK 5.0.3 of /usr/bin/python3 does not work"),
-        (running(python=Python()), {"installed": True}, "does not have docker 5.0"),
-        (bare(python=READY), {"installed": True, "packages": ["vim"]}, "contain no Docker Engine"),
+        (running(python=Python()), {"installed": "done"}, "does not have docker 5.0"),
+        (bare(python=READY), {"installed": "done", "packages": ["vim"]}, "contain no Docker Engine"),
     ],
 )
 @pytest.mark.parametrize("checking", [True, False])
