@@ -17,9 +17,9 @@ HOSTS_ON_NETWORK = 20
 CLOCK = 1_800_000_000.0
 
 
-def recorded() -> Hosts:
-    """The evidence of three nodes with the cluster of inventories/lab: node1 is the manager."""
-    return {path.stem: json.loads(path.read_text()) for path in sorted(RECORDED.glob("*.json"))}
+def recorded(folder: str = "") -> Hosts:
+    """The evidence of three nodes with the cluster of inventories/lab: node1 is the manager. Engine 26.1, or that of a folder."""
+    return {path.stem: json.loads(path.read_text()) for path in sorted((RECORDED / folder).glob("*.json"))}
 
 
 def network(hosts: Hosts, host: str, name: str) -> Any:

@@ -6,13 +6,13 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 from typing import Any, cast
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Command
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_firewall import Swarm, read_firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
+from fakes.evidence import RECORDED
 
 SWARM = Swarm("10.0.0.11", "eth0", ["10.0.0.12"], 4789, manager=True, published=(8080,), gossip=("10.0.0.11", "eth0"))
 DOCKER = "-A PREROUTING -j DOCKER-INGRESS\n-A DOCKER-INGRESS -p tcp -m tcp --dport 8080 -j DNAT --to-destination 172.18.0.2:8080\n"
@@ -74,14 +74,14 @@ def test_a_published_port_that_another_rule_redirects() -> None:
 def docker(version: str, table: str = "", *rules: str) -> Rules:
     """The rules of a healthy node, with others in front of those of a table."""
     found = Rules()
-    saved = (Path(__file__).parent / "iptables" / f"engine-{version}.txt").read_text()
+    saved = (RECORDED / version / "node1.iptables").read_text()
     before, _star, after = saved.partition(f"*{table}\n") if table else (saved, "", "")
     first = min(after.find("-A "), after.find("COMMIT"), key=lambda place: place if place >= 0 else len(after))
     found.saved = f"{before}*{table}\n{after[:first]}" + "".join(f"{rule}\n" for rule in rules) + after[first:] if table else saved
     return found
 
 
-VERSIONS = [path.stem.partition("-")[2] for path in sorted((Path(__file__).parent / "iptables").glob("*.txt"))]
+VERSIONS = sorted(path.name for path in RECORDED.glob("engine-*"))
 
 
 @pytest.mark.parametrize("version", VERSIONS)
