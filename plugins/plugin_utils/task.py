@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import functools
+import gc
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
@@ -31,6 +32,15 @@ ActionRun = Callable[..., Json]
 role_variables()
 
 
+def collect_less_garbage() -> None:
+    """For a worker of Ansible, which ends with its task. It parses the source of each file that a module imports.
+
+    A full collection in between would copy all memory that the worker shares with the main process, and double the time.
+    """
+    gc.freeze()
+    gc.set_threshold(200_000)
+
+
 def targeted_hosts(variables: Mapping[str, Any]) -> list[str]:
     """The hosts for which the play was started, without those of other batches."""
     other_batches = set(variables["ansible_play_hosts"]).difference(variables["ansible_play_batch"])
@@ -39,6 +49,7 @@ def targeted_hosts(variables: Mapping[str, Any]) -> list[str]:
 
 def current_run(action: Any, variables: Mapping[str, Any], planning: bool = False) -> Run:
     """The run of an action plugin."""
+    collect_less_garbage()
     caller = str(variables["inventory_hostname"])
 
     def variables_of(host: str) -> Variables:
