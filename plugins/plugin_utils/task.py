@@ -26,6 +26,8 @@ WITH_SERIAL = ("attachments", "drain", "edge", "firewall", "host", "ingress", "l
 """These roles treat the hosts of other batches like those outside of --limit."""
 WITH_FREE = ("edge", "firewall", "host")
 """These roles need no other host, until they look for a live manager."""
+NOTHING_TO_DO = {"changed": False, "nothing_to_do": True}
+"""The result of a task whose module did not need to run."""
 ActionRun = Callable[..., Json]
 
 # Ansible imports this file before it forks, so no task reads the files again
@@ -119,7 +121,7 @@ def with_phase(run_module: ActionRun) -> ActionRun:
         # module_defaults can add options, such as docker_host
         action._task.args = {**{name: value for name, value in given.items() if name != PHASE}, **(options or {})}
         try:
-            result = task.after(run, {"changed": False} if options is None else run_module(action, tmp, task_vars))
+            result = task.after(run, dict(NOTHING_TO_DO) if options is None else run_module(action, tmp, task_vars))
         finally:
             # a task with `until` runs again
             action._task.args = given

@@ -33,7 +33,7 @@ WITHOUT_EFFECT_ON_A_LAB = (
 LAB_NAME = os.environ.get("LAB_NAME") or "test"
 STORIES = CHECKOUT / "tests" / "integration"
 SLOWEST = 10
-WITHOUT_LAB = ("sanity-all", "unit", "properties", "lint")
+WITHOUT_LAB = ("sanity-all", "unit", "unit-newest", "properties", "lint")
 # The longest files run first, so that all labs finish at about the same time. The others follow.
 LONGEST_STORIES = (
     "test_22_secrets",
@@ -60,7 +60,7 @@ def stories(name: str, *selection: str) -> Phase:
 def daily() -> list[list[Phase]]:
     """The phases of ``test``, in three lists that run at the same time. With two, a core would be idle after the tests on the lab."""
     on_the_lab = [make("lab-up", "lab"), make("molecule"), stories("daily", "tests/integration", "-m", "daily")]
-    return [on_the_lab, [make("unit")], [make("sanity"), make("lint")]]
+    return [on_the_lab, [make("unit")], [make("sanity"), make("lint"), make("unit-newest")]]
 
 
 def everything() -> list[Phase]:

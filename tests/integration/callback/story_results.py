@@ -43,7 +43,7 @@ class CallbackModule(CallbackBase):
             "host": (values.get("_ansible_delegated_vars") or {}).get("ansible_delegated_host") or host,
             "task": task.get_name(),
             "action": task.resolved_action or task.action,
-            "status": status,
+            "status": "skipped" if values.get("nothing_to_do") else status,
             "seconds": time.monotonic() - self._started.get((host, task._uuid), time.monotonic()),
             "values": values,
         }

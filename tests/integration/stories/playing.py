@@ -33,6 +33,7 @@ CONTROLLER_SIDE = (
     "meta",
     "debug",
     "site_plan",
+    "_decide",
 )
 
 

@@ -34,6 +34,13 @@ def test_a_converged_site_runs_two_modules_on_each_host(play: Play) -> None:
     assert [call.module for call in done.calls] == ["cluster_info"] * 3 + ["host_plan"] * 3
 
 
+def test_no_deprecation_warning_is_ours(play: Play) -> None:
+    """`make unit-newest` runs this with the newest ansible-core."""
+    stacks = [{"name": "shop", "files": [str(CHECKOUT / "tests" / "integration" / "stacks" / "minimal.yml")]}]
+    done = play("site", SITE, "--tags", "firewall,cluster,nodes,networks,services,stacks", swarm_stacks=stacks, swarm_services=SERVICES)
+    assert (done.returncode, "DEPRECATION WARNING" in done.output) == (0, False), done.output
+
+
 def test_only_roles_with_changes_run(play: Play) -> None:
     done = play("site", SITE, plans={**NOTHING, "m1": {"services": CHANGED}}, swarm_services=SERVICES, swarm_networks=[FRONT])
     assert done.changes == [("m1", "services")], done.output
