@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: hosts_with_separate_data_path
-short_description: Find hosts with a separate address for container traffic
+short_description: "Internal: Find hosts with a separate address for container traffic"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: peer_addresses
-short_description: The addresses from which the hosts of an inventory connect to each other
+short_description: "Internal: The addresses from which the hosts of an inventory connect to each other"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: restart_plan
-short_description: Plan the restarts of the Engines in a swarm
+short_description: "Internal: Plan the restarts of the Engines in a swarm"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: stack_networks
-short_description: List the networks that stacks create
+short_description: "Internal: List the networks that stacks create"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: swarm_group
-short_description: Check that a group has hosts
+short_description: "Internal: Check that a group has hosts"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

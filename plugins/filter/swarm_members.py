@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: swarm_members
-short_description: Collect the nodes of a swarm, including those outside the inventory
+short_description: "Internal: Collect the nodes of a swarm, including those outside the inventory"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

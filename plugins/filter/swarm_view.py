@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: swarm_view
-short_description: Find the live managers, and what a run does not see of the swarm
+short_description: "Internal: Find the live managers, and what a run does not see of the swarm"
 version_added: 1.0.0
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_plan
-short_description: Plan all changes of one host in one run
+short_description: "Internal: Plan all changes of one host in one run"
 version_added: 1.0.0
 description:
   - Plans what the roles of the playbook C(site) would change on a host, and changes nothing. On the manager of the run, it also plans the

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: open_ports
-short_description: Open TCP ports of a host in firewalld or ufw
+short_description: "Internal: Open TCP ports of a host in firewalld or ufw"
 version_added: 1.0.0
 description:
   - Opens TCP ports of programs on the host itself, such as a proxy, for all clients, now and at boot.

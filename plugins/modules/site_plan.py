@@ -9,7 +9,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: site_plan
-short_description: Show the planned changes of all hosts as one table
+short_description: "Internal: Show the planned changes of all hosts as one table"
 version_added: 1.0.0
 description:
   - Combines the results of M(meshwork.swarm.host_plan) of all hosts in the play, and shows one table with all changes and their impact.

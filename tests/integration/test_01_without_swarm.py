@@ -28,7 +28,8 @@ def test_check_mode_shows_the_whole_cluster_and_changes_nothing(machines: Machin
         "create service api: meshwork-lab:1, 2 replicas, networks back",
         "create service agent: meshwork-lab:1, one task per node, networks front, ports 9100->8080/tcp (host)",
     ]
-    assert all(run.shows(change["description"]) for change in run.plan["changes"])
+    assert all(run.shows(change["description"]) for change in run.plan["changes"] if change["role"] not in ("host", "firewall"))
+    assert run.shows("all 3 hosts  allow the ports of the swarm only between its hosts")
     places = {(change["role"], place) for change in run.plan["changes"] for place in change["where"]}
     assert {place for role, place in places if role == "firewall"} == set(machines.nodes)
     assert {place for role, place in places if role == "cluster"} > set(machines.workers)
