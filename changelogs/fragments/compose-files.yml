@@ -3,6 +3,7 @@ minor_changes:
   - stacks - read Compose files and env files in UTF-16, and the variable ``COMPOSE_PROFILES``.
   - stacks - refuse files above the limits in ``docs/stacks.md`` with a clear message. Below them, the time is linear.
   - stacks - warn about ``restart`` with the value ``no``, and about ``encrypted`` with the value ``false``, which encrypts a network in Docker.
+  - stacks - warn if quotes, a comment or spaces in an ``env_file`` become a part of a value.
 bugfixes:
   - stacks - read ``.env`` as ``docker compose`` does, so a value can begin with ``#``. An ``env_file`` with ``export A=1`` sets the variable ``A``.
   - stacks - numbers without quotes in ``environment``, labels and options get the text that Docker gives them, with a warning if it differs from the file.

@@ -44,7 +44,7 @@ services:
     depends_on: {web: {condition: service_healthy}}
     deploy: {resources: {reservations: {devices: [], generic_resources: [{discrete_resource_spec: {kind: gpu, value: 1}}]}}}
     links: [web]
-  off: {extends: web, profiles: [a], secrets: [{source: k, mode: 400}], devices: ['/dev/a:/dev/b'], credential_spec: {config: c}}
+  idle: {extends: web, profiles: [a], secrets: [{source: k, mode: 400}], devices: ['/dev/a:/dev/b'], credential_spec: {config: c}}
 networks: {default: {driver_opts: {com.docker.network.driver.mtu: 1400, com.docker.network.driver.overlay.vxlanid_list: '1,2'}}}
 secrets: {k: {environment: A}, e: {external: {name: e}}, d: {driver: d}}
 """

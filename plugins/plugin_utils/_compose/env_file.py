@@ -21,6 +21,7 @@ from .model import NOT_TEXT, Place
 _BLANK = "[ \t\v\f\x85\xa0]"
 _BETWEEN = re.compile(r"[\s\ufeff]+|#[^\n]*")
 _NAME = re.compile(rf"(?:export{_BLANK}+(?![\s=:]))?([\w.\-\[\]]*){_BLANK}*(?:([=:]){_BLANK}*|$)", re.MULTILINE)
+_MEANT_FOR_COMPOSE = re.compile(r"""^['"\s]| #|\s$""")
 _QUOTE_OR_ESCAPE = {quote: re.compile(rf"\\.|({quote})", re.DOTALL) for quote in "'\""}
 _ESCAPE = re.compile(r"\\([abfnrtv\"\\$]|0[0-9]{0,3})")
 _ESCAPED = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v", '"': '"', "\\": "\\", "$": "$$"}
@@ -94,7 +95,7 @@ def _unescape(found: re.Match[str]) -> str:
 
 def parse_raw_file(text: str, variables: Mapping[str, str], place: Place) -> dict[str, str]:
     """The variables of a file as `docker stack deploy` reads them: the value is everything after the equal sign. Raises InvalidFile."""
-    if line := line_that_is_not_raw(text):
+    if line := _line_that_is_not_raw(text):
         raise place.error(f"line {line} is not valid. Use NAME=value without `export` and without spaces, or remove `format: raw`.")
     found = {}
     for line, name, value in _raw_lines(text):
@@ -104,7 +105,20 @@ def parse_raw_file(text: str, variables: Mapping[str, str], place: Place) -> dic
     return found
 
 
-def line_that_is_not_raw(text: str) -> int:
+def parse_short_file(text: str, variables: Mapping[str, str], found: dict[str, str], place: Place) -> None:
+    """Add the variables of `env_file: FILE` to `found`. It has the rules of `docker stack deploy`, unless that refuses the file."""
+    if line := _line_that_is_not_raw(text):
+        fix = "To choose these rules, write the entry of env_file as `- path: FILE`"
+        place.warn(f"docker stack deploy refuses line {line}, so the file is read with the rules of docker compose. {fix}.")
+        parse_env_file(text, variables, found, place)
+        return
+    if line := next((line for line, _name, value in _raw_lines(text) if _MEANT_FOR_COMPOSE.search(value or "")), 0):
+        fix = "To remove them as docker compose does, write the entry of env_file as `- path: FILE`. To keep them, add `format: raw` to it"
+        place.warn(f"line {line}: quotes, comments and spaces are a part of the value, as with docker stack deploy. {fix}.")
+    found.update(parse_raw_file(text, variables, place))
+
+
+def _line_that_is_not_raw(text: str) -> int:
     """The first line that `docker stack deploy` refuses, such as `export A=1` or `A = 1`. 0 if there is none."""
     return next((line for line, name, _value in _raw_lines(text) if not name or " " in name or "\t" in name), 0)
 

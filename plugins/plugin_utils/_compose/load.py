@@ -61,6 +61,9 @@ def _parse(text: str, place: Place) -> list[Node]:
         composer.check_nesting(MAX_NESTING + ("nesting depth" in (error.problem or "")), line + 1)
         if re.match(r" *\t", "".join(text.split("\n", line + 1)[line : line + 1])):
             raise place.error(f"line {line + 1} is indented with a tab. YAML allows only spaces.") from None
+        if wrong := re.search("^ *\xa0|:\xa0|^ *-\xa0", text, re.MULTILINE):
+            line = text.count("\n", 0, wrong.start())
+            raise place.error(f"line {line + 1} has a no-break space, as in text from a web page. Replace it with a space.") from None
         # PyYAML without libyaml quotes the text
         problem = re.sub(" '.*'$", "", error.problem or "")
         raise place.error(f"line {line + 1}: {problem}. Correct the YAML syntax there.") from None

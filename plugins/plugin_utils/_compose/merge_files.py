@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
 from .document import Document, Node, read_document, within, without
-from .env_file import line_that_is_not_raw, parse_env_file, parse_raw_file
+from .env_file import parse_env_file, parse_raw_file, parse_short_file
 from .limits import MAX_LEVELS, OverLimit, Tally
 from .model import Json, Place
 from .schema import COMPOSE, OBJECTS, SERVICE
@@ -130,12 +130,10 @@ class Files:
         for entry in entries:
             text, there = self.texts.text(entry["path"], place, entry.get("required", True)), self.place(entry["path"])
             self.tally.count(there, text.count("\n") + text.count("$") + 1, len(text))
-            line = line_that_is_not_raw(text) if entry.get("short") else 0
-            if line:
-                fix = "To choose these rules, write the entry of env_file as `- path: FILE`"
-                there.warn(f"docker stack deploy refuses line {line}, so the file is read with the rules of docker compose. {fix}.")
-            if entry.get("format") == "raw" or (entry.get("short") and not line):
+            if entry.get("format") == "raw":
                 found.update(parse_raw_file(text, self.variables, there))
+            elif entry.get("short"):
+                parse_short_file(text, self.variables, found, there)
             else:
                 parse_env_file(text, variables, found, there)
         return found

@@ -225,6 +225,14 @@ def test_env_file_that_only_docker_compose_reads_has_its_rules(tmp_path: Path, l
     warned(request, "e.env: docker stack deploy refuses line 2, so the file is read with the rules of docker compose.")
 
 
+@pytest.mark.parametrize("value", ['"x"', "'x'", "x # note", "x "])
+def test_env_file_keeps_what_docker_compose_removes_with_a_warning(tmp_path: Path, value: str) -> None:
+    for entry, warning in (("e", "e: line 2: quotes, comments and spaces are a part of the value"), ("{path: e, format: raw}", "")):
+        request = load_folder(tmp_path, {**service(f"env_file: [{entry}]"), "e": f"A=a b#c\nB={value}\n"})
+        assert container(request)["Env"] == ["A=a b#c", f"B={value}"]
+        warned(request, warning)
+
+
 def test_env_file_uses_its_own_variables_and_those_of_the_service(tmp_path: Path) -> None:
     files = {**service("env_file: [{path: a}, {path: b}]\n    environment: {C: c}"), "a": "A=a", "b": "A=b\nB=$A$C"}
     assert container(load_folder(tmp_path, files))["Env"] == ["A=b", "B=bc", "C=c"]

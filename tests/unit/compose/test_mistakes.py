@@ -129,6 +129,10 @@ MISTAKES = [
         "line 2 is indented with a tab. YAML allows only spaces.",
     ),
     (
+        "services:\n  web:\n    image:\xa0a\n    user: b",
+        "line 3 has a no-break space, as in text from a web page. Replace it with a space.",
+    ),
+    (
         "!reset {}",
         "!reset is not valid for a whole file. Put it before the value of an option.",
     ),
