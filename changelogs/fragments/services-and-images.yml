@@ -3,6 +3,7 @@ minor_changes:
   - services - the options ``limits.swap`` and ``limits.memory_swappiness`` set the swap of tasks on Engine 29. ``limits.pids`` accepts ``-1``.
   - services - the wait ends early if the tasks can never run, and a timeout shows the state and the node of each waiting task.
   - services - with ``-v``, ``logs`` or the variable ``swarm_task_logs``, the module shows the last log lines of a task that exits.
+  - role edge - ``edge_certificates`` takes the directories of certbot. If HAProxy refuses a configuration, the role shows its reason.
 bugfixes:
   - >-
     services, stacks - a new registry password is a change, which replaces no running task. Existing services get a record of their credentials with their

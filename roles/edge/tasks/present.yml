@@ -9,46 +9,26 @@
   run_once: true
   delegate_to: "{{ edge_manager }}"
 
-- name: Check that the swarm was read from a live manager
-  ansible.builtin.assert:
-    that: edge_swarm.nodes is defined
-    fail_msg: >-
-      edge_manager: {{ edge_manager }} is not a live manager (state {{ edge_swarm.membership.state }}, role {{ edge_swarm.membership.role or 'none' }}).
-      Run the playbook `edge`, which finds one, or set edge_manager to a live manager.
-    quiet: true
-
-# If this fails, ports that services publish on any node count as used.
 - name: Read the node ID of this host
   meshwork.swarm.cluster_info:
   register: edge_node
-  when: inventory_hostname in groups['swarm']
-  # without Docker, this host is not a node, and no port of the swarm is in use here
+  # without Docker, this host is not a node
   failed_when: false
 
-- name: List the listening sockets of this host
-  ansible.builtin.command: ss --no-header --listening --tcp --numeric --processes --cgroup
-  register: edge_sockets
-  # ss only reads
-  changed_when: false
-  # without ss, HAProxy fails at its start if a port is in use
-  failed_when: false
-  check_mode: false
+- name: Read the certificates and the listening sockets
+  meshwork.swarm._edge_host:
+    certificates: "{{ edge_certificates }}"
+  register: edge_host
 
-- name: Plan the routes from the labels of the services
+- name: Plan the configuration from the labels of the services
   ansible.builtin.set_fact:
-    edge_routes: >-
-      {{ edge_swarm.nodes | meshwork.swarm.edge_routes(edge_swarm.services, edge_swarm.tasks, edge_addresses, edge_reserved_ports,
-                                                       on_node=inventory_hostname in groups['swarm'],
-                                                       node_id=(edge_node.membership | default({})).node_id | default(''), used_ports=edge_used_ports) }}
+    __edge_plan: "{{ __edge_variables | meshwork.swarm._edge_plan(edge_swarm, edge_node, edge_host, 'swarm' in group_names) }}"
 
 - name: Check the labels and ports of the services
   ansible.builtin.assert:
-    that: edge_routes.problems | length == 0
-    fail_msg: "{{ edge_routes.problems | join('\n') }}"
+    that: __edge_plan.problems | length == 0
+    fail_msg: "{{ __edge_plan.problems | join('\n') }}"
     quiet: true
-
-- name: Read the certificates
-  ansible.builtin.import_tasks: certificates.yml
 
 - name: Install HAProxy
   ansible.builtin.include_role:
@@ -76,13 +56,34 @@
     state: directory
     mode: "0750"
 
-- name: Check and write the HAProxy configuration
+- name: Link the certificates of certbot
+  ansible.builtin.file:
+    path: "{{ item.key }}"
+    src: "{{ item.value }}"
+    state: link
+    follow: false
+  loop: "{{ __edge_plan.links | dict2items }}"
+
+- name: List the certificates of certbot
   ansible.builtin.copy:
-    content: "{{ edge_configuration }}{{ edge_state_frontend }}"
-    dest: /etc/meshwork-swarm-edge/haproxy.cfg
+    dest: "{{ item.key }}"
+    content: "{{ item.value }}"
     mode: "0640"
-    validate: haproxy -c -q -f %s
-  register: edge_config_file
+  loop: "{{ __edge_plan.files | dict2items }}"
+
+- name: Write the HAProxy configuration
+  block:
+    - name: Check and write the HAProxy configuration
+      ansible.builtin.copy:
+        content: "{{ __edge_plan.configuration }}"
+        dest: /etc/meshwork-swarm-edge/haproxy.cfg
+        mode: "0640"
+        validate: haproxy -c -f %s
+      register: edge_config_file
+  rescue:
+    - name: Show why HAProxy refuses the configuration
+      ansible.builtin.fail:
+        msg: "{{ edge_config_file | meshwork.swarm._edge_refusal }}"
 
 # After a failed reload in an earlier run, the file is up to date, but HAProxy still uses the old configuration.
 - name: Read the digest of the running configuration
@@ -96,22 +97,19 @@
   changed_when: false
   check_mode: false
 
-# A running process keeps the settings of the unit with which it was started.
 - name: Announce the restart of HAProxy
   ansible.builtin.debug:
     msg: >-
       {{ inventory_hostname }}: HAProxy restarts, which ends its current connections. The unit meshwork-swarm-edge.service has changed, and a reload would
       not apply this.
-  when: edge_unit is changed and edge_unit_before.stat.exists
+  when: __edge_restart
 
 - name: Start, reload or restart HAProxy
   ansible.builtin.systemd_service:
     name: meshwork-swarm-edge.service
     enabled: true
     state: >-
-      {{ 'restarted' if edge_unit is changed and edge_unit_before.stat.exists
-         else 'reloaded' if edge_config_file is changed or edge_running_config.content | default('') != edge_configuration | hash('sha256')
-         else 'started' }}
+      {{ __edge_restart | meshwork.swarm._edge_service_state(edge_config_file is changed or edge_running_config.content | default('') != __edge_plan.digest) }}
     daemon_reload: "{{ edge_unit is changed }}"
   register: edge_service
   # in check mode, a new unit does not exist yet
@@ -123,12 +121,12 @@
     unix_socket: /run/meshwork-swarm-edge/state.sock
     return_content: true
   register: edge_applied_config
-  until: edge_applied_config.content | default('') == edge_configuration | hash('sha256')
+  until: edge_applied_config.content | default('') == __edge_plan.digest
   retries: "{{ edge_reload_timeout }}"
   delay: 1
   when: edge_service is changed and not ansible_check_mode
 
 - name: Open the HAProxy ports in firewalld or ufw
   meshwork.swarm.open_ports:
-    ports: "{{ edge_ports if edge_open_firewall | bool else [] }}"
+    ports: "{{ __edge_plan.ports }}"
     zone: "{{ edge_firewalld_zone | default(omit, true) }}"

@@ -1,0 +1,133 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The configuration file of HAProxy, from the variables of the role `edge` and the routes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+Shown = Mapping[str, Any]
+RUN = "/run/meshwork-swarm-edge"
+UNLESS_HTTPS = "unless { req.hdr(X-Forwarded-Proto) -m str https }"
+HEAD = """\
+# Managed by meshwork.swarm. To change it, edit the labels of the services or the variables of the role `edge`.
+global
+    log stdout format raw daemon
+    user haproxy
+    group haproxy
+    stats socket {run}/admin.sock mode 600 level admin expose-fd listeners
+    hard-stop-after {drain_timeout}
+
+defaults
+    mode http
+    log global
+    option dontlognull
+    option redispatch
+    option idle-close-on-response
+    retries 3
+    timeout connect {connect_timeout}
+    timeout client {client_timeout}
+    timeout server {server_timeout}
+    timeout http-request 10s
+    timeout http-keep-alive 10s
+    timeout check {connect_timeout}
+    default-server check inter {check_interval} fall 2 rise 2
+"""
+
+
+@dataclass(frozen=True)
+class Settings:
+    """The variables of the role, without their prefix."""
+
+    bind_addresses: Sequence[str]
+    http_port: int
+    https_port: int
+    certificates: str
+    redirect_to_https: bool
+    trusted_proxies: Sequence[str]
+    statistics: str
+    connect_timeout: str
+    client_timeout: str
+    server_timeout: str
+    drain_timeout: str
+    check_interval: str
+    extra_config: str
+
+
+def configuration(settings: Settings, routes: Shown, source: str, digest: str) -> str:
+    """`source` loads the certificates. With their `digest` in the text, a renewal is a change, and HAProxy is reloaded."""
+    sections = []
+    if settings.http_port or source:
+        sections.append(_section("frontend edge:http", *_http(settings, source, digest), *_rules(routes["rules"])))
+        missing = 'http-request return status 404 content-type text/plain string "No service matches this host name and path."'
+        sections.append(_section("backend edge:not_found", missing))
+    for each in routes["listeners"]:
+        lines = ("mode tcp", "option tcplog", *_binds(settings, each["port"]), f"default_backend {each['backend']}")
+        sections.append(_section(f"frontend edge:{each['port']}", *lines))
+    sections += [_section(f"backend {each['name']}", *_backend(each)) for each in routes["backends"]]
+    if settings.statistics:
+        metrics = "http-request use-service prometheus-exporter if { path /metrics }"
+        sections.append(_section("frontend edge:statistics", f"bind {settings.statistics}", metrics, "stats enable", "stats uri /"))
+    sections += [_section(settings.extra_config)] if settings.extra_config else []
+    return HEAD.format(run=RUN, **vars(settings)) + "".join(sections)
+
+
+def state_frontend(digest: str) -> str:
+    """Here HAProxy returns the digest of its running configuration. After a failed reload, the old process still runs."""
+    answer = f"http-request return status 200 content-type text/plain string {digest}"
+    return _section("frontend edge:state", f"bind unix@{RUN}/state.sock mode 600", answer)
+
+
+def _section(title: str, *lines: str) -> str:
+    return f"\n{title}\n" + "".join(f"    {line}\n" for line in lines)
+
+
+def _endpoint(address: str, port: int) -> str:
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
+
+
+def _binds(settings: Settings, port: int, more: str = "") -> list[str]:
+    """Each address family needs its own socket. On a shared one, HAProxy would show IPv4 clients with IPv6 addresses."""
+    return [f"bind {_endpoint(address, port)}{' v6only' if address == '::' else ''}{more}" for address in settings.bind_addresses]
+
+
+def _http(settings: Settings, source: str, digest: str) -> Iterator[str]:
+    yield from ("option httplog", "option forwardfor")
+    if settings.http_port:
+        yield from _binds(settings, settings.http_port)
+    if source:
+        yield f"# digest of {settings.certificates}: {digest}"
+        yield from _binds(settings, settings.https_port, f" ssl {source} alpn h2,http/1.1")
+    untrusted = f" unless {{ src {' '.join(settings.trusted_proxies)} }}" if settings.trusted_proxies else ""
+    yield from (f"http-request del-header {header}{untrusted}" for header in ("X-Forwarded-For", "X-Forwarded-Proto"))
+    yield "http-request set-header X-Forwarded-Proto https if { ssl_fc }"
+    yield "http-request set-header X-Forwarded-Proto http unless { req.hdr(X-Forwarded-Proto) -m found }"
+    if settings.redirect_to_https:
+        # a redirect keeps the port in the Host header, which is the HTTP port
+        yield rf"http-request replace-header Host ^(.*):[0-9]+$ \1 {UNLESS_HTTPS}"
+        if source and settings.https_port != 443:
+            yield rf"http-request replace-header Host ^(.*)$ \1:{settings.https_port} {UNLESS_HTTPS}"
+        yield f"http-request redirect scheme https code 308 {UNLESS_HTTPS}"
+
+
+def _rules(rules: Sequence[Shown]) -> Iterator[str]:
+    for rule in rules:
+        host = f"end {rule['host'][1:]}" if rule["host"].startswith("*") else f"str {rule['host']}"
+        condition = f" {{ req.hdr(host),field(1,:),lower -m {host} }}" if rule["host"] else ""
+        condition += f" {{ path,concat(/) -m beg {rule['path']}/ }}" if rule["path"] else ""
+        yield f"use_backend {rule['backend']}" + (f" if{condition}" if condition else "")
+    yield "default_backend edge:not_found"
+
+
+def _backend(backend: Shown) -> Iterator[str]:
+    yield f"mode {backend['mode']}"
+    if backend["check"]:
+        yield f"option httpchk GET {backend['check']}"
+        if backend["check_host"]:
+            yield f"http-check send hdr Host {backend['check_host']}"
+    proxy = {"": "", "v1": " send-proxy check-send-proxy", "v2": " send-proxy-v2 check-send-proxy"}[backend["proxy_protocol"]]
+    yield from (f"server {each['name']} {_endpoint(each['address'], each['port'])}{proxy}" for each in backend["servers"])

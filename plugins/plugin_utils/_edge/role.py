@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the role `edge` applies on one host."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Mapping
+from dataclasses import fields
+from typing import Any
+
+from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int, check_type_list
+
+from .haproxy import Settings, configuration, state_frontend
+from .plan import plan_edge
+from .ports import used_ports
+
+Shown = Mapping[str, Any]
+UNIT = "meshwork-swarm-edge.service"
+FOLDER = "/etc/meshwork-swarm-edge"
+_TYPES: Mapping[str, Any] = {
+    "int": check_type_int,
+    "bool": check_type_bool,
+    "Sequence[str]": check_type_list,
+    "str": lambda text: str(text or ""),
+}
+"""Ansible checks the variables of a role, but does not convert them. With `-e`, all are strings."""
+
+
+def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown, listed: bool) -> dict[str, Any]:
+    """The `problems`, or the `files` and `links` of certificates, the `configuration` with its `digest`, and the `ports` to open.
+
+    `swarm` is cluster_info of a manager, `own` that of this host, and `host` the result of _edge_host. If `own` has no node ID, a host
+    that is `listed` in the swarm's group counts as a node.
+    """
+    if "nodes" not in swarm:
+        state = f"state {swarm['membership']['state']}, role {swarm['membership']['role'] or 'none'}"
+        fix = "Run the playbook `edge`, which finds one, or set edge_manager to a live manager."
+        return {"problems": [f"edge_manager: {variables['manager']} is not a live manager ({state}). {fix}"]}
+    settings = Settings(**{each.name: _TYPES[str(each.type)](variables[each.name]) for each in fields(Settings)})
+    public = {settings.http_port: "edge_http_port", settings.https_port if settings.certificates else 0: "edge_https_port"}
+    public.pop(0, None)
+    statistics = {int(port): address for address, port in re.findall("^(.*):([0-9]+)$", settings.statistics)}
+    reserved = {**public, **dict.fromkeys(statistics, "edge_statistics")}
+    used = used_ports(host.get("sockets", ""), UNIT, "haproxy", settings.bind_addresses, statistics)
+    node_id = (own.get("membership") or {}).get("node_id") or ""
+    on_node = listed or node_id in [node["id"] for node in swarm["nodes"]]
+    addresses = check_type_dict(variables["addresses"])
+    routes = plan_edge(swarm["nodes"], swarm["services"], swarm["tasks"], addresses, reserved, on_node, node_id, used)
+    certificates = host.get("certificates") or {}
+    source, files, links = _certificates(settings.certificates, certificates)
+    text = configuration(settings, routes, source, certificates.get("digest", ""))
+    digest = hashlib.sha256(text.encode()).hexdigest()
+    ports = [*public, *(each["port"] for each in routes["listeners"])] if check_type_bool(variables["open_firewall"]) else []
+    written = {"files": files, "links": links, "configuration": text + state_frontend(digest), "digest": digest}
+    return {"problems": routes["problems"], "ports": ports, **written}
+
+
+def _certificates(path: str, found: Shown) -> tuple[str, dict[str, str], dict[str, str]]:
+    """The option of `bind` that loads the certificates, and the files and links that it needs, by path.
+
+    HAProxy looks for the key of FILE in FILE.key. Links give the files of certbot these names, and stay valid after a renewal.
+    """
+    pairs = {f"{FOLDER}/{re.sub('[^A-Za-z0-9._-]', '_', each['name'])}.pem": each for each in found.get("certbot") or ()}
+    if not pairs:
+        return f"crt {path}" if path else "", {}, {}
+    links = {link + suffix: pair[part] for link, pair in pairs.items() for suffix, part in (("", "chain"), (".key", "key"))}
+    return f"crt-list {FOLDER}/certificates.txt", {f"{FOLDER}/certificates.txt": "".join(f"{link}\n" for link in pairs)}, links
+
+
+def service_state(restart: bool, reload: bool) -> str:
+    """The state for the systemd unit. A running process keeps the settings of the unit with which it was started."""
+    return "restarted" if restart else "reloaded" if reload else "started"
+
+
+def refusal(result: Shown) -> str:
+    """Why the configuration was not written, from the result of the module `copy`."""
+    if "exit_status" not in result:
+        return str(result.get("msg", ""))
+    output = f"{result.get('stdout', '')}\n{result.get('stderr', '')}".splitlines()
+    # the path of the temporary file that was checked, and the ID of the process
+    reasons = [re.sub(r"\[/[^\]]*:(\d+)\]", r"line \1", re.sub(r"^\[ALERT\][^:]*: *(config : )?", "", line)) for line in output]
+    shown = [
+        reason for line, reason in zip(output, reasons) if line.strip() and not re.match(r"\[NOTICE\]|.*[Ee]rror(\(s\)|s) found in", line)
+    ]
+    return "\n".join(
+        ["HAProxy refuses the new configuration, and keeps the current one. Correct the variables `edge_*` or the certificates:", *shown]
+    )
