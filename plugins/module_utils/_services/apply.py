@@ -9,6 +9,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from time import monotonic
 from typing import Any
 
 from .._core.item import Item, parse_items
@@ -94,6 +95,7 @@ class ServicesWork(ManagerWork[Services]):
     def read(self) -> Services:
         if not self.on_manager():
             return Services()
+        self._read_at = monotonic()
         self.listed = ServiceList(self.engine)
         services = self.listed.services(self.requested)
         self._ids.update({item.name: item.id for item in services.items})
@@ -143,9 +145,10 @@ class ServicesWork(ManagerWork[Services]):
 
     def unchanged(self) -> bool:
         # the monitor time of a task ends without a change of the task
-        if self.listed is None or any(each.monitored for each in self.found):
+        monitored = max((each.monitor_left for each in self.found), default=0)
+        if self.listed is None or (monitored and monotonic() >= self._read_at + monitored):
             return False
-        return self.listed.still_starting({each.name for each in self.found if not each.done})
+        return self.listed.still_starting({each.name for each in self.found if not each.done}, bool(monitored))
 
     def progress_lines(self) -> Mapping[str, str]:
         shown = self.watch.lines if self.watch else {}

@@ -164,12 +164,12 @@ class ServiceList:
         ]
         return [self._possible(one, each) for one, each in zip(found, requested)] if only_possible else found
 
-    def still_starting(self, names: Collection[str]) -> bool:
-        """Whether a task of these services was starting at the last call of `progress`, and none of their tasks has changed since then."""
+    def still_starting(self, names: Collection[str], monitored: bool) -> bool:
+        """Whether a task of these services was starting or `monitored` at the last call of `progress`, and none has changed since."""
         ids = {str(each["ID"]) for each in self.documents if each["Spec"]["Name"] in names}
         before = {task["ID"]: task for task in self._tasks if task.get("ServiceID") in ids}
         starting = any(task["DesiredState"] == "running" and task["Status"]["State"] in SLOW_STATES for task in before.values())
-        return starting and before == {task["ID"]: task for task in self._tasks_of(sorted(ids))}
+        return (starting or monitored) and before == {task["ID"]: task for task in self._tasks_of(sorted(ids))}
 
     def _tasks_of(self, services: list[str]) -> Sequence[Document]:
         return self._engine.get("/tasks", {"filters": {"service": services}}) or ()

@@ -123,3 +123,23 @@ def test_pipe_is_not_a_terminal() -> None:
         [sys.executable, "-c", f"import sys; sys.path[:0] = {paths!r}; {program}"], capture_output=True, text=True, check=True, timeout=60
     )
     assert done.stdout.strip() == "False"
+
+
+@pytest.mark.parametrize(
+    ("verbosity", "variables", "requested"),
+    [(0, {}, False), (1, {}, True), (0, {"swarm_task_logs": "yes"}, True), (3, {"swarm_task_logs": False}, False)],
+)
+def test_logs_are_requested_with_verbosity_or_the_variable(
+    monkeypatch: pytest.MonkeyPatch, verbosity: int, variables: dict[str, Any], requested: bool
+) -> None:
+    monkeypatch.setattr(services.Display(), "verbosity", verbosity)
+    runs = Runs(monkeypatch, [DONE])
+    runs(**variables)
+    assert runs.options[0][0].get("logs", False) == requested
+
+
+def test_the_same_log_is_shown_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    logs = {"web": ["no database"]}
+    runs = Runs(monkeypatch, [unfinished(0, logs=logs), {**DONE, "failed": True, "logs": logs}])
+    runs(swarm_task_logs=True)
+    assert runs.shown == ["web: a task has exited. Its log ends with:\n  | no database", LINES[0]["web"]]

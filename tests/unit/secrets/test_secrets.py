@@ -12,8 +12,11 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.model import CONFIG, content_of
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 
@@ -165,3 +168,16 @@ def test_credentials_are_sent_as_a_header(monkeypatch: pytest.MonkeyPatch) -> No
     for call in (Call("POST", "/services/create", auth="abc"), Call("POST", "/services/create")):
         engine.do(call)
     assert [each["headers"] for each in sent] == [{"X-Registry-Auth": "abc"}, None]
+
+
+@pytest.mark.parametrize("source", ["content", "content_base64", "src"])
+def test_content_above_the_limit_is_refused_before_it_is_read(source: str) -> None:
+    """The file has no end, and the text is no valid base64."""
+    entry = {source: "/dev/zero" if source == "src" else "!" * 2 * CONFIG.limit}
+    with pytest.raises(SwarmError, match=rf"^configs\[0\].{source}: the content has 1000 KiB or more. Docker accepts 1 to 1023999 bytes"):
+        content_of(CONFIG, Item("big", where="configs[0]"), entry)
+
+
+def test_largest_content_is_accepted() -> None:
+    content = b"x" * (CONFIG.limit - 1)
+    assert content_of(CONFIG, Item("big"), {"content_base64": base64.b64encode(content).decode()}) == content

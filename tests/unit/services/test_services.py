@@ -12,6 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconc
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._services import apply
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merge_results
 from fakes import documents
 from fakes.engine import Delays, FakeEngine
@@ -486,3 +487,21 @@ def test_both_spellings_of_no_process_limit_are_the_same(run_module: Runner) -> 
     service["Spec"]["TaskTemplate"]["Resources"] = {"Limits": {"Pids": -1}}
     for pids in (0, -1):
         assert run_module("services", engine, {"services": [{**WEB, "limits": {"pids": pids}}]}, check=True)["steps"] == []
+
+
+def test_only_tasks_are_read_during_the_monitor_time(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
+    engine = running(run_module, WEB)
+    began, paths, get = run_module.clock.now, [], engine.get
+    for task in engine.managed().tasks:
+        task["UpdatedAt"] = "2026-01-01T00:00:00Z"
+
+    def read(path: str, query: Any = None) -> Any:
+        paths.append(path)
+        now = {"SystemTime": f"2026-01-01T00:00:{run_module.clock.now - began:04.1f}Z"}
+        return {**get(path, query), **now} if path == "/info" else get(path, query)
+
+    monkeypatch.setattr(engine, "get", read)
+    monkeypatch.setattr(apply, "monotonic", run_module.clock)
+    assert not run_module("services", engine, {"services": [WEB]})["failed"]
+    assert run_module.clock.now - began == 5
+    assert paths.count("/services") <= 4 < paths.count("/tasks")
