@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
 from pathlib import Path
 from typing import Any
 
@@ -61,4 +62,4 @@ def _certbot_folders(path: Path) -> list[Path]:
     else:
         entries = sorted(path.glob("[!.]*"))
         candidates = [] if any(each.is_file() and each.name != "README" for each in entries) else entries
-    return [folder for folder in candidates if (folder / CHAIN).is_file() and (folder / KEY).is_file()]
+    return [folder for folder in candidates if os.path.lexists(folder / CHAIN) and os.path.lexists(folder / KEY)]
