@@ -104,7 +104,7 @@ def test_D2_D4_module_waits_until_the_new_tasks_run(cluster: Machines, ansible: 
 @pytest.mark.usefixtures("removed")
 def test_D4_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
     def run(image: str, terminal: bool, **options: Any) -> Run:
-        requested = {"services": [{"name": "story-moves", "image": image, "replicas": 2, **options}], "wait_timeout": 30}
+        requested = {"services": [{"name": "story-moves", "image": image, "replicas": 2, **options}], "wait_timeout": 120}
         return ansible.module(cluster.manager, "services", requested, terminal=terminal)
 
     first = run(IMAGE, terminal=True).succeeded()
@@ -122,10 +122,10 @@ def test_D4_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
     # Docker pauses an update after the first failed task, and the run ends before the timeout
     message = run("meshwork-lab:absent", terminal=False).refused()
     assert message.startswith("The update failed: service story-moves: ") and "No such image: meshwork-lab:absent" in message
-    # Docker creates the tasks of a new service again and again. A log shows the missing image long before the timeout
+    # Docker creates the tasks of a new service again and again. The run ends when each node has refused them
     cluster.shell(cluster.manager, "docker service rm story-moves")
-    log = run("meshwork-lab:absent", terminal=False).output
-    assert "No such image: meshwork-lab:absent" in log[: log.index("Timed out after 30 s")]
+    message = run("meshwork-lab:absent", terminal=False).refused()
+    assert message.startswith("The tasks cannot run: service story-moves: ") and "No such image: meshwork-lab:absent" in message
 
 
 @pytest.mark.usefixtures("removed")

@@ -30,11 +30,10 @@ _TYPES: Mapping[str, Any] = {
 """Ansible checks the variables of a role, but does not convert them. With `-e`, all are strings."""
 
 
-def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown, listed: bool) -> dict[str, Any]:
+def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[str, Any]:
     """The `problems`, or the `files` and `links` of certificates, the `configuration` with its `digest`, and the `ports` to open.
 
-    `swarm` is cluster_info of a manager, `own` that of this host, and `host` the result of _edge_host. If `own` has no node ID, a host
-    that is `listed` in the swarm's group counts as a node.
+    `swarm` is cluster_info of a manager, `own` that of this host, and `host` the result of _edge_host.
     """
     if "nodes" not in swarm:
         state = f"state {swarm['membership']['state']}, role {swarm['membership']['role'] or 'none'}"
@@ -47,7 +46,7 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown, listed: b
     reserved = {**public, **dict.fromkeys(statistics, "edge_statistics")}
     used = used_ports(host.get("sockets", ""), UNIT, "haproxy", settings.bind_addresses, statistics)
     node_id = (own.get("membership") or {}).get("node_id") or ""
-    on_node = listed or node_id in [node["id"] for node in swarm["nodes"]]
+    on_node = node_id in [node["id"] for node in swarm["nodes"]]
     addresses = check_type_dict(variables["addresses"])
     routes = plan_edge(swarm["nodes"], swarm["services"], swarm["tasks"], addresses, reserved, on_node, node_id, used)
     certificates = host.get("certificates") or {}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 edge_state: present
-edge_manager: "{{ live_manager_host | default(groups[cluster_managers_group | default('swarm_managers')] | first, true) }}"
+edge_manager: "{{ live_manager_host | default(query('meshwork.swarm._hosts', 'managers') | first, true) }}"
 edge_bind_addresses: ["0.0.0.0", "::"]
 edge_open_firewall: true
 edge_firewalld_zone: ""

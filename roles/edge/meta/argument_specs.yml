@@ -14,7 +14,7 @@ argument_specs:
         choices: [present, absent]
         default: present
       edge_manager:
-        description: The manager from which the role reads the services. By default a live manager, or the first host of C(swarm_managers).
+        description: The manager from which the role reads the services. By default a live manager, or the first manager in the inventory.
         type: str
       edge_bind_addresses:
         description: The addresses on which HAProxy listens. On hosts without IPv6, use only V(0.0.0.0).

@@ -22,7 +22,7 @@
 
 - name: Plan the configuration from the labels of the services
   ansible.builtin.set_fact:
-    __edge_plan: "{{ __edge_variables | meshwork.swarm._edge_plan(edge_swarm, edge_node, edge_host, 'swarm' in group_names) }}"
+    __edge_plan: "{{ __edge_variables | meshwork.swarm._edge_plan(edge_swarm, edge_node, edge_host) }}"
 
 - name: Check the labels and ports of the services
   ansible.builtin.assert:

@@ -28,7 +28,7 @@ def planned(*services: dict[str, Any], host: Any = None, own: Any = None, **vari
         name: known[text.strip("{ }")]
         for name, text in yaml.safe_load((ROLE / "vars" / "main.yml").read_text())["__edge_variables"].items()
     }
-    return plan_host(passed, {"nodes": [NODE], "services": services, "tasks": []}, own or {}, host or {}, False)
+    return plan_host(passed, {"nodes": [NODE], "services": services, "tasks": []}, own or {}, host or {})
 
 
 def configuration(*services: dict[str, Any], **variables: Any) -> list[str]:
