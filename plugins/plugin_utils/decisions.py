@@ -32,5 +32,5 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "local_networks_used": lambda run: {"used": networks.uses_local_networks(run)},
     "local_networks": lambda run: {"problems": networks.compare_local_networks(run, "networks_info")},
 }
-BEFORE_PLAN = ("view", "images_source")
-"""These continue with the valid variables. The plan reports the others later, all at once."""
+BEFORE_PLAN = ("view", "role", "images_source")
+"""These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""

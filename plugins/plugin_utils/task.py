@@ -100,7 +100,7 @@ def refusal(action: Any, problems: Iterable[str]) -> Json:
 
 def variable_warnings(run: Run) -> list[str]:
     """The warnings about the variables that a task has used, unless the plan of `site` has shown them."""
-    return [] if run.result("site_plan") else run.site.warnings
+    return [] if run.in_site else run.site.warnings
 
 
 def with_phase(run_module: ActionRun) -> ActionRun:
@@ -114,7 +114,7 @@ def with_phase(run_module: ActionRun) -> ActionRun:
         task, run = TASKS[given[PHASE]], current_run(action, task_vars or {})
         acts = run.changes_swarm or not task.swarm
         options = task.options(run) if acts else None
-        problems = [*run.site.differences(run.host, task.variables), *task.problems(run)] if acts else []
+        problems = [*run.site.differences(run.host, run.active, task.variables), *task.problems(run)] if acts else []
         problems += [] if task.reads else run.site.problems
         if problems:
             return refusal(action, problems)
@@ -125,6 +125,9 @@ def with_phase(run_module: ActionRun) -> ActionRun:
         finally:
             # a task with `until` runs again
             action._task.args = given
+        if not result.get("failed"):
+            # `after` has accepted a failure, which Ansible would still print
+            result.pop("exception", None)
         for note in result.get("notes", ()):
             Display().display(f"{run.host}: {note}")
         for warning in () if task.reads else variable_warnings(run):

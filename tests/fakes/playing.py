@@ -120,10 +120,12 @@ def compile_modules() -> None:
 
 
 def import_filters() -> None:
-    """Import the filters of the collection and their module_utils, which all test copies of the collection share."""
+    """Import the filters and the decisions of the collection, which all test copies of the collection share."""
     sys.path.insert(0, str(CHECKOUT / ".build" / "collections"))
     for file in (CHECKOUT / "plugins" / "filter").glob("*.py"):
         importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.filter.{file.stem}")
+    for name in ("decisions", "task"):
+        importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.plugin_utils.{name}")
     del sys.path[0]
     # Ansible must find the folders without __init__.py in the test copy.
     for name, module in list(sys.modules.items()):

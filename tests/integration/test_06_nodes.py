@@ -78,7 +78,7 @@ def test_B2_the_firewall_still_allows_nodes_that_are_not_in_the_inventory(
     cluster.shell(cluster.manager, f"ipset del meshwork-swarm-4 {cluster.addresses[missing]}")
     run = ansible.playbook(*only_firewall).succeeded()
     assert [result.host for result in run.of("firewall") if result.changed] == [cluster.manager]
-    assert any(f"not in the inventory: {missing} (worker, {cluster.addresses[missing]}). " in result.message for result in run.results)
+    assert run.shows(f"not in the inventory: {missing} (worker, {cluster.addresses[missing]}). ")
     assert cluster.shell(cluster.manager, read).split() == before
 
 

@@ -42,12 +42,12 @@ def states(run: Run) -> Json:
 
 
 def prepare(run: Run) -> Json:
-    """The first tasks of the role cluster. It reads the hosts again if the live manager has failed since, or if a host was still joining.
+    """The first tasks of the role cluster. It reads the hosts again if the chosen manager has failed since, or if a host was still joining.
 
     The join of such a host can have succeeded after the firewall has changed.
     """
     joining = any(run.info_of(name)["membership"]["state"] in ("pending", "error") for name in run.active)
-    if joining or (run.live_manager in run.targeted and run.live_manager not in run.active):
+    if joining or (run.hosts.manager in run.targeted and run.hosts.manager not in run.active):
         return {"tasks": ["read_again.yml", "swarm.yml"]}
     found = states(run)
     return {**found, "tasks": [*(["unlock.yml"] if found["unlock"] else []), "swarm.yml"]}

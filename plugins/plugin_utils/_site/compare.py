@@ -32,6 +32,13 @@ WORK: Mapping[str, tuple[str, ...]] = {
     "firewall": (),
 }
 """These roles need a live manager only if one of these variables has a value. So they also run on hosts without Docker."""
+CHECKED = {
+    "images": ("images_services", "images_stacks", "images_registries", "swarm_images"),
+    "services": ("services_list", "services_secrets", "services_configs"),
+}
+"""These roles check their variables before their first task: it would skip an invalid entry, or change something before a later one."""
+NETWORKS = ("ingress_network", "networks_list", "stacks_list", "cluster_settings")
+ADDRESSES = ("cluster_advertise_addr", "cluster_data_path_addr")
 
 
 def read_options(run: Run) -> Json:
@@ -62,10 +69,11 @@ def compare_reports(run: Run) -> Json:
 
 def compare_for_role(run: Run) -> Json:
     """What follows from all hosts for a role with its own variables, and whether it must still `read` the hosts."""
-    variables = WORK.get(next((role for role in run.roles if role != "live_manager"), ""))
-    needed = variables is None or any(run.site[host].value(name) for host in run.active for name in variables)
-    read = needed and "live_manager_host" not in run.own.raw
-    return {"hosts": asdict(_hosts(run, run.live_manager)), "read": read, "problems": run.site.groups.problems}
+    hosts, role = _hosts(run, run.live_manager), next((role for role in run.roles if role != "live_manager"), "")
+    needed = role not in WORK or any(run.site[host].value(name) for host in run.active for name in WORK[role])
+    read = needed and any("live_manager_host" not in run.site[host].raw for host in run.active)
+    checked = run.site[hosts.manager or run.host].problems_of(*CHECKED.get(role, ()))
+    return {"hosts": asdict(hosts), "read": read, "problems": [*run.site.groups.problems, *checked]}
 
 
 def _hosts(run: Run, live: str) -> Hosts:
@@ -75,11 +83,13 @@ def _hosts(run: Run, live: str) -> Hosts:
     documents = run.documents(run.site.groups.hosts or run.targeted)
     nodes, networks = members(documents), swarm_networks(acting)
     ports = (int(run.info_of(name).get("membership", {}).get("data_path_port") or 0) for name in (*managers, *run.names))
-    addresses, problems = run.chosen_addresses
+    addresses, unclear = run.chosen_addresses
+    problems = [*(problem for name in run.names for problem in run.site[name].problems_of(*ADDRESSES)), *unclear]
     hosts = Hosts(
         manager=manager or next(iter(managers), ""),
         addresses=addresses,
         address_problems=problems,
+        network_problems=acting.problems_of(*NETWORKS),
         node_addresses=nodes.addresses,
         unlisted=nodes.unlisted,
         complete=nodes.complete,

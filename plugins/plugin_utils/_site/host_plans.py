@@ -66,7 +66,7 @@ def _plans_swarm(run: Run) -> bool:
 
 def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
     options = TASKS[phase.name].options(run)
-    if options is None or (run.hosts.address_problems and phase.name in ("firewall", "cluster") and TASKS["firewall"].problems(run)):
+    if options is None or (run.hosts.address_problems and phase.name in ("firewall", "cluster")):
         return
     if phase.name == "stacks":
         stacks = load_stacks(options, planned_objects(run.own))

@@ -37,6 +37,11 @@ def kernel(run: Run) -> Json:
     }
 
 
+def kernel_problems(run: Run) -> list[str]:
+    """The kernel needs more modules if a network is encrypted."""
+    return [*run.hosts.network_problems] if run.own.host_encrypted is None else []
+
+
 def gwbridge(run: Run) -> Json | None:
     """On a member, the module does not replace the bridge: the role drains the node first."""
     own = run.own
@@ -104,8 +109,9 @@ def firewall(run: Run) -> Json:
 
 
 def firewall_problems(run: Run) -> list[str]:
-    """The firewall needs the address of each host."""
-    return list(run.hosts.address_problems) if run.own.firewall_peers is None else []
+    """The firewall needs the address of each host, and must know if a network is encrypted."""
+    addresses = run.hosts.address_problems if run.own.firewall_peers is None else ()
+    return [*addresses, *(run.hosts.network_problems if run.own.firewall_encrypted is None else ())]
 
 
 def _starts_firewalld(run: Run) -> bool:

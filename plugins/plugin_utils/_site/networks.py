@@ -59,9 +59,12 @@ def requested_local(own: Variables) -> list[Json]:
 def encryption_problems(run: Run, networks: Sequence[Json]) -> list[str]:
     """A problem if Docker would send the traffic of one of these networks in cleartext, although it is encrypted."""
     encrypted = names(filter(is_encrypted, present(networks)))
-    if not encrypted or run.own.networks_skip_encryption_check or run.hosts.address_problems:
+    if not encrypted or run.own.networks_skip_encryption_check:
         return []
-    hosts = with_separate_data_path(run.documents(run.names))
+    try:
+        hosts = with_separate_data_path(run.documents(run.active))
+    except SwarmError as error:
+        return [*run.hosts.address_problems] or [str(error)]
     message = (
         f"{', '.join(encrypted)}: Docker does not encrypt these networks, because the hosts {list_names(hosts)} have a separate address "
         "for container traffic. It sends the traffic unencrypted, and drops it on the other side (moby/moby#41421). Use the same address "
@@ -108,7 +111,7 @@ def absent_networks(run: Run) -> Json | None:
 def _services_follow(run: Run) -> bool:
     if run.planning:
         return run.selects("services")
-    return run.own.networks_services_follow or "services" in run.result("site_plan").get("roles", ())
+    return "services" in run.result("site_plan")["roles"] if run.in_site else run.own.networks_services_follow
 
 
 def _networks_of_services(own: Variables) -> dict[str, list[str]]:

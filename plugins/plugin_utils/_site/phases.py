@@ -41,7 +41,7 @@ TASKS = {
     "preflight_host": Task(hosts.preflight_host, lambda run: run.hosts.address_problems, reads=True),
     "preflight": Task(hosts.preflight),
     "engine": Task(hosts.engine),
-    "host": Task(hosts.kernel),
+    "host": Task(hosts.kernel, hosts.kernel_problems),
     "gwbridge": Task(hosts.gwbridge, after=hosts.after_gwbridge),
     "drained_gwbridge": Task(hosts.drained_gwbridge),
     "firewall": Task(hosts.firewall, hosts.firewall_problems, hosts.after_firewall),
@@ -100,6 +100,8 @@ PHASES = (
     Phase("gwbridge", "host", "gwbridge", "gwbridge"),
     Phase("read_again", "live_manager", "main", follows=("engine", "gwbridge")),
     Phase("firewall", "firewall", "apply", "firewall"),
+    # the live manager can have failed in these phases
+    Phase("choose_again", "live_manager", "view", follows=("host", "firewall")),
     Phase("images", "images", "apply", "images", tags=IMAGE_TAGS),
     # without a live manager, the plan does not know the images
     Phase("first_images", "images", "again", follows=("engine", "cluster", "membership"), tags=IMAGE_TAGS),
@@ -130,7 +132,7 @@ BY_NAME = {phase.name: phase for phase in PHASES}
 
 def selected(run: Run, phase: Phase) -> bool:
     """Whether `--tags` and `--skip-tags` select a phase. The hosts are read again whatever the tags are."""
-    return phase.role == "live_manager" or run.selects(*(phase.tags or (phase.role,)))
+    return phase.role == "live_manager" or (run.selects(*(phase.tags or (phase.role,))) and phase.role not in run.skipped_tags)
 
 
 def includes(planned: Collection[str], changing: Collection[str]) -> list[Json]:

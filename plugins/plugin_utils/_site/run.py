@@ -26,12 +26,13 @@ class Hosts:
     `manager` changes the swarm: the first live manager, else the one that will create it. `addresses` are those of hosts with only a name.
     `peers` are the addresses that the firewalls allow; they are `complete` if no node can be missing. `unlisted` are the nodes that the
     inventory lacks. Without `address_problems`, all addresses are known. `encrypted` is true if any network is or will be.
-    `attachable` are the networks that containers can use.
+    `attachable` are the networks that containers can use. With `network_problems`, these two can be wrong.
     """
 
     manager: str = ""
     addresses: Mapping[str, str] = field(default_factory=dict)
     address_problems: Sequence[str] = ()
+    network_problems: Sequence[str] = ()
     peers: Sequence[str] = ()
     node_addresses: Sequence[str] = ()
     unlisted: Sequence[str] = ()
@@ -84,6 +85,11 @@ class Run:
     def live_manager(self) -> str:
         """The first live manager, "" if there is none."""
         return self.site[self.caller or self.host].text("live_manager_host")
+
+    @property
+    def in_site(self) -> bool:
+        """Whether the playbook `site` has included the task, after its plan."""
+        return "site_phase" in self.site[self.caller or self.host].raw
 
     @property
     def changes_swarm(self) -> bool:

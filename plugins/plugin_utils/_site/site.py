@@ -68,14 +68,14 @@ class Site:
         known = frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES))
         return unknown_variables({name: value for host in hosts for name, value in self[host].raw.items()}, known)
 
-    def differences(self, manager: str, names: Iterable[str] = OF_SWARM) -> Iterator[str]:
-        """A message for each variable of the whole swarm that a host has with another value than the `manager`."""
+    def differences(self, manager: str, hosts: Sequence[str], names: Iterable[str] = OF_SWARM) -> Iterator[str]:
+        """A message for each variable of the whole swarm that one of the `hosts` has with another value than the `manager`."""
         acting = self[manager]
         for name in names:
             source = acting.source(name)
             used = _used_variables(acting.raw, source)
             compared = [_definition(acting, source, used)]
-            for host in self.groups.hosts:
+            for host in hosts:
                 other = self[host].source(name)
                 # only a host with another definition can have another value, and to evaluate it takes long
                 if other and _definition(self[host], other, used) not in compared:

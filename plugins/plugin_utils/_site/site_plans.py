@@ -36,7 +36,7 @@ def whole_plan(run: Run) -> SitePlan:
     plans: Plans = {name: dict(result["plans"]) for name, result in results.items()}
     manager, groups = run.hosts.manager, run.site.groups
     mistakes = [*run.site.unknown_variables(run.active), *(text for result in results.values() for text in result["mistakes"])]
-    problems = [*_failures(run), *mistakes, *(run.site.differences(manager) if manager else ()), *_unseen(run)]
+    problems = [*_failures(run), *mistakes, *(run.site.differences(manager, run.active) if manager else ()), *_unseen(run)]
     warnings = [text for result in results.values() for text in result["notes"]]
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
@@ -59,6 +59,7 @@ def _other_phases(run: Run) -> list[str]:
     images = bool(acting.source("swarm_images"))
     needed = {
         "first_images": images and not run.live_manager,
+        "choose_again": len(run.view["managers"]) > 1,
         "moved_images": images,
         "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
         "old_contents": bool(acting.source("services_secrets") or acting.source("services_configs")),

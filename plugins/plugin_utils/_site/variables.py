@@ -145,6 +145,12 @@ class Variables:
         """The warnings about the variables that were used so far."""
         return [warning for parsed in self._parsed.values() for warning in parsed.warnings]
 
+    def problems_of(self, *names: str) -> list[str]:
+        """The mistakes in these variables."""
+        for name in names:
+            self.value(name)
+        return [problem for source in map(self.source, names) if source in self._parsed for problem in self._parsed[source].problems]
+
     def source(self, name: str) -> str:
         """The name under which a variable is set: its own, its old one, or that of the inventory. "" if it is not set."""
         return next((each for each in (name, OLD_NAMES.get(name), OF_INVENTORY.get(name)) if each and each in self.raw), "")

@@ -29,9 +29,7 @@
 - name: Start firewalld and restart Docker, one host at a time
   ansible.builtin.include_tasks: docker.yml
   # each host includes the file with another value, so Ansible runs it for one after the other
-  loop: "{{ ansible_play_batch }}"
+  loop: "{{ ansible_play_batch if firewall_result.left.start | default(false) or firewall_docker.lost | length > 0 else [] }}"
   loop_control:
     loop_var: firewall_restarting
-  when:
-    - inventory_hostname == firewall_restarting
-    - firewall_result.left.start | default(false) or firewall_docker.lost | length > 0
+  when: inventory_hostname == firewall_restarting

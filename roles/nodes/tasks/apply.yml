@@ -14,3 +14,7 @@
   register: nodes_result
   run_once: true
   delegate_to: "{{ nodes_choice.manager }}"
+
+- name: Record whether the node of this host is demoted
+  ansible.builtin.set_fact:
+    nodes_demoted: "{{ inventory_hostname in nodes_choice.leaving }}"

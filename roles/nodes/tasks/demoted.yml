@@ -2,10 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Record whether the node of this host is demoted
-  ansible.builtin.set_fact:
-    nodes_demoted: "{{ inventory_hostname in nodes_choice.leaving }}"
-
 - name: Demote the manager that made the changes
   ansible.builtin.include_tasks: demote_last.yml
   when: nodes_choice.demoted_last

@@ -80,9 +80,15 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
     collection = folder / "ansible_collections" / "meshwork" / "swarm"
     modules = collection / "plugins" / "modules"
     modules.mkdir(parents=True, exist_ok=True)
-    for name in ("meta", "roles", *(f"plugins/{each}" for each in ("action", "filter", "lookup", "module_utils", "plugin_utils"))):
+    for name in ("meta", "roles", *(f"plugins/{each}" for each in ("filter", "lookup", "module_utils", "plugin_utils"))):
         if not (collection / name).exists():
             (collection / name).symlink_to(ROLES.parent / name)
+    # the module diagnosis gives its prepared answer, in place of its action plugin
+    (collection / "plugins" / "action").mkdir(exist_ok=True)
+    for action in (CHECKOUT / "plugins" / "action").glob("*.py"):
+        link = collection / "plugins" / "action" / action.name
+        if action.stem != "diagnosis" and not link.exists():
+            link.symlink_to(action)
     names = (
         "cluster_info ingress_network membership nodes gwbridge services daemon_config secrets configs probe firewall "
         "evidence diagnosis repair"

@@ -15,7 +15,16 @@ Play = Callable[..., tuple[list[str], str]]
 TASKS = [{"ansible.builtin.import_role": {"name": "meshwork.swarm.cluster", "tasks_from": "repair"}}]
 MEMBERSHIP = show_membership(Membership(state="active", node_id="n1", node_addr="10.0.0.11", control=True, cluster_id="c1"))
 MORE = {"clock": 0, "clock_offset": 0, "address_here": True, "address_interface": "eth0", "manager_addr": "", "manager_addr_here": None}
-NODE = {"id": "n1", "role": "manager", "leader": True, "state": "ready", "reachability": "reachable", "availability": "active"}
+NODE = {
+    "id": "n1",
+    "hostname": "one",
+    "address": "10.0.0.11",
+    "role": "manager",
+    "leader": True,
+    "state": "ready",
+    "reachability": "reachable",
+    "availability": "active",
+}
 HERE = {"one": {"live_manager_info": {"membership": MEMBERSHIP, "host": {"routing_mesh": False}}}}
 VARIABLES = {
     "cluster_managers_group": "swarm",

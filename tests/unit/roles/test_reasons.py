@@ -50,6 +50,6 @@ def test_no_task_ignores_errors() -> None:
 def test_the_error_of_the_firewall_module_is_shown(play: Play, missing: list[str], reported: int) -> None:
     """If packages are missing, the role installs them and does not fail."""
     rules = [{"ansible.builtin.import_tasks": str(ROLES / "firewall" / "tasks" / "rules.yml")}]
-    _done, output = play(rules, {"missing_packages": missing}, {"one": {"ansible_host": "10.0.0.1"}}, failing=("firewall",))
+    _done, output = play(rules, {"missing_packages": missing}, {"one": {"live_manager_info": {"membership": {}}}}, failing=("firewall",))
     assert f"failed={reported}" in output, output
     assert output.count("no room") == 2 * reported

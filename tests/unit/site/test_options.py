@@ -5,11 +5,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import cluster, hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import PHASES, TASKS, includes
+from ansible.template import trust_as_template
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import cluster, compare, hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import BY_NAME, PHASES, TASKS, includes, selected
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import ROLES
-from fakes.site import report, run_of
+from fakes.site import report, run_of, site
 
 MANAGER = {"live_manager_info": report(1, "manager")}
 NEW = {"live_manager_info": report(2)}
@@ -138,3 +142,25 @@ def test_each_phase_has_its_file_and_its_options():
 )
 def test_the_run_has_the_phases_with_steps_and_those_that_follow_them(planned, changing, expected):
     assert [f"{each['role']}/{each['tasks']}" for each in includes(planned.split(), changing.split())] == expected.split()
+
+
+def test_skipping_the_firewall_also_spares_a_demoted_host():
+    assert not selected(run_of({"m1": MANAGER}, skipped_tags=["firewall"]), BY_NAME["demoted_firewall"])
+    assert selected(run_of({"m1": MANAGER}, tags=["nodes"]), BY_NAME["demoted_firewall"])
+
+
+def test_no_swarm_is_created_on_a_manager_that_has_failed_since_the_plan():
+    planned = run_of({"m1": NEW, "m2": NEW})
+    assert cluster.prepare(replace(planned, host="m2", active=["m2"]))["tasks"][0] == "read_again.yml"
+
+
+def test_a_role_reads_the_hosts_again_if_the_play_has_more_of_them():
+    run = Run(site({"m1": {**MANAGER, "live_manager_host": "m1"}, "w1": {}}), "m1", ["m1", "w1"], ["m1", "w1"], roles=["cluster"])
+    assert [compare.compare_for_role(replace(run, active=active))["read"] for active in (["m1"], ["m1", "w1"])] == [False, True]
+
+
+def test_a_role_fails_only_for_the_variables_that_it_needs():
+    unknown = trust_as_template("{{ not_yet }}")
+    run = run_of({"m1": {"images_services": unknown}, "w1": {"swarm_address": unknown}}, active=["m1"], targeted=["m1"])
+    assert [len(compare.compare_for_role(replace(run, roles=[role]))["problems"]) for role in ("host", "images")] == [0, 1]
+    assert [len(TASKS[name].problems(run)) for name in ("host", "firewall")] == [0, 1]

@@ -87,13 +87,13 @@ def test_an_empty_variable_is_a_mistake_only_in_the_plan_of_the_site():
 
 def test_a_variable_that_the_manager_does_not_see_is_a_problem(loaded):
     hosts = {"m1": {}, "w1": loaded("workers.yml", "swarm_services:\n  - name: app\n")}
-    (problem,) = site(hosts).differences("m1")
+    (problem,) = site(hosts).differences("m1", list(hosts))
     assert problem.startswith("swarm_services is set for w1 (workers.yml:1), but not for m1, the manager that changes the swarm.")
 
 
 def test_two_swarms_are_not_merged(loaded):
     hosts = {"m1": loaded("production.yml", "swarm_services: [{name: a}]"), "m2": loaded("staging.yml", "\nswarm_services: [{name: b}]")}
-    (problem,) = site(hosts).differences("m1")
+    (problem,) = site(hosts).differences("m1", list(hosts))
     assert problem.startswith("swarm_services differs between m1 (production.yml:1) and m2 (staging.yml:2)")
     assert problem.endswith("choose one with -e swarm_group=GROUP.")
 
@@ -101,7 +101,7 @@ def test_two_swarms_are_not_merged(loaded):
 def test_a_difference_is_found_through_templates(loaded):
     common = loaded("all.yml", "swarm_services: [{name: a, image: '{{ image }}'}]\nimage: 'shop:{{ tag }}'")
     hosts = {"m1": {**common, **loaded("a.yml", "tag: '1'")}, "w1": {**common, **loaded("b.yml", "tag: '2'")}}
-    (problem,) = site(hosts).differences("m1")
+    (problem,) = site(hosts).differences("m1", list(hosts))
     assert problem.startswith("swarm_services uses tag, which differs between m1 (a.yml:1) and w1 (b.yml:1)")
 
 
@@ -120,4 +120,4 @@ def test_a_difference_is_found_through_templates(loaded):
     ids=["only on managers", "twice the same", "the same after its template", "a variable of the managers", "a value of the manager"],
 )
 def test_what_gave_one_value_in_a_release_is_no_problem(loaded, manager, worker):
-    assert list(site({"m1": loaded("m.yml", manager), "w1": loaded("w.yml", worker)}).differences("m1")) == []
+    assert list(site({"m1": loaded("m.yml", manager), "w1": loaded("w.yml", worker)}).differences("m1", ["w1"])) == []
