@@ -5,7 +5,9 @@
 restore_host: ""
 restore_archive: ""
 restore_checksum: ""
-restore_advertise_addr: "{{ swarm_address | default(ansible_host) | default(inventory_hostname) }}"
+# the role live_manager chooses an address for a host that has only a name
+restore_advertise_addr: >-
+  {{ __live_manager_hosts.hosts.addresses[inventory_hostname] | default(swarm_address) | default(ansible_host) | default(inventory_hostname) }}
 restore_data_path_addr: "{{ swarm_data_path_addr | default('') }}"
 restore_listen_addr: "{{ swarm_listen_addr | default('') }}"
 restore_replace: ""

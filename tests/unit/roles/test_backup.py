@@ -112,3 +112,12 @@ def test_the_leader_is_stopped_only_if_it_is_the_only_manager(managers: list[str
 @pytest.mark.parametrize(("address", "bare"), [("10.0.0.11:2377", "10.0.0.11"), ("[fd00::11]:2377", "fd00::11")])
 def test_the_advice_after_a_restore_has_the_command_for_the_old_address(address: str, bare: str) -> None:
     assert f"(ip address add {bare} dev ens3)" in old_address_advice({"manager_addr": address, "address_interface": "ens3"}, "one")
+
+
+def test_a_host_with_only_a_name_is_restored_at_the_chosen_address(play: Play) -> None:
+    defaults = Path(__file__).resolve().parents[3] / "roles" / "restore" / "defaults" / "main.yml"
+    hosts = {"one": {"ansible_host": "one.example.org"}, "two": {"ansible_host": "10.0.0.12"}}
+    tasks = [{"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} at {{ restore_advertise_addr }}."}}]
+    chosen = {"__live_manager_hosts": {"hosts": {"addresses": {"one": "10.0.0.11"}}}}
+    output = play(tasks, hosts=hosts, files=[defaults], **chosen)[1]
+    assert "one at 10.0.0.11." in output and "two at 10.0.0.12." in output
