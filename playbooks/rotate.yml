@@ -9,22 +9,10 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Check that rotate_secrets is set
-      ansible.builtin.assert:
-        that: rotate_secrets | default([]) | length > 0
-        fail_msg: >-
-          rotate_secrets is empty. Set one or more of worker_token, manager_token, unlock_key and ca, for example
-          -e '{"rotate_secrets": ["worker_token"]}'. Nothing was changed.
-        quiet: true
-      run_once: true
-
-    - name: Check that the inventory sets no root certificate
-      ansible.builtin.assert:
-        that: "'ca' not in rotate_secrets or (swarm_settings | default({})).signing_ca_cert is not defined"
-        fail_msg: >-
-          rotate_secrets: ca cannot be rotated, because swarm_settings.signing_ca_cert sets the root certificate, and the next run of site would
-          restore it. Set a new certificate there and its key in swarm_signing_ca_key, then run site. Nothing was changed.
-        quiet: true
+    - name: Check rotate_secrets
+      meshwork.swarm._decide:
+        what: rotate
+      register: rotate_plan
       run_once: true
 
     - name: Find a live manager
@@ -36,6 +24,6 @@
 
     - name: Rotate the join tokens, the unlock key or the root CA
       meshwork.swarm.cluster:
-        rotate: "{{ rotate_secrets }}"
+        rotate: "{{ rotate_plan.rotate }}"
       run_once: true
       delegate_to: "{{ live_manager_host }}"

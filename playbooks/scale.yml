@@ -9,12 +9,10 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Check that services are given
-      ansible.builtin.assert:
-        that: scale_services | default([]) | length > 0
-        fail_msg: >-
-          scale_services: no services are given. Set the services and their replicas, for example -e '{"scale_services": {"web": 5}}'.
-        quiet: true
+    - name: Check scale_services
+      meshwork.swarm._decide:
+        what: scale
+      register: scale_plan
       run_once: true
 
     - name: Find a live manager
@@ -26,7 +24,7 @@
 
     - name: Scale the services and wait for their tasks
       meshwork.swarm.services:
-        services: "{{ scale_services | dict2items(key_name='name', value_name='replicas') }}"
-        wait_timeout: "{{ services_wait_timeout | default(300) }}"
+        services: "{{ scale_plan.services }}"
+        wait_timeout: "{{ scale_plan.wait_timeout }}"
       run_once: true
       delegate_to: "{{ live_manager_host }}"

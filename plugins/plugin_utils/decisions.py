@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
+from ._operations import commands, readdress, recovery, removal
 from ._site import cluster, compare, engine, hosts, networks, services
 from ._site.run import Run
 
@@ -31,6 +32,16 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "demoted_restarts": cluster.demoted_restarts,
     "local_networks_used": lambda run: {"used": networks.uses_local_networks(run)},
     "local_networks": lambda run: {"problems": networks.compare_local_networks(run, "networks_info")},
+    "removal_node": removal.named_node,
+    "removal": removal.plan_removal,
+    "recover_confirmation": recovery.confirm,
+    "recover": recovery.plan_recovery,
+    "recover_lost_nodes": recovery.lost_nodes,
+    "readdress": readdress.decide_moves,
+    "reset_confirmation": commands.confirm_reset,
+    "reset_services": commands.all_services_absent,
+    "rotate": commands.rotate,
+    "scale": commands.scale,
 }
 BEFORE_PLAN = ("view", "role", "images_source")
 """These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""

@@ -29,6 +29,9 @@ from ...module_utils._membership.addresses import (
 from ...module_utils._membership.model import Addresses, Interfaces, Membership, read_addresses, read_interfaces, read_shown_membership
 from ...module_utils._membership.problems import LEAVE
 from ...module_utils._membership.quorum import arithmetic, majority
+from .._site.cluster import addresses as addresses_of_site
+from .._site.run import Run
+from .rolling_restart import running_services
 
 RECORD = "io.meshwork.swarm.readdress"
 """The label on a node that is being moved. Its value is a Record."""
@@ -313,3 +316,23 @@ def show_moves(plan: Moves) -> dict[str, Any]:
         "problems": [str(problem) for problem in plan.problems],
         "summary": [str(problem) for problem in plan.problems] or lines or ["all nodes have the addresses in the inventory"],
     }
+
+
+def requested_addresses(run: Run, host: str, role: str) -> dict[str, str]:
+    """The addresses with which `site` would join a host, unless the role has its own variables for them. Empty ones are left out."""
+    own = run.site[host]
+    given = {name: own.value(f"{role}_{name}") for name in vars(Addresses()) if own.source(f"{role}_{name}")}
+    return {name: address for name, address in {**addresses_of_site(run, host), **given}.items() if address}
+
+
+def decide_moves(run: Run) -> dict[str, Any]:
+    """The plan for the role readdress, with the options that its tasks need."""
+    info = run.info_of(run.live_manager) if run.live_manager else {}
+    members = read_members([{**run.info_of(host), "host": host, **requested_addresses(run, host, "readdress")} for host in run.active])
+    networks = () if run.own.value("readdress_allow_unencrypted") else info.get("networks", ())
+    shown = show_moves(plan_readdress(members, info.get("nodes", ()), [each["name"] for each in networks if each["encrypted"]]))
+    for move in shown["moves"]:
+        move["merge_labels"] = move["joins"] or not move["exact"]
+        move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
+        move["old_nodes"] = [{"id": node_id, "state": "absent"} for node_id in move["old_ids"]]
+    return {**shown, "running_services": running_services(info.get("services", ()))}

@@ -16,11 +16,9 @@ argument_specs:
       readdress_listen_addr:
         description: The address on which a manager listens. If empty, it stays. Default is C(swarm_listen_addr).
         type: str
-        default: ""
       readdress_data_path_addr:
         description: The address or interface for container traffic. If empty, it stays. Default is C(swarm_data_path_addr).
         type: str
-        default: ""
       readdress_firewall:
         description: Let the role C(meshwork.swarm.firewall) accept the old and the new addresses during the move.
         type: bool

@@ -72,8 +72,7 @@
   register: readdress_nodes
   until: >-
     readdress_nodes.nodes | default([]) | selectattr('id', 'equalto', readdress_new.membership.node_id) | selectattr('state', 'equalto', 'ready')
-    | selectattr('reachability', 'in', ['reachable'] if readdress_move.joins and readdress_move.role == 'manager' else ['reachable', ''])
-    | length == 1
+    | selectattr('reachability', 'in', readdress_move.reachability) | length == 1
   retries: "{{ (readdress_wait_timeout | int / 3) | round(0, 'ceil') | int }}"
   delay: 3
   run_once: true
@@ -87,18 +86,18 @@
         role: "{{ readdress_move.role }}"
         availability: "{{ readdress_move.availability }}"
         labels: "{{ readdress_move.labels }}"
-    merge_labels: "{{ not readdress_move.exact or readdress_move.joins }}"
+    merge_labels: "{{ readdress_move.merge_labels }}"
     wait_timeout: "{{ readdress_wait_timeout }}"
   run_once: true
   delegate_to: "{{ readdress_move.manager }}"
 
 - name: Remove the old node
   meshwork.swarm.nodes:
-    nodes: "{{ dict(readdress_move.old_ids | product(['absent'])) | dict2items(key_name='id', value_name='state') }}"
+    nodes: "{{ readdress_move.old_nodes }}"
     wait_timeout: "{{ readdress_wait_timeout }}"
   run_once: true
   delegate_to: "{{ readdress_move.manager }}"
-  when: readdress_move.old_ids | length > 0
+  when: readdress_move.old_nodes | length > 0
 
 - name: Wait until the services run all their tasks again
   meshwork.swarm.services:

@@ -29,11 +29,9 @@ argument_specs:
       recover_data_path_addr:
         description: The address or interface for container traffic. If empty, the advertise address. Default is C(swarm_data_path_addr).
         type: str
-        default: ""
       recover_listen_addr:
         description: The address on which the manager listens. If empty, Docker's default. Default is C(swarm_listen_addr).
         type: str
-        default: ""
       recover_unlock_key:
         description: The unlock key, required if autolock is on. Keep it in Ansible Vault.
         type: str

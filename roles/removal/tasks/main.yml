@@ -3,10 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Check that removal_node is set
-  ansible.builtin.assert:
-    that: removal_node | length > 0
-    fail_msg: "removal_node is empty, so no node was removed. Set it to the node, for example -e removal_node=worker2."
-    quiet: true
+  meshwork.swarm._decide:
+    what: removal_node
   run_once: true
 
 - name: Find a live manager
@@ -16,7 +14,31 @@
     live_manager_needs: [swarm, manager]
 
 - name: Find the node, and a manager that stays
-  ansible.builtin.import_tasks: find.yml
+  meshwork.swarm._decide:
+    what: removal
+  register: removal_plan
+  run_once: true
 
-- name: Remove the node
-  ansible.builtin.import_tasks: remove.yml
+- name: Drain and demote the node
+  meshwork.swarm.nodes:
+    nodes: "{{ removal_plan.drain }}"
+    wait_timeout: "{{ removal_wait_timeout }}"
+  run_once: true
+  delegate_to: "{{ removal_plan.manager }}"
+  when: removal_plan.drain | length > 0
+
+- name: Make the host leave the swarm
+  meshwork.swarm.membership:
+    state: left
+    # the swarm has demoted the node, but its host notices this some seconds later, and never if it is locked
+    force: true
+    wait_timeout: "{{ removal_wait_timeout }}"
+  when: inventory_hostname in removal_plan.leaving
+
+- name: Remove the node from the swarm
+  meshwork.swarm.nodes:
+    nodes: "{{ removal_plan.remove }}"
+    wait_timeout: "{{ removal_wait_timeout }}"
+  run_once: true
+  delegate_to: "{{ removal_plan.manager }}"
+  when: removal_plan.remove | length > 0

@@ -3,25 +3,51 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Check the confirmation
-  ansible.builtin.assert:
-    that: reset_confirmation == 'remove the swarm'
-    fail_msg: >-
-      Nothing was changed. To remove the swarm with all services, networks, secrets and configs, type: remove the swarm
-      (or set -e '{reset_confirmation: remove the swarm}').
-    quiet: true
+  meshwork.swarm._decide:
+    what: reset_confirmation
   run_once: true
 
 - name: Find a live manager
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
   vars:
-    live_manager_gather: [services, networks]
+    live_manager_gather: [services]
     # a node outside of the run would lose its swarm
     live_manager_needs: [swarm, nodes]
 
 - name: Remove the services, so that no host waits for tasks when it leaves
-  ansible.builtin.include_tasks: remove_services.yml
   when: live_manager_host | length > 0
+  run_once: true
+  block:
+    - name: List the services
+      meshwork.swarm._decide:
+        what: reset_services
+      register: reset_plan
 
-- name: Make the hosts leave the swarm
-  ansible.builtin.import_tasks: leave.yml
+    - name: Remove all services
+      meshwork.swarm.services:
+        services: "{{ reset_plan.services }}"
+        wait_timeout: "{{ reset_wait_timeout }}"
+      # must be a host name even if the task is skipped
+      delegate_to: "{{ live_manager_host or inventory_hostname }}"
+
+- name: Make the workers leave
+  meshwork.swarm.membership:
+    state: left
+    # a manager that has just started can look like a worker
+    force: true
+    wait_timeout: "{{ reset_wait_timeout }}"
+  when: live_manager_info.membership.role != 'manager'
+
+- name: Make the managers leave, one at a time
+  meshwork.swarm.membership:
+    state: left
+    force: true
+    wait_timeout: "{{ reset_wait_timeout }}"
+  throttle: 1
+  when: live_manager_info.membership.role == 'manager'
+
+- name: Remove the firewall rules
+  meshwork.swarm.firewall:
+    state: absent
+  when: reset_firewall | bool

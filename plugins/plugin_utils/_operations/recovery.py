@@ -1,0 +1,83 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Whether the role recover can force a new cluster without splitting the swarm, and which lost nodes it removes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Json
+from ...module_utils._membership.quorum import majority
+from .._site.run import Run
+from .readdress import requested_addresses
+
+CONFIRMATION = "force a new cluster"
+DELAY = 5
+"""The seconds between two reads of the role."""
+
+
+def confirm(run: Run) -> Json:
+    """How often the role looks for a leader (`attempts`) and for the state of the nodes (`retries`). Raises SwarmError."""
+    host = run.own.value("recover_host")
+    if run.own.value("recover_confirmation") != CONFIRMATION or host not in run.active:
+        raise SwarmError(
+            f"Nothing was changed. Set recover_host to a remaining manager that answers (-e recover_host=manager1), and type: "
+            f"{CONFIRMATION} (or set -e '{{recover_confirmation: {CONFIRMATION}}}')."
+        )
+    own = run.site[host]
+    return {"attempts": -(-own.value("recover_leader_timeout") // DELAY) + 1, "retries": own.value("recover_wait_timeout") // DELAY}
+
+
+def plan_recovery(run: Run) -> Json:
+    """The addresses of the new cluster and the names of the `lost` nodes, or the first reason against it."""
+    host = run.own.value("recover_host")
+    problems = [f"{reason} Nothing was changed." for reason in _second_swarm(run, host)][:1]
+    return {"addresses": requested_addresses(run, host, "recover"), "lost": _lost(run, host), "problems": problems}
+
+
+def _lost(run: Run, host: str) -> list[str]:
+    return [name.strip() for entry in run.site[host].value("recover_remove") for name in entry.split(",") if name.strip()]
+
+
+def _second_swarm(run: Run, host: str) -> Iterator[str]:
+    """Why other managers could continue as a swarm of their own."""
+    membership = run.info_of(host)["membership"]
+    managers, answering = membership["managers"], membership["answering_managers"] or ()
+    # after an earlier run, the host itself can already be the only manager
+    live = [name for name in run.view["all_managers"] if name != host or len(managers) > 1]
+    if live:
+        yield (
+            f"The swarm has a leader, so it has not lost its majority: {', '.join(live)} can manage it. Remove lost managers with the "
+            "playbook remove_node, and add new ones with the playbook site."
+        )
+    unlisted = [address for address in run.view["unlisted"] if address not in _lost(run, host)]
+    if unlisted:
+        yield (
+            f"{host}: it knows managers that are not in the inventory: {', '.join(unlisted)}. They could be up and have a majority. Add "
+            "them to the inventory. If they are lost for good, add their addresses to recover_remove."
+        )
+    # the list includes this manager
+    if len(answering) - 1 >= majority(len(managers)):
+        yield (
+            f"{host}: it reaches no leader, but these managers answer: {', '.join(answering)}. Without {host}, they are still a majority, "
+            "so a new cluster would be a second swarm. Let all managers reach each other over 2377/tcp. If the others must not continue, "
+            "stop Docker on them."
+        )
+
+
+def lost_nodes(run: Run) -> Json:
+    """The entries of the module nodes that remove the lost nodes. Raises SwarmError."""
+    names, listed = _lost(run, run.host), run.result("recover_listed")["nodes"]
+    found = {name: [node for node in listed if name in (node["id"], node["hostname"], node["address"])] for name in names}
+    nodes = {node["id"]: node for each in found.values() for node in each}
+    unknown = ", ".join(name for name in names if not found[name])
+    up = ", ".join(node["hostname"] for node in nodes.values() if node["state"] == "ready")
+    state = "The new cluster exists, but no node was removed."
+    if unknown:
+        raise SwarmError(f"recover_remove: the swarm has no node {unknown}. {state} To remove one, run the playbook remove_node.")
+    if up:
+        raise SwarmError(f"recover_remove: these nodes are up: {up}. {state} Remove these nodes from recover_remove, and run again.")
+    return {"nodes": [{"id": node_id, "state": "absent"} for node_id in nodes]}

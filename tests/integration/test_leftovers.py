@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A node that leaves while its swarm mode is broken keeps its containers and networks. The playbook site repairs it."""
+
+from __future__ import annotations
+
+import pytest
+from stories.machines import Machines, eventually
+from stories.playing import Ansible
+
+INFO = "docker info --format '{{.Swarm.%s}}'"
+NETWORKS = "docker network ls --filter scope=swarm --format '{{.ID}}'"
+# Docker starts the node again after each failure, with pauses that grow to 10 s. The leave must come during a pause.
+LEAVE = f"sleep 15; until [ $({INFO % 'LocalNodeState'}) = error ]; do sleep 0.2; done; docker swarm leave --force"
+
+
+def leave_broken(cluster: Machines, node: str) -> None:
+    """Promote a worker whose firewall closes 2377/tcp, so that its node fails, and make it leave."""
+    node_id = cluster.shell(node, INFO % "NodeID").strip()
+    cluster.shell(cluster.manager, f"docker node promote {node_id}")
+    cluster.shell(node, LEAVE, timeout=180)
+    cluster.shell(cluster.manager, f"docker node demote {node_id}")
+    remove = f"docker node rm --force {node_id}; docker node ls -q"
+    eventually(lambda: cluster.shell(cluster.manager, remove), lambda listed: node_id not in listed, 60, "the old node is removed")
+
+
+@pytest.mark.parametrize("joined", [False, True], ids=["outside the swarm", "joined by hand"])
+def test_site_restarts_docker_on_a_host_with_leftovers(cluster: Machines, ansible: Ansible, joined: bool) -> None:
+    node = cluster.workers[-1]
+    leave_broken(cluster, node)
+    old = set(cluster.shell(node, "docker ps -q").split())
+    assert old and cluster.shell(node, NETWORKS).split()
+    if joined:
+        token = cluster.shell(cluster.manager, "docker swarm join-token -q worker")
+        join = f"docker swarm join --advertise-addr {cluster.addresses[node]} --token $(cat) {cluster.addresses[cluster.manager]}:2377"
+        cluster.shell(node, join, stdin=token, timeout=120)
+
+    played = ansible.playbook("site.yml").succeeded()
+
+    assert any("restart Docker, which still has" in step for step in played.planned("cluster")), played.output
+    assert not old & set(cluster.shell(node, "docker ps -q").split())
+    eventually(cluster.serve_as_defined, bool, 120, "all services run their tasks")
+    assert cluster.curl(f"http://{cluster.addresses[node]}:8080/")
