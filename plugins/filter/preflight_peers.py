@@ -29,12 +29,6 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the hosts with their addresses
-  ansible.builtin.debug:
-    msg: "{{ groups['swarm'] | map('extract', hostvars) | meshwork.swarm.preflight_peers(groups['swarm_managers']) }}"
-"""
-
 RETURN = r"""
 _value:
   description: The option O(meshwork.swarm.preflight_host#module:peers) of the module M(meshwork.swarm.preflight_host).

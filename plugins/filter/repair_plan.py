@@ -20,14 +20,6 @@ options:
     type: list
     elements: dict
     required: true
-seealso:
-  - module: meshwork.swarm.diagnosis
-"""
-
-EXAMPLES = r"""
-- name: Show what can be repaired
-  ansible.builtin.debug:
-    msg: "{{ (diagnosis.findings | meshwork.swarm.repair_plan).summary }}"
 """
 
 RETURN = r"""

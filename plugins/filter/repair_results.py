@@ -29,15 +29,6 @@ options:
     description: The repairs of each host, from the filter P(meshwork.swarm.repair_plan#filter).
     type: dict
     required: true
-seealso:
-  - plugin: meshwork.swarm.repair_plan
-    plugin_type: filter
-"""
-
-EXAMPLES = r"""
-- name: Show which repairs helped
-  ansible.builtin.debug:
-    msg: "{{ (before | meshwork.swarm.repair_results(after, plan.repairs)).summary }}"
 """
 
 RETURN = r"""

@@ -20,15 +20,6 @@ options:
     description: The return value of M(meshwork.swarm.cluster_info) on a manager.
     type: dict
     required: true
-seealso:
-  - module: meshwork.swarm.probe
-"""
-
-EXAMPLES = r"""
-- name: Test the swarm with traffic from every node
-  meshwork.swarm.probe:
-    facts: "{{ cluster | meshwork.swarm.verify_facts }}"
-  become: true
 """
 
 RETURN = r"""

@@ -30,18 +30,6 @@ options:
     description: The return value of M(meshwork.swarm.cluster_info) on a manager.
     type: dict
     required: true
-seealso:
-  - module: meshwork.swarm.probe
-"""
-
-EXAMPLES = r"""
-- name: Show the results of all hosts
-  ansible.builtin.debug:
-    msg: "{{ (probes | meshwork.swarm.verify_report(untested, cluster)).summary }}"
-  vars:
-    probes: "{{ ansible_play_hosts | map('extract', hostvars, 'probe') | list }}"
-    untested: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
-  run_once: true
 """
 
 RETURN = r"""

@@ -10,13 +10,13 @@ import os
 import re
 from collections.abc import Collection, Mapping
 from contextlib import suppress
-from pathlib import Path
 from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import CommandFailed, SwarmError
+from .._host.read import read_parameter
 from .._kernel import host_network, ipvs, netlink
-from .._kernel.namespaces import DOCKER_NAMESPACES, docker_namespace, has_namespace
+from .._kernel.namespaces import DOCKER_NAMESPACES, has_namespace, in_namespace
 from .._kernel.ports import listening
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._system.host import Host
@@ -67,23 +67,18 @@ def read_namespaces(host: Host, names: Collection[str], overlay_addresses: Colle
 
 
 def _read_namespace(host: Host, name: str, overlay_addresses: Collection[str], iptables: bool) -> Shown | None:
-    namespace = docker_namespace(name)
     kind = kind_of(name)
-    try:
-        with namespace.entered():
-            state = _interfaces()
-            if kind == NETWORK:
-                state.update(neighbors=netlink.neighbors(), forwarding=netlink.forwarding())
-            elif kind == BALANCER:
-                state.update(_balancer(host, iptables), neighbors=netlink.neighbors())
-            elif not _has_address(state, overlay_addresses):
-                return None
-            else:
-                state.update(listening=_listening(), neighbors=netlink.neighbors())
-                state.update(_container_rules(_ruleset(host), state) if iptables else {})
-            return {"kind": kind, **state}
-    finally:
-        namespace.close()
+    with in_namespace(name):
+        state = {**_interfaces(), "neighbors": netlink.neighbors()}
+        if kind == NETWORK:
+            state["forwarding"] = netlink.forwarding()
+        elif kind == BALANCER:
+            state.update(_balancer(host, iptables))
+        elif not _has_address(state, overlay_addresses):
+            return None
+        else:
+            state.update(_container_rules(_ruleset(host), state) if iptables else {}, listening=_listening())
+        return {"kind": kind, **state}
 
 
 def _interfaces() -> Shown:
@@ -116,12 +111,8 @@ def _listening() -> dict[str, list[str]]:
 
 def _balancer(host: Host, iptables: bool) -> Shown:
     """The load balancer of a network: its IPVS services, and the rules that select them. `None` if it cannot be read."""
-    state: Shown = {"parameters": {}, "ipvs": None}
-    for name in BALANCER_PARAMETERS:
-        try:
-            state["parameters"][name] = Path("/proc/sys/net/ipv4", name).read_text(encoding="ascii").strip()
-        except OSError:
-            continue
+    found = {name: read_parameter(f"net/ipv4/{name}") for name in BALANCER_PARAMETERS}
+    state: Shown = {"parameters": {name: value for name, value in found.items() if value is not None}, "ipvs": None}
     # with nftables, Docker does not use IPVS, but the file exists if the kernel module is loaded
     if iptables:
         with suppress(OSError):
@@ -192,10 +183,6 @@ def _denied(rules: Ruleset, state: Shown, redirected: Mapping[str, int]) -> list
 
 def read_denied(host: Host, name: str) -> list[str]:
     """The rules that drop packets in a namespace of dockerd."""
-    namespace = docker_namespace(name)
-    try:
-        with namespace.entered():
-            rules = _ruleset(host)
-    finally:
-        namespace.close()
+    with in_namespace(name):
+        rules = _ruleset(host)
     return rules.denying() if rules else []

@@ -36,19 +36,10 @@ UNUSED_SPI = 0x4D455348
 """The receiver drops ESP packets without a state, and its kernel records them as a connection before that."""
 
 
-class NoListener(Listener):
-    """The requests run without a capture."""
-
-    def sockets(self) -> Sequence[socket.socket]:
-        return ()
-
-    def read(self, ready: socket.socket) -> None:
-        return
-
-
-def _run(requests: Iterable[Request]) -> None:
-    with closing(RequestLoop(NoListener())) as loop:
-        loop.run(requests, time.monotonic() + ALL_SECONDS)
+def run_requests(requests: Iterable[Request], seconds: float = ALL_SECONDS) -> None:
+    """Run requests without a capture."""
+    with closing(RequestLoop(Listener())) as loop:
+        loop.run(requests, time.monotonic() + seconds)
 
 
 def next_peers(peers: Iterable[str], own: str) -> list[str]:
@@ -83,7 +74,7 @@ def reach(peers: Sequence[str], managers: Collection[str]) -> dict[str, Shown]:
         for port in ((GOSSIP, MANAGEMENT) if peer in managers else (GOSSIP,))
     }
     with closing(own):
-        _run(connections.values())
+        run_requests(connections.values())
     found = {peer: _route(peer) for peer in peers}
     for (peer, port), connection in connections.items():
         found[peer][f"{port}/tcp"] = "" if connection.answer.is_open else str(connection.answer)
@@ -106,8 +97,8 @@ def ping_networks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping
 
     Each node has a load balancer on each network of its tasks, and on the ingress network. Its kernel answers, whatever the containers do.
     """
-    pings, opened = [], []
-    try:
+    pings = []
+    with ExitStack() as opened:
         for name, network in networks.items():
             balancer = INGRESS_SANDBOX if network["ingress"] else f"lb_{network['id'][:9]}"
             state = namespaces.get(balancer)
@@ -115,18 +106,14 @@ def ping_networks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping
             if not state or not targets:
                 continue
             try:
-                namespace = docker_namespace(balancer)
+                namespace = opened.enter_context(closing(docker_namespace(balancer)))
             except SwarmError:
                 continue
-            opened.append(namespace)
             mtus = {own.partition("/")[0]: link["mtu"] for link in state["links"].values() for own in link["addresses"]}
             for vtep, address in targets:
                 small, full = Ping(namespace, address, PING_SECONDS), Ping(namespace, address, PING_SECONDS, mtus)
                 pings.append((name, vtep, address, small, full))
-        _run(ping for *_target, small, full in pings for ping in (small, full))
-    finally:
-        for namespace in opened:
-            namespace.close()
+        run_requests(ping for *_target, small, full in pings for ping in (small, full))
     return [
         {"network": name, "vtep": vtep, "address": address, "small": small.answer.answered, "full": full.answer.answered}
         for name, vtep, address, small, full in pings
@@ -172,7 +159,7 @@ def resolve_tasks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping
                 # dockerd would send a name without tasks to the nameservers of the host
                 services = [service for service, each in network["services"].items() if service and each["tasks"]]
                 queries += [(name, service, DnsQuery(namespace, f"tasks.{service}.{name}", PING_SECONDS)) for service in services]
-        _run(query for _network, _service, query in queries)
+        run_requests(query for _network, _service, query in queries)
     return [{"network": name, "service": service, "addresses": sorted(query.response.addresses)} for name, service, query in queries]
 
 

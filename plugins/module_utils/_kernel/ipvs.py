@@ -26,19 +26,6 @@ SERVICE, BACKEND = struct.Struct("=Hxx4sHxxI16sII4s"), struct.Struct("=4sHxxIiII
 """struct ip_vs_service_user and ip_vs_dest_user."""
 
 
-def service_count() -> int | None:
-    """The number of IPVS services in the namespace of this thread. None if the kernel does not show them."""
-    try:
-        return count_services(SERVICES.read_text(encoding="ascii"))
-    except OSError:
-        return None
-
-
-def count_services(table: str) -> int:
-    """The number of services in /proc/net/ip_vs: three header lines, then one line for each service, and "  -> " before its backends."""
-    return sum(1 for line in table.splitlines()[3:] if line.strip() and not line.lstrip().startswith("->"))
-
-
 def services() -> dict[int, dict[str, int]]:
     """The services in the namespace of this thread, as `parse_services` returns them. Raises OSError without IPVS."""
     return parse_services(SERVICES.read_text(encoding="ascii"))

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 
 from .._core.errors import MissingLibrary
 from . import netlink
-from .namespaces import DOCKER_NAMESPACES, Namespace
+from .namespaces import DOCKER_NAMESPACES, Namespace, in_namespace
 
 
 def mtu_by_address(namespace: Namespace) -> dict[str, int]:
@@ -55,12 +55,8 @@ def vteps(network_id: str) -> dict[str, str]:
     if not paths:
         return {}
     # dockerd increases the epoch each time it recreates the namespace
-    newest = Namespace(max(paths, key=_epoch))
-    try:
-        with newest.entered():
-            macs, vtep_of = netlink.neighbors(), netlink.forwarding()
-    finally:
-        newest.close()
+    with in_namespace(max(paths, key=_epoch)):
+        macs, vtep_of = netlink.neighbors(), netlink.forwarding()
     return {address: vtep_of[mac] for address, mac in macs.items() if mac in vtep_of}
 
 

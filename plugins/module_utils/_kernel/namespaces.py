@@ -14,7 +14,7 @@ import ctypes
 import os
 import socket
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 
 from .._core.errors import SwarmError
 
@@ -74,6 +74,13 @@ class Namespace:
 def docker_namespace(name: str) -> Namespace:
     """A namespace of dockerd, by its name. Raises SwarmError if it does not exist."""
     return Namespace(f"{DOCKER_NAMESPACES}/{name}")
+
+
+@contextmanager
+def in_namespace(name: str) -> Iterator[None]:
+    """This thread is in a namespace of dockerd, by its name or path, until the end of the block. Raises SwarmError."""
+    with closing(Namespace(os.path.join(DOCKER_NAMESPACES, name))) as namespace, namespace.entered():
+        yield
 
 
 def has_namespace(name: str, folder: str = DOCKER_NAMESPACES) -> bool:

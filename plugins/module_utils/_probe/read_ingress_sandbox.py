@@ -6,28 +6,20 @@
 
 from __future__ import annotations
 
-from pathlib import Path
+from contextlib import suppress
 
-from .._kernel.ipvs import service_count
-from .._kernel.namespaces import docker_namespace, has_namespace
+from .._host.read import read_parameter
+from .._kernel import ipvs
+from .._kernel.namespaces import has_namespace, in_namespace
 from .._membership.ingress_sandbox import INGRESS_SANDBOX, Sandbox
-
-IP_FORWARD = Path("/proc/sys/net/ipv4/ip_forward")
 
 
 def read_ingress_sandbox() -> Sandbox:
-    """The state of the ingress sandbox, and of IP forwarding on the host. Raises SwarmError and MissingLibrary."""
-    host_forwards = _forwards()
+    """The state of the ingress sandbox, and of IP forwarding on the host. Raises SwarmError."""
+    host_forwards, services = read_parameter("net/ipv4/ip_forward") != "0", None
     if not has_namespace(INGRESS_SANDBOX):
         return Sandbox(False, host_forwards=host_forwards)
-    namespace = docker_namespace(INGRESS_SANDBOX)
-    try:
-        with namespace.entered():
-            return Sandbox(True, _forwards(), host_forwards, service_count())
-    finally:
-        namespace.close()
-
-
-def _forwards() -> bool:
-    """Whether the namespace of this thread forwards IPv4 packets."""
-    return IP_FORWARD.read_text(encoding="ascii").strip() != "0"
+    with in_namespace(INGRESS_SANDBOX):
+        with suppress(OSError):
+            services = len(ipvs.services())
+        return Sandbox(True, read_parameter("net/ipv4/ip_forward") != "0", host_forwards, services)

@@ -52,14 +52,13 @@ class Request(ABC):
         """The deadline of all requests has ended this request."""
 
 
-class Listener(ABC):
-    """Sockets that are read while the requests run."""
+class Listener:
+    """Sockets that are read while the requests run. This one has none."""
 
-    @abstractmethod
     def sockets(self) -> Sequence[socket.socket]:
         """The sockets to read."""
+        return ()
 
-    @abstractmethod
     def read(self, ready: socket.socket) -> None:
         """Read the available data. Must not block."""
 

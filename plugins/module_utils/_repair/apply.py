@@ -15,7 +15,7 @@ from .._core.errors import CommandFailed, InvalidOption
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._kernel import ipvs
-from .._kernel.namespaces import Namespace
+from .._kernel.namespaces import in_namespace
 from .._system.host import Host
 
 REPAIR: Mapping[str, Any] = {
@@ -94,14 +94,11 @@ class RepairWork(Reconciliation[tuple[Entry, ...]]):
         if arguments[:1] != ["ipvsadm"] or self._host.has("ipvsadm"):
             self._host.output(command)
             return
-        namespace = Namespace(enter.partition("=")[2])
         try:
-            with namespace.entered():
+            with in_namespace(enter.partition("=")[2]):
                 ipvs.change(arguments[1:])
         except OSError as error:
             raise CommandFailed(f"`{command}` failed: {error.strerror}") from None
-        finally:
-            namespace.close()
 
     def show(self, state: tuple[Entry, ...]) -> Mapping[str, Any]:
         return {each.name: str(Commands(each.commands)) for each in state}

@@ -12,7 +12,7 @@ from pathlib import Path
 from .._core.errors import SwarmError
 from .._evidence.cluster import IPSEC
 from .._kernel import netlink
-from .._kernel.namespaces import docker_namespace
+from .._kernel.namespaces import in_namespace
 
 INTERFACES = Path("/proc/thread-self/net/dev")
 RECEIVED, SENT = 1, 9
@@ -37,15 +37,11 @@ def _ipsec() -> dict[str, int]:
 
 def _interfaces(name: str) -> dict[str, int]:
     try:
-        namespace = docker_namespace(name)
+        with in_namespace(name):
+            lines = INTERFACES.read_text(encoding="ascii").splitlines()[2:]
     except SwarmError:
         # the container has stopped in the meantime
         return {}
-    try:
-        with namespace.entered():
-            lines = INTERFACES.read_text(encoding="ascii").splitlines()[2:]
-    finally:
-        namespace.close()
     found = {}
     for line in lines:
         interface, _colon, numbers = line.partition(":")

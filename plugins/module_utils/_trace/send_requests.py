@@ -6,16 +6,15 @@
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from contextlib import ExitStack, closing
 from typing import Any
 
 from .._core.errors import SwarmError
-from .._evidence.send_packets import NoListener
+from .._evidence.send_packets import run_requests
 from .._kernel.namespaces import Namespace, docker_namespace
 from .._probe.results import ANSWERED
-from .._probe.send_loop import RequestLoop
 from .._probe.send_requests import TcpConnection
 
 CONNECT_SECONDS, ANSWER_SECONDS, ALL_SECONDS = 3.0, 2.0, 30.0
@@ -26,19 +25,13 @@ def send_requests(requests: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]
 
     dockerd itself accepts connections to published ports, so only an answer of the program counts there.
     """
-    opened: list[Namespace] = []
     connections: list[list[TcpConnection]] = []
-    loop = RequestLoop(NoListener())
-    try:
+    with ExitStack() as opened:
         for each in requests:
-            opened.append(_namespace(str(each["namespace"])))
+            namespace = opened.enter_context(closing(_namespace(str(each["namespace"]))))
             target, wait = (str(each["address"]), int(each["port"])), ANSWER_SECONDS if each["published"] else 0.0
-            connections.append([TcpConnection(opened[-1], *target, CONNECT_SECONDS, wait) for _number in range(int(each["count"]))])
-        loop.run([each for group in connections for each in group], time.monotonic() + ALL_SECONDS)
-    finally:
-        loop.close()
-        for namespace in opened:
-            namespace.close()
+            connections.append([TcpConnection(namespace, *target, CONNECT_SECONDS, wait) for _number in range(int(each["count"]))])
+        run_requests([each for group in connections for each in group], ALL_SECONDS)
     return [_result(each, group) for each, group in zip(requests, connections)]
 
 

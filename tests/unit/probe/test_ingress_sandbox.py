@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.ipvs import count_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.ipvs import parse_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.namespaces import has_namespace
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.ingress_sandbox import Sandbox, sandbox_problem
 
@@ -44,7 +44,7 @@ def test_healthy_node_and_node_without_published_ports_have_no_problem() -> None
 
 
 def test_ipvs_services_are_counted_without_their_backends() -> None:
-    assert (count_services(HEADINGS), count_services(HEADINGS + SERVICES)) == (0, 2)
+    assert (len(parse_services(HEADINGS)), len(parse_services(HEADINGS + SERVICES))) == (0, 2)
 
 
 def test_file_without_a_mount_is_not_a_namespace(tmp_path: Path) -> None:

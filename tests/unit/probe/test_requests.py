@@ -19,14 +19,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._probe.send_loop im
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe.send_requests import TcpConnection, checksum, echo_request, is_reply
 
 
-class NoListener(Listener):
-    def sockets(self) -> Sequence[socket.socket]:
-        return ()
-
-    def read(self, ready: socket.socket) -> None:
-        raise NotImplementedError
-
-
 class Mailbox(Listener):
     def __init__(self, box: socket.socket) -> None:
         self.box = box
@@ -72,7 +64,7 @@ def server(answers: str) -> Iterator[int]:
 
 
 def run(*connections: TcpConnection, seconds: float = 10) -> None:
-    loop = RequestLoop(NoListener())
+    loop = RequestLoop(Listener())
     loop.run(connections, time.monotonic() + seconds)
     loop.close()
 
