@@ -12,7 +12,7 @@ module: _wait_for_tasks
 short_description: "Internal: Wait until nodes and tasks are stable after repairs"
 version_added: 1.1.0
 description:
-  - Runs on a manager, for the role P(meshwork.swarm.mend#role). It returns after 90 seconds at the latest, with what it is C(waiting) for.
+  - Runs on a manager, for the role P(meshwork.swarm.mend#role). It returns after 90 seconds at the latest.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -29,6 +29,13 @@ options:
 EXAMPLES = r"""
 - name: Wait until nodes and tasks are stable
   meshwork.swarm._wait_for_tasks:
+"""
+
+RETURN = r"""
+waiting:
+  description: The nodes and tasks that are still not stable.
+  returned: success
+  type: list
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
