@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which nodes the role engine restarts, from the results of daemon_config on all hosts."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import engine
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from fakes.site import report, run_of
+
+NODE = {"state": "ready", "availability": "active", "manager_address": ""}
+NODES = [
+    {**NODE, "id": "n1", "hostname": "m1", "address": "10.0.0.1", "role": "manager", "leader": True, "reachability": "reachable"},
+    {**NODE, "id": "n2", "hostname": "w1", "address": "10.0.0.2", "role": "worker", "leader": False, "reachability": ""},
+]
+
+
+def swarm(found: dict[str, str], **common: Any) -> Run:
+    """One manager and one worker, with the same result of daemon_config."""
+    config = {"member": True, "saved_availability": "", "saved_node_id": "", **found}
+    hosts = {"m1": {"live_manager_info": {**report(1, "manager"), "nodes": NODES}}, "w1": {"live_manager_info": report(2, "worker")}}
+    return run_of(hosts, common={"engine_config": config, **common})
+
+
+def test_the_worker_restarts_first_and_the_only_manager_only_if_that_is_allowed() -> None:
+    found = {"_restart_reason": "log-driver"}
+    (problem,) = engine.restarts(swarm(found))["problems"]
+    assert problem.startswith("m1: ") and "the swarm would have no manager" in problem
+    assert [each["host"] for each in engine.restarts(swarm(found, engine_allow_interruption=True))["restarts"]] == ["w1", "m1"]
+
+
+def test_a_repair_restarts_only_the_hosts_that_it_names() -> None:
+    (restart,) = engine.restarts(swarm({}, engine_repairs={"w1": "a lost routing mesh"}))["restarts"]
+    assert (restart["host"], restart["reason"], restart["manager"]) == ("w1", "a lost routing mesh", "m1")
+
+
+@pytest.mark.parametrize(
+    ("found", "variables", "waits"),
+    [
+        ({"_restart_reason": ""}, {}, False),
+        ({"_restart_reason": "log-driver"}, {}, True),
+        ({}, {"engine_repairs": {"w1": "a repair"}, "engine_restart": "never"}, False),
+        ({"saved_availability": "active"}, {"engine_restart": "never"}, True),
+    ],
+)
+def test_the_swarm_is_read_only_if_a_node_has_work(found: dict[str, str], variables: dict[str, Any], waits: bool) -> None:
+    assert engine.waiting(swarm(found, **variables)) == {"any": waits}
