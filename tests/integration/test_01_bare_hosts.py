@@ -77,7 +77,7 @@ def bare_hosts() -> Iterator[Machines]:
 
 
 @pytest.fixture(scope="module")
-def reader(bare_hosts: Machines, tmp_path_factory: pytest.TempPathFactory) -> Reader:
+def reader(bare_hosts: Machines, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
     home = tmp_path_factory.mktemp("home")
     programs = Path(os.environ.get("STORY_ANSIBLE_PLAYBOOK") or sys.executable).absolute().parent
     lab = yaml.safe_load(run([str(LAB), "--name", bare_hosts.name, "inventory"]).stdout)
@@ -100,7 +100,10 @@ def reader(bare_hosts: Machines, tmp_path_factory: pytest.TempPathFactory) -> Re
     folder = "/etc/systemd/system/docker.service.d"
     for node in bare_hosts.nodes:
         bare_hosts.shell(node, f"cat > {folder}/stand-in.conf", stdin=STAND_IN.format(image=service["image"]))
-    return user
+    yield user
+    # The shared connections of Ansible would keep the network namespace of the lab.
+    for connection in home.glob(".ansible/cp/*"):
+        run(["ssh", "-S", str(connection), "-O", "exit", "node"], check=False)
 
 
 @pytest.fixture(scope="module")
