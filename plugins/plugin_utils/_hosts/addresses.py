@@ -27,7 +27,9 @@ def choose_addresses(
     """
     named = [host for host, report in reports.items() if _is_name(configured[host], report)]
     chosen = {host: _own_address(reports[host]) for host in named}
-    known = (chosen.get(host, resolved(configured[host], reports.get(host, {}).get("interfaces") or {})) for host in managers)
+    # if no manager has a known address, the managers use the one by which they reach the other hosts
+    hosts = (*managers, *configured)
+    known = (chosen.get(host, resolved(configured[host], reports.get(host, {}).get("interfaces") or {})) for host in hosts)
     target = next((address for address in known if is_address(address)), "")
     # the managers come first, since the others must reach them
     for host in sorted(named, key=lambda name: name not in managers):

@@ -29,9 +29,10 @@ def named(number, resolved=(), cards=2, role=""):
         (named(1, ["10.0.1.1"]), named(2, ["10.0.0.2"]), {"m1": "10.0.1.1", "w1": "10.0.0.2"}),
         (named(1, ["127.0.1.1"], cards=1), named(2, ["203.0.113.2"]), {"m1": "10.0.0.1", "w1": "10.0.0.2"}),
         ({**named(1), "swarm_address": "eth1"}, named(2), {"w1": "10.0.1.2"}),
+        (named(1), named(2, ["10.0.1.2"]), {"m1": "10.0.1.1", "w1": "10.0.1.2"}),
         (named(1, ["10.0.1.1"], role="manager"), named(2), {"m1": "10.0.0.1", "w1": "10.0.0.2"}),
     ],
-    ids=["the name is on the host", "the only address", "the way to the managers", "a member keeps its address"],
+    ids=["the name is on the host", "the only address", "the way to the managers", "the way to a worker", "a member keeps its address"],
 )
 def test_the_address_is_chosen(manager, worker, expected):
     run = run_of({"m1": manager, "w1": worker}, "w1")
