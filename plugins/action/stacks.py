@@ -16,9 +16,10 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import module_runs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merge_results, without_log
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import COMMON, load_stacks, readable, stack_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import COMMON, load_stacks, readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible
 

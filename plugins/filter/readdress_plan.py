@@ -63,8 +63,8 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import running_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress import plan_readdress, read_members, show_moves
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.rolling_restart import running_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
 
 

@@ -75,7 +75,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.rolling_restart import (
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import (
     DRAINED,
     plan_restarts,
     read_hosts,

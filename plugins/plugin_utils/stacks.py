@@ -21,9 +21,9 @@ from ._compose.convert import Stack, convert_project
 from ._compose.convert_service import normalized
 from ._compose.limits import Tally
 from ._compose.load import load_project
+from ._compose.options import stack_options
 from ._compose.plan import plan_entries
 from ._compose.read_files import read_bytes, read_text
-from ._compose.unsupported import DANGEROUS, DANGEROUS_VALUES
 from ._inventory.source import WORDS, Sources
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
@@ -39,22 +39,6 @@ class Request:
     entries: tuple[dict[str, Any], ...]
     problems: tuple[str, ...]
     warnings: tuple[str, ...]
-
-
-def stack_options() -> dict[str, Any]:
-    """The suboptions of `stacks`."""
-    return {
-        "name": {"type": "str", "required": True},
-        "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-        "files": {"type": "list", "elements": "path", "default": []},
-        "env": {"type": "dict", "default": {}},
-        "profiles": {"type": "list", "elements": "str", "default": []},
-        "prune": {"type": "bool", "default": False},
-        "ignore": {"type": "list", "elements": "str", "choices": [*DANGEROUS, *DANGEROUS_VALUES], "default": []},
-        "on_failure": {"type": "str", "choices": ["fail", "pause", "rollback"], "default": "fail"},
-        "replace": {"type": "str", "choices": ["never", "unused", "rolling"], "default": "never"},
-        "force": {"type": "bool", "default": False},
-    }
 
 
 def load_stacks(options: Mapping[str, Any], planned: Mapping[str, Sequence[str]] | None = None) -> Request:

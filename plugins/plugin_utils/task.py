@@ -28,6 +28,7 @@ WITH_FREE = ("edge", "firewall", "host")
 """These roles need no other host, until they look for a live manager."""
 NOTHING_TO_DO = {"changed": False, "nothing_to_do": True}
 """The result of a task whose module did not need to run."""
+OF_FAILURE = ("failed", "unreachable", "changed", "msg", "exception", "warnings", "steps", "module_stderr", "module_stdout")
 ActionRun = Callable[..., Json]
 
 # Ansible imports this file before it forks, so no task reads the files again
@@ -125,7 +126,11 @@ def with_phase(run_module: ActionRun) -> ActionRun:
         finally:
             # a task with `until` runs again
             action._task.args = given
-        if not result.get("failed"):
+        if result.get("failed") and run.in_site:
+            # the message is what the user needs, not our task or all objects of the module
+            without_origin(action._task)
+            result = {name: value for name, value in result.items() if name in OF_FAILURE}
+        elif not result.get("failed"):
             # `after` has accepted a failure, which Ansible would still print
             result.pop("exception", None)
         for note in result.get("notes", ()):

@@ -37,6 +37,7 @@ WITHOUT_LAB = ("sanity-all", "unit", "unit-newest", "properties", "lint")
 # The longest files run first, so that all labs finish at about the same time. The others follow.
 LONGEST_STORIES = (
     "test_22_secrets",
+    "test_01_bare_hosts",
     "test_16_migration",
     "test_11_backup",
     "test_14_engine",
@@ -92,6 +93,8 @@ def version(command: Sequence[str]) -> str:
     for name in sorted(set(listed.split("\0"))):
         path = CHECKOUT / name
         ignored = name.startswith(without_effect) or (without_effect and name.endswith(".md"))
+        # this story runs the commands of the page
+        ignored = ignored and not (name == "docs/get-started.md" and "bare_hosts" in command[-1])
         if path.is_file() and (not ignored or any(name.startswith(word) for word in command if word.startswith("tests/"))):
             digest.update(f"{name}\0{hashlib.sha256(path.read_bytes()).hexdigest()}\0".encode())
     return digest.hexdigest()[:16]

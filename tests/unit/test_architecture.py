@@ -25,6 +25,12 @@ FLOORS = (
     *("_probe", "_evidence", "_preflight", "_trace", "_repair", "_site"),
 )
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""
+CONTROLLER_FLOORS = (
+    *("ansible_internals", "text_table", "results", "this_run", "old_names", "interpreter", "evidence"),
+    *("_compose", "_inventory", "stacks", "_hosts", "_preflight", "_site", "_operations", "_doctor", "_trace", "_verify", "_edge"),
+    *("decisions", "task"),
+)
+"""The same for the folders and files of plugin_utils."""
 IMPURE_FOLDERS = ("_engine", "_system", "_kernel")
 IMPURE_FILES = ("reconcile", "work", "load")
 IMPURE_NAMES = ("read", "apply", "send")
@@ -199,6 +205,24 @@ def test_no_import_goes_up() -> None:
     paths = [path for path in MODULES.values() if path.parent != MODULE_UTILS]
     found = [f"{path}: {each}" for path in paths for each in imports_go_down(path.read_text(encoding="utf-8"), path.parent.name)]
     assert found == []
+
+
+def test_no_import_of_the_controller_goes_up() -> None:
+    found = []
+    for path in python_files(PLUGINS / "plugin_utils"):
+        parts = path.relative_to(PLUGINS / "plugin_utils").with_suffix("").parts
+        below = CONTROLLER_FLOORS[: CONTROLLER_FLOORS.index(parts[0]) + 1]
+        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+            if isinstance(node, ast.ImportFrom):
+                absolute = (node.module or "").partition(".plugins.plugin_utils.")[2]
+                name = (node.module or node.names[0].name) if node.level == len(parts) else absolute
+                found += [f"{path}: imports {name}"] if name and name.split(".")[0] not in below else []
+    assert found == []
+
+
+def test_only_one_file_uses_the_internals_of_ansible() -> None:
+    using = [path.name for path in ALL_PLUGINS if re.search(r"ansible(\.\w+)*\._internal", path.read_text(encoding="utf-8"))]
+    assert using == ["ansible_internals.py"]
 
 
 def test_the_documentation_lists_every_folder() -> None:

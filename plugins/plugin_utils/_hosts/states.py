@@ -54,7 +54,7 @@ _ON_EVERY_HOST = ("lo", "docker0", "docker_gwbridge")
 
 
 @dataclass(frozen=True)
-class Host:
+class ReportedHost:
     """One host, from the result of meshwork.swarm.cluster_info.
 
     `requested` are the addresses in the inventory. `manager` is true for hosts in the managers' group. `interfaces` are empty if they were
@@ -91,7 +91,7 @@ class Cluster:
     `unlock_key` is true if the user has set one. `addresses` are those of all hosts in the inventory, including hosts that do not answer.
     """
 
-    hosts: tuple[Host, ...]
+    hosts: tuple[ReportedHost, ...]
     manager: str = ""
     nodes: tuple[Mapping[str, Any], ...] = ()
     unlock_key: bool = False
@@ -103,9 +103,9 @@ class Cluster:
         return {str(node["id"]): str(node["address"]) for node in self.nodes}
 
     @cached_property
-    def advertisers(self) -> Mapping[str, Sequence[Host]]:
+    def advertisers(self) -> Mapping[str, Sequence[ReportedHost]]:
         """The members by their advertised address."""
-        found: dict[str, list[Host]] = {}
+        found: dict[str, list[ReportedHost]] = {}
         for host in self.hosts:
             if host.member:
                 found.setdefault(host.membership.node_addr, []).append(host)
@@ -117,11 +117,11 @@ class Cluster:
         return frozenset(str(node["id"]) for node in self.nodes)
 
     @property
-    def live_manager(self) -> Host | None:
+    def live_manager(self) -> ReportedHost | None:
         return next((host for host in self.hosts if host.name == self.manager), None)
 
     @cached_property
-    def reference(self) -> Host | None:
+    def reference(self) -> ReportedHost | None:
         """The host whose clock the others are compared with: a manager, or a host with the usual time if most clocks differ from it."""
         manager = self.live_manager or next((host for host in self.hosts if host.manager), None)
         clocks = {host.name: host.clock_offset for host in self.hosts if host.clock_offset is not None}
@@ -142,7 +142,7 @@ class Cluster:
         return max(counts, key=lambda swarm: counts[swarm], default="")
 
 
-def read_host(document: Mapping[str, Any]) -> Host:
+def read_host(document: Mapping[str, Any]) -> ReportedHost:
     """A host from its `name`, `manager`, the requested addresses, and the result of meshwork.swarm.cluster_info (`info`).
 
     Raises KeyError or TypeError if a value is missing.
@@ -150,7 +150,7 @@ def read_host(document: Mapping[str, Any]) -> Host:
     info: Mapping[str, Any] = document["info"]
     facts: Mapping[str, Any] = info["host"]
     certificate = Certificate(**facts["certificate"]) if facts["certificate"] else None
-    return Host(
+    return ReportedHost(
         name=str(document["name"]),
         membership=read_shown_membership(info["membership"], facts["clock"], certificate),
         clock_offset=facts["clock_offset"],
@@ -204,14 +204,14 @@ def _manager_of_other_swarm(cluster: Cluster) -> Iterator[Finding]:
         yield Finding(IN_ANOTHER_SWARM, live.name, reason, fix)
 
 
-def _leaderless_hosts(cluster: Cluster) -> list[Host]:
+def _leaderless_hosts(cluster: Cluster) -> list[ReportedHost]:
     """The managers whose Engines run, but reach no leader."""
     return [host for host in cluster.hosts if host.membership.state == "active" and leaderless(host.membership)]
 
 
 def _managers_without_leader(cluster: Cluster) -> Iterator[Finding]:
     """One problem for each swarm, not for each manager. None if its locked managers can be unlocked, which may restore the majority."""
-    swarms: dict[str, list[Host]] = {}
+    swarms: dict[str, list[ReportedHost]] = {}
     for host in _leaderless_hosts(cluster):
         if cluster.live_manager and host.membership.node_id in cluster.ids:
             reason = f"this manager is isolated: it reaches no leader, but {cluster.live_manager.name} does"
@@ -225,7 +225,7 @@ def _managers_without_leader(cluster: Cluster) -> Iterator[Finding]:
             yield _leaderless_swarm(hosts, locked)
 
 
-def _leaderless_swarm(hosts: Sequence[Host], locked: Sequence[str]) -> Finding:
+def _leaderless_swarm(hosts: Sequence[ReportedHost], locked: Sequence[str]) -> Finding:
     """The problem of a swarm without a leader. `hosts` are its managers that answer, `locked` those that are locked."""
     managers = max((host.membership for host in hosts), key=lambda each: len(each.managers)).managers
     answering = {host.membership.node_addr for host in hosts}
@@ -279,18 +279,18 @@ def _members_of_other_swarms(cluster: Cluster) -> Iterator[Finding]:
             yield _in_another_swarm(host, f"the swarm of {live.name}")
 
 
-def removed(host: Host) -> Finding:
+def removed(host: ReportedHost) -> Finding:
     """The problem of a host whose node is not in the list of nodes."""
     reason = f"this host was removed from the swarm (node {host.membership.node_id}), but still has its old state"
     return Finding(REMOVED, host.name, reason, f"{LEAVE}, then run again. The host joins as a new node")
 
 
-def _in_another_swarm(host: Host, expected: str) -> Finding:
+def _in_another_swarm(host: ReportedHost, expected: str) -> Finding:
     reason = f"this host is in another swarm ({_node_and_managers(host)}), not in {expected}"
     return Finding(IN_ANOTHER_SWARM, host.name, reason, f"Check its ansible_host, or {LEAVE}, then run again")
 
 
-def _managers_unreachable(host: Host, addresses: frozenset[str]) -> Finding:
+def _managers_unreachable(host: ReportedHost, addresses: frozenset[str]) -> Finding:
     """The host can be a healthy worker whose managers are down. So the first fix is not to leave the swarm."""
     managers = [host_part(address) for _id, address in host.membership.managers]
     if addresses and managers and not addresses.intersection(managers):
@@ -302,14 +302,14 @@ def _managers_unreachable(host: Host, addresses: frozenset[str]) -> Finding:
     return Finding(MANAGERS_UNREACHABLE, host.name, reason, fix)
 
 
-def _node_and_managers(host: Host) -> str:
+def _node_and_managers(host: ReportedHost) -> str:
     managers = ", ".join(address for _id, address in host.membership.managers) or "unknown"
     return f"node {host.membership.node_id}, managers {managers}"
 
 
-def _hosts_with_same_id(cluster: Cluster) -> dict[str, list[Host]]:
+def _hosts_with_same_id(cluster: Cluster) -> dict[str, list[ReportedHost]]:
     """The hosts by node ID, for IDs that more than one host has."""
-    owners: dict[str, list[Host]] = {}
+    owners: dict[str, list[ReportedHost]] = {}
     for host in cluster.hosts:
         if host.member and host.membership.node_id:
             owners.setdefault(host.membership.node_id, []).append(host)
@@ -326,7 +326,7 @@ def _cloned_hosts(cluster: Cluster) -> Iterator[Finding]:
         yield Finding(CLONED_IDENTITY, ", ".join(host.name for host in hosts), reason, fix)
 
 
-def _clock_difference(host: Host, cluster: Cluster) -> float:
+def _clock_difference(host: ReportedHost, cluster: Cluster) -> float:
     """How many seconds the clock of a host is ahead of the reference."""
     reference = cluster.reference
     if host.clock_offset is None or reference is None or reference.clock_offset is None:
@@ -358,7 +358,7 @@ def _duration(seconds: float) -> str:
     return f"{seconds:.0f} s"
 
 
-def _wrong_addresses(host: Host, cluster: Cluster) -> Iterator[Finding]:
+def _wrong_addresses(host: ReportedHost, cluster: Cluster) -> Iterator[Finding]:
     """Compares the advertised address of a node with the interfaces of its host, the inventory and the other hosts."""
     address = host.membership.node_addr
     if host.membership.state != "active" or not address:
@@ -393,7 +393,7 @@ def _wrong_addresses(host: Host, cluster: Cluster) -> Iterator[Finding]:
         yield Finding(ADDRESS_DIFFERS, host.name, reason, READDRESS)
 
 
-def _restored_elsewhere(host: Host) -> Finding:
+def _restored_elsewhere(host: ReportedHost) -> Finding:
     """A manager whose state was restored from another machine: Raft still has the address of that machine (docker/for-linux#523)."""
     reason = (
         f"the swarm lists this manager at {host.manager_addr}, but its host does not have this address. A new manager could not reach it, "

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ...module_utils._membership.addresses import host_part, is_address
-from .states import IN_ANOTHER_SWARM, MANAGERS_UNREACHABLE, Cluster, Host, hosts_of_other_swarms, read_host
+from .states import IN_ANOTHER_SWARM, MANAGERS_UNREACHABLE, Cluster, ReportedHost, hosts_of_other_swarms, read_host
 
 MAX_NAMES = 10
 """A message has at most so many host names, and the number of the others."""
@@ -34,7 +34,7 @@ class View:
     `lost` are the hosts of the run that do not answer, while the swarm lists their nodes as up.
     """
 
-    hosts: tuple[Host, ...]
+    hosts: tuple[ReportedHost, ...]
     run: frozenset[str]
     managers: tuple[str, ...]
     excluded: tuple[str, ...] = ()
@@ -142,7 +142,7 @@ def _addresses(inventory: Iterable[Document], managers: Sequence[str]) -> frozen
     return frozenset(found)
 
 
-def live_managers(hosts: Sequence[Host]) -> tuple[str, ...]:
+def live_managers(hosts: Sequence[ReportedHost]) -> tuple[str, ...]:
     """The live managers of the swarm with most hosts, in the order of the hosts."""
     live = [host for host in hosts if host.membership.live_manager]
     members = [host.swarm for host in hosts if host.member]

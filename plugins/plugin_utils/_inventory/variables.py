@@ -22,7 +22,7 @@ from ...module_utils._rotation.apply import contents_options
 from ...module_utils._secrets.model import CONFIG, SECRET
 from ...module_utils._services import apply as services
 from ...module_utils._swarm.model import SWARM
-from ..stacks import stack_options
+from .._compose.options import stack_options
 from .names import meant_variable
 from .reader import TEXT, Reader, Spec
 from .source import located, where

@@ -29,9 +29,9 @@ from ...module_utils._membership.addresses import (
 from ...module_utils._membership.model import Addresses, Interfaces, Membership, read_addresses, read_interfaces, read_shown_membership
 from ...module_utils._membership.problems import LEAVE
 from ...module_utils._membership.quorum import arithmetic, majority
+from .._hosts.rolling_restart import running_services
 from .._site.cluster import addresses as addresses_of_site
 from .._site.run import Run
-from .rolling_restart import running_services
 
 RECORD = "io.meshwork.swarm.readdress"
 """The label on a node that is being moved. Its value is a Record."""

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ...module_utils._core.table import Json
-from .._operations.rolling_restart import plan_restarts, read_hosts, running_services, show_restarts
+from .._hosts.rolling_restart import plan_restarts, read_hosts, running_services, show_restarts
 from .run import Run
 
 

@@ -17,7 +17,7 @@ from ...module_utils._core.table import Json
 from ...module_utils._membership.leftovers import plan_restart
 from ...module_utils._nodes.model import NODE, read_node
 from ...module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
-from .._operations.rolling_restart import plan_restarts, read_hosts
+from .._hosts.rolling_restart import plan_restarts, read_hosts
 from .._preflight.checks import site_messages
 from .._preflight.hosts import REGISTERED, check_hosts
 from . import cluster, hosts, networks
