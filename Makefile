@@ -159,7 +159,7 @@ fault-matrix: venv lab-up ## inject FAULTS (all of tests/faults/faults.yml) on t
 
 .PHONY: migrate-proof
 migrate-proof: venv lab-up ## recreate networks while services send requests; ends with "requests N failed M"
-	@failed=0; pytest tests/integration/test_16_migration.py --junitxml=$(RESULTS)/migrate-proof.xml || failed=$$?; \
+	@failed=0; pytest tests/integration/test_network_replacement.py --junitxml=$(RESULTS)/migrate-proof.xml || failed=$$?; \
 	    awk '{ requests += $$1; failed += $$2 } END { print "requests", requests + 0, "failed", failed + 0 }' $(RESULTS)/migrate-proof.txt; exit $$failed
 
 .PHONY: molecule

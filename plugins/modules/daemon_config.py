@@ -42,7 +42,8 @@ options:
     choices: [done, up_to_date]
   _role:
     description:
-      - Private. The variables of the role C(meshwork.swarm.engine), without their prefix. The module then also returns what the role must install.
+      - Private. The variables of the role C(meshwork.swarm.engine), without their prefix.
+      - The module then also returns what the role must install.
     type: dict
   settings:
     description:

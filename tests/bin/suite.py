@@ -36,14 +36,14 @@ SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-newest", "properties", "lint")
 # The longest files run first, so that all labs finish at about the same time. The others follow.
 LONGEST_STORIES = (
-    "test_22_secrets",
-    "test_01_bare_hosts",
-    "test_16_migration",
-    "test_11_backup",
-    "test_14_engine",
-    "test_10_states",
-    "test_05_services",
-    "test_12_addresses",
+    "test_credentials",
+    "test_bare_hosts",
+    "test_network_replacement",
+    "test_backup",
+    "test_engine",
+    "test_states",
+    "test_services",
+    "test_addresses",
 )
 
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """All integration tests use one lab, and most of them one cluster.
 
-The numbers of the files are their order: first tests with hosts that are not in a swarm, then the creation of the cluster, then tests
+The fixtures of a file decide when it runs: first the files with hosts that are in no swarm, then the creation of the cluster, then those
 that use this cluster. Each test restores the state of the cluster.
 """
 
@@ -17,37 +17,39 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parent))
 
-from stories.machines import LAB, LAB_NAME, Machines, run
+from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, run
 from stories.playing import Ansible, Run
-from stories.rows import RECORD, Rows
 
 NODES = 3
 NICS = 2
 FIGURES = pytest.StashKey[list[str]]()
-ROWS = pytest.StashKey[Rows]()
+RECORD = CHECKOUT / ".build" / "results" / f"stories-{LAB_NAME}.txt"
+FIRST = ("bare_hosts", "bare", "building")
+"""The fixtures that remove the cluster."""
 
 
 def pytest_configure(config: pytest.Config) -> None:
     config.stash[FIGURES] = []
-    config.stash[ROWS] = Rows()
-    config.stash[ROWS].begin()
+    RECORD.parent.mkdir(parents=True, exist_ok=True)
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Sort the files by their fixtures. The tests of a file keep their order."""
+    ranks: dict[Path, int] = {}
+    for item in items:
+        own = [FIRST.index(name) for name in getattr(item, "fixturenames", ()) if name in FIRST]
+        ranks[item.path] = min(ranks.get(item.path, len(FIRST)), *own, len(FIRST))
+    # the contract and firewall tests have their own fixtures, and leave no cluster
+    items.sort(key=lambda item: ranks[item.path] if item.path.parent == Path(__file__).parent else -1)
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    """Show the measured values, the passed tests of each requirement, and the duration of each file."""
+    """Show the measured values and the duration of each file."""
     figures = config.stash[FIGURES]
     if figures:
         terminalreporter.section("measured values")
         for line in figures:
-            terminalreporter.line(line)
-    rows = config.stash[ROWS]
-    for reports in terminalreporter.stats.values():
-        for report in reports:
-            if isinstance(report, pytest.TestReport) and (report.when == "call" or report.failed):
-                rows.count(report.location[2], report.passed)
-    if rows.outcomes:
-        terminalreporter.section(f"requirements (the nodes after each test are in {RECORD.relative_to(RECORD.parents[2])})")
-        for line in rows.table():
             terminalreporter.line(line)
     seconds: dict[str, float] = {}
     for reports in terminalreporter.stats.values():
@@ -116,7 +118,10 @@ def record_nodes(request: pytest.FixtureRequest) -> Iterator[None]:
     """Record the nodes after each test that uses the machines."""
     yield
     if "machines" in request.fixturenames:
-        request.config.stash[ROWS].record_nodes(request.node.name, request.getfixturevalue("machines"))
+        machines = request.getfixturevalue("machines")
+        listed = (machines.shell(node, "docker node ls 2>/dev/null", check=False) for node in machines.nodes)
+        with RECORD.open("a") as lines:
+            lines.write(f"{request.node.name}\n{next(filter(None, listed), 'no manager answers')}\n")
 
 
 @pytest.fixture

@@ -65,7 +65,7 @@ def test_only_attachable_networks_take_containers(swarm: Subject, network: str) 
 
 
 @pytest.mark.parametrize("option", sorted(VALUES))
-def test_C5_each_option_of_an_attachment(option: str, swarm: Subject, network: str, run_module: Runner) -> None:
+def test_each_option_of_an_attachment(option: str, swarm: Subject, network: str, run_module: Runner) -> None:
     def run(value: Any, check: bool) -> Mapping[str, Any]:
         entry = {"container": NAME, "network": network, option: value}
         return run_module("attachments", swarm.engine, {"attachments": [entry]}, check)
@@ -73,7 +73,7 @@ def test_C5_each_option_of_an_attachment(option: str, swarm: Subject, network: s
     check_option(run, lambda: attachment(swarm, network), *VALUES[option])
 
 
-def test_C5_every_option_has_test_values() -> None:
+def test_every_option_has_test_values() -> None:
     assert set(VALUES) == {row.option for row in ATTACHMENT}
 
 
@@ -90,14 +90,14 @@ def test_an_address_in_use_is_refused(swarm: Subject, network: str, run_module: 
     assert result["steps"] == []
 
 
-def test_C1_a_network_with_a_container_is_not_removed(swarm: Subject, network: str, run_module: Runner) -> None:
+def test_a_network_with_a_container_is_not_removed(swarm: Subject, network: str, run_module: Runner) -> None:
     result = run_module("networks", swarm.engine, {"networks": [{"name": network, "state": "absent"}]})
     assert result["failed"] and f"network {network}: it is in use by container {NAME}." in result["msg"], result
     refusal = swarm.refused(lambda: swarm.delete(f"/networks/{network}"))
     assert (refusal.status, "is in use by task" in refusal.message) == (400, True)
 
 
-def test_C5_a_container_is_disconnected(swarm: Subject, network: str, run_module: Runner) -> None:
+def test_a_container_is_disconnected(swarm: Subject, network: str, run_module: Runner) -> None:
     requested = {"attachments": [{"container": NAME, "network": network, "state": "absent"}]}
     first = run_module("attachments", swarm.engine, requested)
     assert (first["failed"], [step["action"] for step in first["steps"]]) == (False, ["disconnect"]), first

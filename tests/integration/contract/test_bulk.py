@@ -31,7 +31,7 @@ def calls() -> dict[int, int]:
 
 
 @pytest.mark.parametrize("count", [FEW, MANY])
-def test_C1_one_run_creates_all_networks_and_the_next_changes_nothing(
+def test_one_run_creates_all_networks_and_the_next_changes_nothing(
     count: int, swarm: Subject, run_module: Runner, calls: dict[int, int]
 ) -> None:
     requested = {"networks": networks(count), "wait_timeout": 400}
@@ -45,14 +45,14 @@ def test_C1_one_run_creates_all_networks_and_the_next_changes_nothing(
     assert [allocated[each["name"]][0]["Subnet"] for each in networks(count)] == [f"10.80.{number}.0/24" for number in range(count)]
 
 
-def test_C1_number_of_calls_does_not_grow_with_the_networks(calls: dict[int, int], capsys: pytest.CaptureFixture[str]) -> None:
+def test_number_of_calls_does_not_grow_with_the_networks(calls: dict[int, int], capsys: pytest.CaptureFixture[str]) -> None:
     with capsys.disabled():
         print(f" calls of a converged run: {calls}")
     assert set(calls) == {FEW, MANY}
     assert calls[FEW] == calls[MANY] <= 6
 
 
-def test_C1_exclusive_removes_networks_that_are_not_in_the_list(swarm: Subject, run_module: Runner) -> None:
+def test_exclusive_removes_networks_that_are_not_in_the_list(swarm: Subject, run_module: Runner) -> None:
     result = run_module("networks", swarm.engine, {"networks": networks(1), "exclusive": True, "wait_timeout": 400})
     assert (result["failed"], len(result["steps"])) == (False, MANY - 1), result.get("msg")
     swarm.until(swarm.names, lambda names: [name for name in names if name.startswith("contract-")] == ["contract-000"])
@@ -71,7 +71,7 @@ def service_calls() -> dict[int, int]:
 
 
 @pytest.mark.parametrize("count", [FEW, MANY])
-def test_D4_one_run_creates_all_services_and_the_next_changes_nothing(
+def test_one_run_creates_all_services_and_the_next_changes_nothing(
     count: int, swarm: Subject, run_module: Runner, service_calls: dict[int, int], capsys: pytest.CaptureFixture[str]
 ) -> None:
     """The lab cannot run a hundred containers. There, the services have no tasks, and the wait needs the same calls."""
@@ -93,14 +93,14 @@ def test_D4_one_run_creates_all_services_and_the_next_changes_nothing(
         print(f" {count} created in {seconds:.1f} s, {count} changed in {time.monotonic() - began:.1f} s", end="")
 
 
-def test_D4_number_of_calls_does_not_grow_with_the_services(service_calls: dict[int, int], capsys: pytest.CaptureFixture[str]) -> None:
+def test_number_of_calls_does_not_grow_with_the_services(service_calls: dict[int, int], capsys: pytest.CaptureFixture[str]) -> None:
     with capsys.disabled():
         print(f" calls of a converged run: {service_calls}")
     assert set(service_calls) == {FEW, MANY}
     assert service_calls[FEW] == service_calls[MANY] <= CALLS_OF_A_READ
 
 
-def test_D4_exclusive_removes_services_that_are_not_in_the_list(swarm: Subject, run_module: Runner) -> None:
+def test_exclusive_removes_services_that_are_not_in_the_list(swarm: Subject, run_module: Runner) -> None:
     result = run_module("services", swarm.engine, {"services": services(1, 0), "exclusive": True, "wait_timeout": 400})
     assert (result["failed"], len([step for step in result["steps"] if step["action"] == "remove"])) == (False, MANY - 1), result.get("msg")
     assert [each["Spec"]["Name"] for each in swarm.get("/services")] == ["bulk-000"]

@@ -54,7 +54,7 @@ def named(option: str) -> str:
 
 
 @FAMILIES
-def test_D5_each_option_in_six_runs(family: Family, emptied: Subject, run_module: Runner) -> None:
+def test_each_option_in_six_runs(family: Family, emptied: Subject, run_module: Runner) -> None:
     def run(number: int, check: bool = False) -> Result:
         entries = []
         for option, values in VALUES.items():
@@ -87,7 +87,7 @@ def test_D5_each_option_in_six_runs(family: Family, emptied: Subject, run_module
 
 
 @FAMILIES
-def test_D5_what_the_engine_accepts_and_refuses(family: Family, emptied: Subject) -> None:
+def test_what_the_engine_accepts_and_refuses(family: Family, emptied: Subject) -> None:
     def create(**body: Any) -> Any:
         return emptied.post(f"{family.path}/create", {"Name": "contract-x", "Data": encoded("x"), **body})
 
@@ -124,7 +124,7 @@ def test_D5_what_the_engine_accepts_and_refuses(family: Family, emptied: Subject
 
 
 @FAMILIES
-def test_D5_new_content_updates_the_services(family: Family, emptied: Subject, run_module: Runner) -> None:
+def test_new_content_updates_the_services(family: Family, emptied: Subject, run_module: Runner) -> None:
     def entry(content: str) -> dict[str, Any]:
         return {family.plural: [{"name": "contract-key", "content": content}], "wait_timeout": 240}
 
@@ -168,7 +168,7 @@ def test_D5_new_content_updates_the_services(family: Family, emptied: Subject, r
         assert (again["failed"], again["changed"], again["steps"]) == (False, False, [])
 
 
-def test_D5_next_run_continues_after_an_interruption(emptied: Subject, run_module: Runner) -> None:
+def test_next_run_continues_after_an_interruption(emptied: Subject, run_module: Runner) -> None:
     """The interrupted run has created the new object, updated one of two services, or updated both."""
     requested = {"secrets": [{"name": "contract-key", "content": HIGH}], "wait_timeout": 240}
     service = {"image": IMAGE, "replicas": 0, "secrets": [{"source": "contract-key"}]}
@@ -203,7 +203,7 @@ def _interrupt_after(changes: int, engine: Any, patch: pytest.MonkeyPatch) -> No
 
 @FAMILIES
 @pytest.mark.parametrize("count", [FEW, MANY])
-def test_D5_number_of_calls_does_not_grow_with_the_objects(count: int, family: Family, emptied: Subject, run_module: Runner) -> None:
+def test_number_of_calls_does_not_grow_with_the_objects(count: int, family: Family, emptied: Subject, run_module: Runner) -> None:
     requested = {family.plural: [{"name": f"contract-{number}", "content": f"content {number}"} for number in range(count)]}
     first = run_module(family.plural, emptied.engine, requested)
     assert (first["failed"], len(first["steps"])) == (False, count)
@@ -216,7 +216,7 @@ def test_D5_number_of_calls_does_not_grow_with_the_objects(count: int, family: F
     assert (removed["failed"], len(removed["steps"]), specs(emptied, family)) == (False, count, {})
 
 
-def test_D5_forced_update_sends_new_credentials(emptied: Subject, run_module: Runner) -> None:
+def test_forced_update_sends_new_credentials(emptied: Subject, run_module: Runner) -> None:
     def run(force: bool = False, **options: Any) -> Result:
         services = [{"name": "contract-a", "image": IMAGE, "replicas": 0, "force": force}]
         return run_module("services", emptied.engine, {"services": services, "wait": False, **options})

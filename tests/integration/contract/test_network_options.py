@@ -103,7 +103,7 @@ def networks_of(scope: str) -> dict[str, tuple[dict[str, Any], Any, list[Any], l
 
 
 @pytest.mark.parametrize("scope", OPTIONS)
-def test_C1_each_option_of_a_network(scope: str, swarm: Subject, run_module: Runner) -> None:
+def test_each_option_of_a_network(scope: str, swarm: Subject, run_module: Runner) -> None:
     cases = networks_of(scope)
     names = {option: f"{NAME}-{option.replace('_', '-')}-{scope}" for option in cases}
     first = {option: case[1] for option, case in cases.items()}
@@ -141,7 +141,7 @@ def test_C1_each_option_of_a_network(scope: str, swarm: Subject, run_module: Run
             swarm.delete(f"/networks/{network['Id']}")
 
 
-def test_C1_every_option_has_test_values(swarm: Subject) -> None:
+def test_every_option_has_test_values(swarm: Subject) -> None:
     # scope is an option of the module, and the lab has no Engine with enable_ipv4
     assert set(SWARM) | set(LOCAL) | {"scope", "enable_ipv4"} == {row.option for row in NETWORK}
     assert isinstance(swarm, Fake) or swarm.engine.api < (1, 48)

@@ -180,7 +180,7 @@ def test_the_ingress_network_is_replaced(swarm: Subject, run_module: Runner) -> 
     assert (again["failed"], again["changed"]) == (False, False)
 
 
-def test_C1_C6_a_full_address_pool_is_refused_before_the_first_change(subject: Subject, run_module: Runner) -> None:
+def test_a_full_address_pool_is_refused_before_the_first_change(subject: Subject, run_module: Runner) -> None:
     """The ingress network has the first /24 of this pool, so only one is free. Docker never allocates a subnet for a further network."""
     subject.reset()
     subject.init(DefaultAddrPool=["10.50.0.0/23"], SubnetSize=24)
@@ -204,7 +204,7 @@ def test_C1_C6_a_full_address_pool_is_refused_before_the_first_change(subject: S
     assert (result["failed"], result["changed"]) == (False, True), result
 
 
-def test_C1_a_refusal_changes_nothing(subject: Subject, run_module: Runner) -> None:
+def test_a_refusal_changes_nothing(subject: Subject, run_module: Runner) -> None:
     """A valid network is in the list before an invalid one."""
     good = {"name": "contract-good", "subnets": [{"subnet": "10.53.0.0/24"}]}
     existing = subject.network("contract-none")

@@ -119,7 +119,7 @@ def runs(equipped: Subject) -> Iterator[OptionRuns]:
 
 
 @pytest.mark.parametrize("option", sorted(VALUES))
-def test_D1_D2_D3_each_option_of_a_service(option: str, runs: OptionRuns, run_module: Runner) -> None:
+def test_each_option_of_a_service(option: str, runs: OptionRuns, run_module: Runner) -> None:
     name, engine = service_of(option), runs.subject.engine
     if SINCE[option] > engine.api:
         entry = nested({"name": "contract-newer", "image": IMAGE, **NEEDS.get(option, {}), option: VALUES[option][0]})
@@ -136,19 +136,19 @@ def test_D1_D2_D3_each_option_of_a_service(option: str, runs: OptionRuns, run_mo
         assert [name in steps(again) for again in each.again] == [False, False]
 
 
-def test_D1_second_run_changes_nothing(runs: OptionRuns) -> None:
+def test_second_run_changes_nothing(runs: OptionRuns) -> None:
     for each in runs.rounds:
         assert [(again["changed"], again["steps"], again["diff"]) for again in each.again] == [(False, [], [])] * 2
 
 
-def test_D1_every_option_has_two_values() -> None:
+def test_every_option_has_two_values() -> None:
     assert set(FIRST) | set(JOB) == {row.option for row in SERVICE}
     assert set(SECOND) == set(FIRST) - {"mode"}, "another test changes the mode"
     assert set(BEFORE) <= set(FIRST)
     assert newest(FULL, (1, 46)) == FULL
 
 
-def test_D1_mode_changes_only_with_recreate(service: Subject, run_module: Runner) -> None:
+def test_mode_changes_only_with_recreate(service: Subject, run_module: Runner) -> None:
     def run(options: dict[str, Any]) -> Result:
         return run_module("services", service.engine, {"services": [{"name": NAME, **options}], "wait": False})
 
@@ -174,9 +174,7 @@ def test_D1_mode_changes_only_with_recreate(service: Subject, run_module: Runner
         {"stop_grace_period": "0s", "restart_policy": {"delay": "0s", "window": "0s", "max_attempts": 0}},
     ],
 )
-def test_D1_value_that_the_engine_stores_in_another_form_is_no_change(
-    options: dict[str, Any], service: Subject, run_module: Runner
-) -> None:
+def test_value_that_the_engine_stores_in_another_form_is_no_change(options: dict[str, Any], service: Subject, run_module: Runner) -> None:
     def run(more: dict[str, Any]) -> Result:
         return run_module("services", service.engine, {"services": [{"name": NAME, "image": IMAGE, "replicas": 0, **more}], "wait": False})
 
@@ -186,7 +184,7 @@ def test_D1_value_that_the_engine_stores_in_another_form_is_no_change(
     assert not run(options)["changed"]
 
 
-def test_D2_port_that_the_swarm_has_chosen_is_returned_and_kept(service: Subject, run_module: Runner) -> None:
+def test_port_that_the_swarm_has_chosen_is_returned_and_kept(service: Subject, run_module: Runner) -> None:
     def run(*ports: dict[str, Any]) -> Result:
         entry = {"name": NAME, "image": IMAGE, "replicas": 0, "publish": list(ports)}
         return run_module("services", service.engine, {"services": [entry], "wait": False})
@@ -206,7 +204,7 @@ def test_D2_port_that_the_swarm_has_chosen_is_returned_and_kept(service: Subject
     assert not run({"target_port": "80"}, {"target_port": "443", "published_port": "8443"})["changed"]
 
 
-def test_D2_module_waits_for_an_update_in_progress_unless_it_can_replace_it(service: Subject, run_module: Runner) -> None:
+def test_module_waits_for_an_update_in_progress_unless_it_can_replace_it(service: Subject, run_module: Runner) -> None:
     def run(options: dict[str, Any], **more: Any) -> Result:
         return run_module("services", service.engine, {"services": [{"name": NAME, **options}], "wait": False, "wait_timeout": 180, **more})
 

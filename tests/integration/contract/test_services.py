@@ -131,7 +131,7 @@ def test_service_can_use_predefined_networks(network: str, equipped: Subject, ru
     assert not run_module("services", equipped.engine, {"services": [{"name": f"on-{network}", "state": "absent"}]})["failed"]
 
 
-def test_D1_change_of_one_option_keeps_all_others(equipped: Subject, run_module: Runner) -> None:
+def test_change_of_one_option_keeps_all_others(equipped: Subject, run_module: Runner) -> None:
     """There is one service for each option. All services have all options, and the test changes one option in each."""
     api = equipped.engine.api
     others = {option: value for option, value in flat(newest(OTHER, api)).items() if option != "mode"}

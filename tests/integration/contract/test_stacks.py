@@ -58,7 +58,7 @@ def _deploy(real: Real) -> None:
     real.until(lambda: real.service("shop_web"), lambda web: web["ServiceStatus"]["RunningTasks"] == 1)
 
 
-def test_D3_change_of_a_stack_service_keeps_the_options_of_the_stack(stack: Real, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_change_of_a_stack_service_keeps_the_options_of_the_stack(stack: Real, monkeypatch: pytest.MonkeyPatch) -> None:
     runner = Runner(monkeypatch, real_time=True)
 
     def run(options: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -45,7 +45,7 @@ def check_option(run: Callable[[Any, bool], Result], read: Callable[[], Any], fi
 
 
 @pytest.mark.parametrize("option", sorted(OTHER))
-def test_A3_each_setting_of_the_swarm(option: str, swarm: Subject, run_module: Runner) -> None:
+def test_each_setting_of_the_swarm(option: str, swarm: Subject, run_module: Runner) -> None:
     def run(value: Any, check: bool) -> Result:
         return run_module("cluster", swarm.engine, with_key({option: value}), check)
 
@@ -60,7 +60,7 @@ def test_A3_each_setting_of_the_swarm(option: str, swarm: Subject, run_module: R
 
 
 @pytest.mark.parametrize("option", sorted(NODE_VALUES))
-def test_A5_each_option_of_a_node(option: str, swarm: Subject, run_module: Runner) -> None:
+def test_each_option_of_a_node(option: str, swarm: Subject, run_module: Runner) -> None:
     own = swarm.get("/nodes")[0]["ID"]
 
     def run(value: Any, check: bool) -> Result:
@@ -69,7 +69,7 @@ def test_A5_each_option_of_a_node(option: str, swarm: Subject, run_module: Runne
     check_option(run, lambda: swarm.get("/nodes")[0]["Spec"], *NODE_VALUES[option])
 
 
-def test_A3_A5_every_option_is_tested() -> None:
+def test_every_option_is_tested() -> None:
     assert set(OTHER) == {row.option for row in SWARM if row.mutable}
-    # the role requires a second manager, so it is in test_06_nodes
+    # the role requires a second manager, so it is in test_nodes
     assert set(NODE_VALUES) | {"role"} == {row.option for row in NODE}

@@ -170,7 +170,7 @@ def test_absent_removes_only_the_rules_of_the_module(host: FirewallHost) -> None
     assert not host.run(state="absent").changed
 
 
-def test_B3_only_the_sources_reach_a_published_port(host: FirewallHost) -> None:
+def test_only_the_sources_reach_a_published_port(host: FirewallHost) -> None:
     reached = {port: host.connect(OTHER, "tcp", port) for port in (8080, 9090)}
     assert reached == {8080: OPEN, 9090: OPEN}
     done = host.run(published=published(host))
@@ -188,7 +188,7 @@ def test_B3_only_the_sources_reach_a_published_port(host: FirewallHost) -> None:
     assert host.connect(OTHER, "tcp", 8080) == OPEN
 
 
-def test_B4_an_unconfirmed_change_is_rolled_back(host: FirewallHost) -> None:
+def test_an_unconfirmed_change_is_rolled_back(host: FirewallHost) -> None:
     host.run(role="worker", peers=[host.address(PEERS[0])], encrypted=False, published=published(host))
     before = host.ruleset()
     done = host.run(published=published(host)[1:], confirm_within=1)

@@ -65,7 +65,7 @@ def closed(tmp_path: Path) -> Iterator[NftablesDefaultDrop]:
     "before", [{}, {"role": "worker"}, {"peers": ["10.99.0.11"], "block_others": False}], ids=["nothing", "worker", "one"]
 )
 @pytest.mark.parametrize("kind", [Nftables, NftablesDefaultDrop])
-def test_B4_the_rollback_restores_the_previous_rules(tmp_path: Path, kind: type[Nftables], before: dict[str, Any]) -> None:
+def test_the_rollback_restores_the_previous_rules(tmp_path: Path, kind: type[Nftables], before: dict[str, Any]) -> None:
     host = kind(tmp_path)
     try:
         if before:

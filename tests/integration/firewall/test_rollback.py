@@ -26,7 +26,7 @@ NO_SSH = [{"port": 22, "protocol": "tcp", "sources": ["192.0.2.1"]}]
 SECONDS = 20
 
 
-def test_B4_a_host_without_ssh_restores_its_previous_rules(host: LabNode) -> None:
+def test_a_host_without_ssh_restores_its_previous_rules(host: LabNode) -> None:
     before = host.ruleset()
     # Over SSH, the module refuses this change.
     output = host.run_with_systemd(published=NO_SSH, confirm_within=SECONDS)
@@ -42,14 +42,14 @@ def test_B4_a_host_without_ssh_restores_its_previous_rules(host: LabNode) -> Non
         host.run(state="confirmed")
 
 
-def test_B4_the_module_does_not_block_its_own_ssh_connection(host: LabNode) -> None:
+def test_the_module_does_not_block_its_own_ssh_connection(host: LabNode) -> None:
     before = host.ruleset()
     with pytest.raises(SwarmError, match="would block the SSH connection of this run"):
         host.run(published=NO_SSH, confirm_within=SECONDS)
     assert host.ruleset() == before
 
 
-def test_B4_the_role_confirms_over_a_new_connection(host: LabNode, tmp_path: Path) -> None:
+def test_the_role_confirms_over_a_new_connection(host: LabNode, tmp_path: Path) -> None:
     peers = [host.address(who) for who in PEERS]
     values = {"role": "manager", "peers": peers, "persistent": host.persistent, "confirm_within": SECONDS * 2}
     variables = tmp_path / "variables.json"

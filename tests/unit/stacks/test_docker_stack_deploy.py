@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`docker stack deploy` and this collection create the same services from the same files.
 
-deployed_by_docker.yml has the services of a real swarm. tests/integration/test_23_stacks.py compares both on the lab.
+deployed_by_docker.yml has the services of a real swarm. tests/integration/test_stacks.py compares both on the lab.
 """
 
 from __future__ import annotations

@@ -12,14 +12,14 @@ from testinfra.host import Host
 Listed = Callable[[str], dict[str, tuple[str, str, str]]]
 
 
-def test_A2_nodes_have_the_roles_of_the_inventory(listed: Listed) -> None:
+def test_nodes_have_the_roles_of_the_inventory(listed: Listed) -> None:
     seen = listed("node1")
     assert {name: state for name, (state, _available, _manages) in seen.items()} == dict.fromkeys(seen, "Ready")
     assert sorted(manages for _state, _available, manages in seen.values()) == ["", "", "Leader", "Reachable", "Reachable"]
     assert {name for name, row in seen.items() if row[2]} == {"node1", "node2", "node3"}
 
 
-def test_A6_managers_are_in_different_zones(hosts: Mapping[str, Host]) -> None:
+def test_managers_are_in_different_zones(hosts: Mapping[str, Host]) -> None:
     shown = "docker node inspect --format '{{.Description.Hostname}} {{.Spec.Labels.zone}}' $(docker node ls -q --filter role=manager)"
     zones = dict(line.split() for line in hosts["node1"].check_output(shown).splitlines())
     assert zones == {"node1": "a", "node2": "b", "node3": "c"}

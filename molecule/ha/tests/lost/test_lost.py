@@ -11,14 +11,14 @@ Listed = Callable[[str], dict[str, tuple[str, str, str]]]
 Settled = Callable[[str, str, Callable[[list[str]], bool]], list[str]]
 
 
-def test_A5_worker_has_replaced_the_lost_manager(listed: Listed) -> None:
+def test_worker_has_replaced_the_lost_manager(listed: Listed) -> None:
     seen = listed("node2")
     assert {name for name, row in seen.items() if row[2]} == {"node2", "node3", "node4"}
     assert {name for name, row in seen.items() if not row[2]} == {"node5"}
     assert sum(row[2] == "Leader" for row in seen.values()) == 1
 
 
-def test_A5_services_run_without_the_lost_host(settled: Settled) -> None:
+def test_services_run_without_the_lost_host(settled: Settled) -> None:
     command = "docker service ps --filter desired-state=running --format '{{.Name}} {{.Node}} {{.CurrentState}}' web api"
     rows = [line.split() for line in settled("node2", command, lambda lines: all("Running" in line for line in lines))]
     assert [row[0] for row in rows] == ["api.1", "api.2", "web.1", "web.2"]

@@ -32,7 +32,7 @@ def cleanup(cluster: Machines) -> Iterator[list[tuple[str, str]]]:
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_C6_a_subnet_in_use_on_hosts_is_refused(cluster: Machines, ansible: Ansible, cleanup: list[tuple[str, str]]) -> None:
+def test_a_subnet_in_use_on_hosts_is_refused(cluster: Machines, ansible: Ansible, cleanup: list[tuple[str, str]]) -> None:
     worker = cluster.workers[-1]
     cleanup.append((worker, "ip route del 192.168.77.0/24; sed -i /192.168.99.9/d /etc/resolv.conf"))
     cluster.shell(worker, "ip route add 192.168.77.0/24 dev eth1; echo nameserver 192.168.99.9 >> /etc/resolv.conf")
@@ -52,7 +52,7 @@ def test_C6_a_subnet_in_use_on_hosts_is_refused(cluster: Machines, ansible: Ansi
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_C6_an_mtu_that_is_too_large_is_refused(cluster: Machines, ansible: Ansible, cleanup: list[tuple[str, str]]) -> None:
+def test_an_mtu_that_is_too_large_is_refused(cluster: Machines, ansible: Ansible, cleanup: list[tuple[str, str]]) -> None:
     worker = cluster.workers[-1]
     cleanup.append((worker, "ip link set eth0 mtu 1500"))
     cluster.shell(worker, "ip link set eth0 mtu 1400")
@@ -66,13 +66,13 @@ def test_C6_an_mtu_that_is_too_large_is_refused(cluster: Machines, ansible: Ansi
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_C6_a_converged_cluster_has_no_warnings(ansible: Ansible) -> None:
+def test_a_converged_cluster_has_no_warnings(ansible: Ansible) -> None:
     run = ansible.playbook("site.yml", "--tags", "ingress,networks,services").succeeded()
     assert not [result for result in run.results if result.changed]
     assert not run.plan["warnings"] and not [result for result in run.results if result.values.get("warnings")]
 
 
-def test_C6_services_that_need_too_many_addresses_are_refused(cluster: Machines, ansible: Ansible) -> None:
+def test_services_that_need_too_many_addresses_are_refused(cluster: Machines, ansible: Ansible) -> None:
     """A /29 has six addresses: for the gateway, a virtual IP, two tasks and their two nodes."""
     network = {"name": "story-small", "subnets": [{"subnet": SMALL}]}
     service = {"name": "story-full", "image": "meshwork-lab:1", "networks": [{"name": "story-small"}]}

@@ -73,7 +73,7 @@ def workers_leave(cluster: Machines) -> None:
     assert [row[0] for row in node_list(cluster, cluster.manager)] == [cluster.manager]
 
 
-def test_A2_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
     workers_leave(cluster)
     began = time.time()
     run = ansible.playbook("site.yml", *MEMBERS).succeeded()
@@ -91,7 +91,7 @@ def test_A2_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figure
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A8_the_only_manager_cannot_move(cluster: Machines, ansible: Ansible) -> None:
+def test_the_only_manager_cannot_move(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.playbook("readdress.yml", *SEPARATE).refused()
     assert message.startswith("node1: a manager can move only if the swarm has at least 3 managers, and it has 1. Add hosts to")
 
@@ -107,7 +107,7 @@ def joined(cluster: Machines, ansible: Ansible) -> Iterator[list[list[tuple[str,
     assert sorted(row[2] for row in node_list(cluster, cluster.manager)) == ["", "", "Leader"]
 
 
-def test_A2_managers_join_one_at_a_time(cluster: Machines, joined: list[list[tuple[str, str, str]]]) -> None:
+def test_managers_join_one_at_a_time(cluster: Machines, joined: list[list[tuple[str, str, str]]]) -> None:
     reachable_managers = [{row[0] for row in rows if row[2] == "Reachable"} for rows in joined]
     listed = [{row[0] for row in rows if row[0] != cluster.manager} for rows in joined]
     assert reachable_managers[-1] == set(cluster.workers)
@@ -116,7 +116,7 @@ def test_A2_managers_join_one_at_a_time(cluster: Machines, joined: list[list[tup
 
 
 @pytest.mark.usefixtures("joined")
-def test_A8_other_addresses_are_refused_with_a_fix(cluster: Machines, ansible: Ansible) -> None:
+def test_other_addresses_are_refused_with_a_fix(cluster: Machines, ansible: Ansible) -> None:
     before = node_list(cluster, cluster.manager)
     options = {"role": "manager", "data_path_addr": "eth1", "advertise_addr": cluster.addresses["node3"]}
     message = ansible.module("node3", "membership", options).refused()
@@ -141,7 +141,7 @@ def test_A8_other_addresses_are_refused_with_a_fix(cluster: Machines, ansible: A
 
 
 @pytest.mark.usefixtures("joined")
-def test_A1_A8_two_nodes_move_container_traffic_to_another_interface(
+def test_two_nodes_move_container_traffic_to_another_interface(
     cluster: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]
 ) -> None:
     cluster.shell("node2", "docker node update --label-add rack=r1 node3 && docker node update --availability pause node3")

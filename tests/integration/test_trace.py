@@ -52,7 +52,7 @@ def connection(cluster: Machines) -> Iterator[Connection]:
     cluster.shell(node, f"{bridge} replace {found.entry}")
 
 
-def test_E4_trace_ends_at_the_broken_hop_and_its_fix_works(cluster: Machines, ansible: Ansible, connection: Connection) -> None:
+def test_trace_ends_at_the_broken_hop_and_its_fix_works(cluster: Machines, ansible: Ansible, connection: Connection) -> None:
     """The commands that the trace shows repair the connection."""
     node = connection.node
     source = cluster.shell(node, f"docker inspect -f '{{{{.Name}}}}' {connection.container}").strip().lstrip("/")
@@ -74,7 +74,7 @@ def test_E4_trace_ends_at_the_broken_hop_and_its_fix_works(cluster: Machines, an
     assert connection.answered() == REQUESTS
 
 
-def test_E6_mend_repairs_the_connection(ansible: Ansible, connection: Connection) -> None:
+def test_mend_repairs_the_connection(ansible: Ansible, connection: Connection) -> None:
     connection.forget()
     assert connection.answered() < REQUESTS
     ansible.playbook("mend.yml").succeeded()

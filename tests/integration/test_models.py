@@ -58,20 +58,20 @@ def database(cluster: Machines, url: str) -> str:
     return cluster.shell(node, f"docker exec {container} sh -c 'timeout 6 wget -q -O - {url}'").strip()
 
 
-def test_F4_D7_bridge_on_one_host(cluster: Machines, deployed: Any) -> None:
+def test_bridge_on_one_host(cluster: Machines, deployed: Any) -> None:
     deployed("bridge", "pets")
     assert answers(cluster) == {node: node == cluster.nodes[0] for node in cluster.nodes}
     assert database(cluster, "http://db:8080/") == "db"
 
 
-def test_F4_D7_two_hosts_with_external_service_discovery(cluster: Machines, deployed: Any) -> None:
+def test_two_hosts_with_external_service_discovery(cluster: Machines, deployed: Any) -> None:
     deployed("hosts")
     first, second = cluster.nodes[:2]
     assert answers(cluster) == {node: node == first for node in cluster.nodes}
     assert database(cluster, "http://$DB/") == cluster.containers("pets_db", second)[0]
 
 
-def test_F4_D7_overlay(cluster: Machines, deployed: Any) -> None:
+def test_overlay(cluster: Machines, deployed: Any) -> None:
     deployed("overlay")
     assert answers(cluster) == dict.fromkeys(cluster.nodes, True)
     assert database(cluster, "http://db:8080/") == cluster.container("pets_db")[1]
@@ -89,7 +89,7 @@ def client_in_vlan(cluster: Machines, node: str) -> Iterator[None]:
         cluster.shell(node, f"ip address delete {VLAN['models_gateway']}/24 dev {link}")
 
 
-def test_F4_D7_macvlan_on_a_vlan(cluster: Machines, deployed: Any) -> None:
+def test_macvlan_on_a_vlan(cluster: Machines, deployed: Any) -> None:
     deployed("macvlan", "lan", "lan-config", **VLAN)
     node, container = cluster.container("pets_web")
     address = cluster.shell(node, f"docker exec {container} ip -4 -o addr show scope global").split()[3].partition("/")[0]

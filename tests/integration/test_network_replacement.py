@@ -209,13 +209,15 @@ def recreate_without_lost_requests(
     assert all((after[client][0] - before[client][0]) / seconds >= LEAST for client in clients), figures[-1]
 
 
-def test_C4_a_client_and_its_server_lose_no_request(plain: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_a_client_and_its_server_lose_requests_only_to_the_engines_race(plain: Machines, ansible: Ansible, figures: list[str]) -> None:
     service(plain, "server", replicas=2)
     service(plain, "client", peers=["server"])
     recreate_without_lost_requests(plain, ansible, ["client", "server"], ["client"], figures)
 
 
-def test_C4_two_services_that_call_each_other_lose_no_request(plain: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_two_services_that_call_each_other_lose_requests_only_to_the_engines_race(
+    plain: Machines, ansible: Ansible, figures: list[str]
+) -> None:
     """One service resolves the alias for each request. The other one resolves the name only when it starts."""
     service(plain, "one", peers=["other-alias"])
     service(plain, "other", "--env", "RESOLVE=once", peers=["one"])
@@ -231,7 +233,7 @@ def objects(swarm: Machines) -> str:
     return swarm.shell(swarm.manager, line)
 
 
-def test_C4_the_next_run_continues_after_a_kill_at_any_step(plain: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_the_next_run_continues_after_a_kill_at_any_step(plain: Machines, ansible: Ansible, figures: list[str]) -> None:
     """Each run is killed on the manager as soon as it has changed something."""
     for name in ("left", "right"):
         quick(plain, name)
@@ -261,7 +263,7 @@ def test_C4_the_next_run_continues_after_a_kill_at_any_step(plain: Machines, ans
     assert not ansible.module(plain.manager, "networks", requested).succeeded().only.changed
 
 
-def test_C4_after_a_rollback_the_service_stays_on_its_network(plain: Machines, ansible: Ansible) -> None:
+def test_after_a_rollback_the_service_stays_on_its_network(plain: Machines, ansible: Ansible) -> None:
     """The tasks fail on two networks, so Docker rolls the update back. After a fix, the next run completes the replacement."""
     frail = 'test "$(ls /sys/class/net | grep -c eth)" -lt 3 && exec /serve'
     words = ("--name", "frail", "--network", NETWORK, "--update-failure-action", "rollback", "--update-monitor", "5s")
@@ -283,7 +285,7 @@ def test_C4_after_a_rollback_the_service_stays_on_its_network(plain: Machines, a
     assert len(plain.tasks("frail")) == 1
 
 
-def test_C4_a_refusal_lists_the_services_on_the_network(plain: Machines, ansible: Ansible) -> None:
+def test_a_refusal_lists_the_services_on_the_network(plain: Machines, ansible: Ansible) -> None:
     quick(plain, "left")
     before = objects(plain)
     for policy, fix in (

@@ -56,7 +56,7 @@ def reached(cluster: Machines) -> dict[str, bool]:
     }
 
 
-def test_C5_containers_on_two_nodes_reach_each_other_by_name_and_alias(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
+def test_containers_on_two_nodes_reach_each_other_by_name_and_alias(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     first, second = attached
     assert cluster.lookup(second, CACHE, "db") == set()
     dry = play(ansible, attached, "--check", "--diff").succeeded()
@@ -72,7 +72,7 @@ def test_C5_containers_on_two_nodes_reach_each_other_by_name_and_alias(cluster: 
     assert not [result for result in again.results if result.changed]
 
 
-def test_C5_new_aliases_keep_the_address(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
+def test_new_aliases_keep_the_address(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     first, second = attached
     other = {first: [{**attached[first][0], "aliases": ["database"], "ipv4_address": None}]}
     run = play(ansible, other).succeeded()
@@ -83,7 +83,7 @@ def test_C5_new_aliases_keep_the_address(cluster: Machines, ansible: Ansible, at
     eventually(lambda: cluster.lookup(second, CACHE, "sql"), lambda found: found == {FIXED}, 30, "the old alias")
 
 
-def test_C5_an_automatic_address_is_no_difference_after_a_restart(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
+def test_an_automatic_address_is_no_difference_after_a_restart(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     _first, second = attached
     cluster.shell(second, f"docker restart --time 1 {CACHE}", timeout=120)
     endpoint = cluster.inspect("container", CACHE, second)["NetworkSettings"]["Networks"]["front"]
@@ -93,7 +93,7 @@ def test_C5_an_automatic_address_is_no_difference_after_a_restart(cluster: Machi
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_C5_invalid_attachments_are_refused(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
+def test_invalid_attachments_are_refused(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     _first, second = attached
     entry = {"container": CACHE, "network": "front"}
     refusals = {
@@ -110,14 +110,14 @@ def test_C5_invalid_attachments_are_refused(cluster: Machines, ansible: Ansible,
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_C1_C5_a_network_with_containers_is_not_removed(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
+def test_a_network_with_containers_is_not_removed(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     message = ansible.module(cluster.manager, "networks", {"networks": [{"name": "front", "state": "absent"}]}).refused()
     first = next(iter(attached))
     identity = cluster.inspect("container", DATABASE, first)["Id"]
     assert "services agent, web" in message and f"{identity[:12]} on {first}" in message
 
 
-def test_C5_containers_are_connected_after_a_restart_of_the_node(
+def test_containers_are_connected_after_a_restart_of_the_node(
     cluster: Machines, ansible: Ansible, attached: Attachments, figures: list[str]
 ) -> None:
     first = next(iter(attached))
@@ -140,7 +140,7 @@ def test_C5_containers_are_connected_after_a_restart_of_the_node(
     assert not [result for result in again.results if result.changed]
 
 
-def test_C5_a_container_is_disconnected(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
+def test_a_container_is_disconnected(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     first, second = attached
     play(ansible, {first: [{"container": DATABASE, "network": "front", "state": "absent"}]}).succeeded()
     eventually(lambda: cluster.lookup(second, CACHE, "db"), lambda found: not found, 30, "the name is not resolved any more")

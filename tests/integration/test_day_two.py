@@ -19,7 +19,7 @@ def hostnames(cluster: Machines) -> list[str]:
 
 
 @pytest.mark.daily
-def test_A4_only_the_requested_join_token_is_rotated(cluster: Machines, ansible: Ansible) -> None:
+def test_only_the_requested_join_token_is_rotated(cluster: Machines, ansible: Ansible) -> None:
     before = tokens(cluster)
     run = ansible.playbook("rotate.yml", "-vvvv", "-e", '{"rotate_secrets": ["worker_token"]}').succeeded()
     after = tokens(cluster)
@@ -30,13 +30,13 @@ def test_A4_only_the_requested_join_token_is_rotated(cluster: Machines, ansible:
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A4_without_autolock_there_is_no_unlock_key_to_rotate(cluster: Machines, ansible: Ansible) -> None:
+def test_without_autolock_there_is_no_unlock_key_to_rotate(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.manager, "cluster", {"rotate": ["unlock_key"]}).refused()
     assert message.startswith("swarm: there is no unlock key to rotate, because autolock_managers is false")
 
 
 @pytest.mark.daily
-def test_F1_scale_changes_only_the_replicas(cluster: Machines, ansible: Ansible) -> None:
+def test_scale_changes_only_the_replicas(cluster: Machines, ansible: Ansible) -> None:
     before = cluster.inspect("service", "api")["Spec"]
     ansible.playbook("scale.yml", "-e", '{"scale_services": {"api": 3}}').succeeded()
     assert len(cluster.tasks("api")) == 3
@@ -45,13 +45,13 @@ def test_F1_scale_changes_only_the_replicas(cluster: Machines, ansible: Ansible)
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A5_without_a_name_no_node_is_removed(cluster: Machines, ansible: Ansible) -> None:
+def test_without_a_name_no_node_is_removed(cluster: Machines, ansible: Ansible) -> None:
     assert "removal_node is empty, so no node was removed" in ansible.playbook("remove_node.yml").refused()
     refused = ansible.playbook("remove_node.yml", "-e", "removal_node=nosuch").refused()
     assert refused.startswith("removal_node: nosuch matches no node of the swarm") and "node1" in refused
 
 
-def test_A5_a_node_is_removed_and_joins_again(cluster: Machines, ansible: Ansible) -> None:
+def test_a_node_is_removed_and_joins_again(cluster: Machines, ansible: Ansible) -> None:
     node = cluster.workers[-1]
     all_nodes = hostnames(cluster)
     ansible.playbook("remove_node.yml", "-e", f"removal_node={node}").succeeded()

@@ -139,7 +139,7 @@ def managers(cluster: Machines, worker: str) -> Iterator[list[str]]:
     cluster.everywhere(f"iptables -w -D INPUT {OPEN}", others)
 
 
-def test_A7_two_hosts_with_the_same_node_id(cluster: Machines, ansible: Ansible, host: str) -> None:
+def test_two_hosts_with_the_same_node_id(cluster: Machines, ansible: Ansible, host: str) -> None:
     original = cluster.workers[0]
     identity = cluster.shell(original, "tar -C /var/lib/docker -cf - swarm | base64 --wrap 0")
     cluster.shell(host, f"{STOP}; rm -r /var/lib/docker/swarm; base64 --decode | tar -C /var/lib/docker -xf -", stdin=identity, timeout=120)
@@ -155,7 +155,7 @@ def test_A7_two_hosts_with_the_same_node_id(cluster: Machines, ansible: Ansible,
     assert state(cluster, original) == "active"
 
 
-def test_A7_a_join_without_a_connection_to_the_manager(cluster: Machines, ansible: Ansible, host: str) -> None:
+def test_a_join_without_a_connection_to_the_manager(cluster: Machines, ansible: Ansible, host: str) -> None:
     leave(cluster, ansible, host)
     cluster.shell(host, RESTART, timeout=120)
     cluster.fault("drop", host, "--proto", "tcp", "--port", "2377")
@@ -174,7 +174,7 @@ def test_A7_a_join_without_a_connection_to_the_manager(cluster: Machines, ansibl
     leave(cluster, ansible, host)
 
 
-def test_A7_a_removed_host_with_its_old_state(cluster: Machines, ansible: Ansible, host: str) -> None:
+def test_a_removed_host_with_its_old_state(cluster: Machines, ansible: Ansible, host: str) -> None:
     cluster.shell(cluster.manager, f"docker node rm --force {node_id(cluster, host)}")
     assert state(cluster, host) == "active"
     (message,) = refusals(ansible.playbook(*ONLY_CLUSTER))
@@ -183,7 +183,7 @@ def test_A7_a_removed_host_with_its_old_state(cluster: Machines, ansible: Ansibl
     )
 
 
-def test_A7_an_address_that_exists_on_every_host(cluster: Machines, ansible: Ansible, host: str) -> None:
+def test_an_address_that_exists_on_every_host(cluster: Machines, ansible: Ansible, host: str) -> None:
     leave(cluster, ansible, host)
     join(cluster, host, "172.17.0.1")
     (message,) = refusals(ansible.playbook(*ONLY_CLUSTER))
@@ -193,7 +193,7 @@ def test_A7_an_address_that_exists_on_every_host(cluster: Machines, ansible: Ans
     assert f"The managers see connections from {cluster.addresses[host]}" in message and "run the playbook readdress" in message
 
 
-def test_A7_an_address_that_differs_and_is_then_removed(cluster: Machines, ansible: Ansible, host: str) -> None:
+def test_an_address_that_differs_and_is_then_removed(cluster: Machines, ansible: Ansible, host: str) -> None:
     cluster.shell(host, f"ip address add {SECOND_ADDRESS}/24 dev eth0")
     leave(cluster, ansible, host)
     join(cluster, host, SECOND_ADDRESS)
@@ -210,7 +210,7 @@ def test_A7_an_address_that_differs_and_is_then_removed(cluster: Machines, ansib
     assert "Add the address to the host again" in gone and "run the playbook readdress" in gone
 
 
-def test_A7_an_old_node_and_a_slightly_wrong_clock_are_warnings(cluster: Machines, ansible: Ansible, host: str) -> None:
+def test_an_old_node_and_a_slightly_wrong_clock_are_warnings(cluster: Machines, ansible: Ansible, host: str) -> None:
     old = node_id(cluster, host)
     cluster.leave([host])
     join(cluster, host)
@@ -231,7 +231,7 @@ def test_A7_an_old_node_and_a_slightly_wrong_clock_are_warnings(cluster: Machine
     assert state(cluster, host) == "active"
 
 
-def test_A7_an_expired_certificate(cluster: Machines, ansible: Ansible, host: str) -> None:
+def test_an_expired_certificate(cluster: Machines, ansible: Ansible, host: str) -> None:
     """A new lifetime of certificates applies after a restart of the manager. Only the worker gets a short one."""
     cluster.shell(cluster.manager, f"docker swarm update --cert-expiry 1h && {RESTART}", timeout=120)
     try:
@@ -274,7 +274,7 @@ def key(cluster: Machines, managers: list[str]) -> Iterator[str]:
     cluster.shell(cluster.manager, "docker swarm update --autolock=false")
 
 
-def test_A4_A7_a_locked_manager_is_unlocked_with_the_key_from_another_manager(
+def test_a_locked_manager_is_unlocked_with_the_key_from_another_manager(
     cluster: Machines, ansible: Ansible, managers: list[str], key: str
 ) -> None:
     locked = managers[-1]
@@ -294,7 +294,7 @@ def test_A4_A7_a_locked_manager_is_unlocked_with_the_key_from_another_manager(
     assert key not in played.output and key.split("-")[-1] not in played.output
 
 
-def test_A4_a_manager_is_unlocked_only_with_the_right_key(cluster: Machines, ansible: Ansible, managers: list[str], key: str) -> None:
+def test_a_manager_is_unlocked_only_with_the_right_key(cluster: Machines, ansible: Ansible, managers: list[str], key: str) -> None:
     locked = managers[-1]
     cluster.shell(locked, RESTART, timeout=120)
     options = {"role": "manager", "unlock_key": "SWMKEY-1-" + "A" * 43}
@@ -307,9 +307,7 @@ def test_A4_a_manager_is_unlocked_only_with_the_right_key(cluster: Machines, ans
     assert not ansible.module(locked, "membership", {**options, "unlock_key": key}).succeeded().only.changed
 
 
-def test_A4_A7_a_majority_of_locked_managers_needs_the_saved_key(
-    cluster: Machines, ansible: Ansible, managers: list[str], key: str
-) -> None:
+def test_a_majority_of_locked_managers_needs_the_saved_key(cluster: Machines, ansible: Ansible, managers: list[str], key: str) -> None:
     first, *others = managers
     cluster.everywhere(RESTART, others)
     eventually(lambda: state(cluster, first), lambda seen: "does not have a leader" in seen, 120, "the majority is lost")
@@ -322,7 +320,7 @@ def test_A4_A7_a_majority_of_locked_managers_needs_the_saved_key(
     assert {state(cluster, node) for node in managers} == {"active"}
 
 
-def test_A6_A7_a_lost_majority(cluster: Machines, ansible: Ansible, managers: list[str]) -> None:
+def test_a_lost_majority(cluster: Machines, ansible: Ansible, managers: list[str]) -> None:
     first, *others = managers
     addresses = [f"{cluster.addresses[node]}:2377" for node in managers]
     cluster.everywhere(STOP, others)

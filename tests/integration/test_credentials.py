@@ -144,12 +144,12 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
             ansible.module("swarm", "daemon_config", {"settings": {"proxies": None}, "restart": True})
 
 
-def test_A4_D5_every_playbook_was_run(played: Story) -> None:
+def test_every_playbook_was_run(played: Story) -> None:
     assert set(played.runs) == {path.name for path in (CHECKOUT / "playbooks").glob("*.yml")}
     assert all(len(run.output) > 10_000 for runs in played.runs.values() for run in runs), "the output has the details of -vvvv"
 
 
-def test_A4_D5_no_playbook_prints_or_returns_a_credential(played: Story) -> None:
+def test_no_playbook_prints_or_returns_a_credential(played: Story) -> None:
     found = [
         f"{playbook}: {line[:60]}... {line[max(0, line.find(secret) - 60) : line.find(secret)]}"
         for playbook, runs in played.runs.items()
@@ -165,7 +165,7 @@ def test_A4_D5_no_playbook_prints_or_returns_a_credential(played: Story) -> None
     assert not found, "\n".join(found[:20])
 
 
-def test_A4_D5_no_credential_is_on_a_node_after_the_runs(machines: Machines, played: Story) -> None:
+def test_no_credential_is_on_a_node_after_the_runs(machines: Machines, played: Story) -> None:
     patterns = "\n".join(sorted(played.secrets)) + "\n"
     for node in machines.nodes:
         journal = machines.shell(node, "journalctl --no-pager --output verbose", timeout=180)
@@ -180,5 +180,5 @@ def test_A4_D5_no_credential_is_on_a_node_after_the_runs(machines: Machines, pla
         assert machines.shell(node, f"stat -c %a {DAEMON}").strip() == "600"
 
 
-def test_A4_D5_the_temporary_folder_of_the_controller_is_empty(ansible: Ansible, played: Story) -> None:
+def test_the_temporary_folder_of_the_controller_is_empty(ansible: Ansible, played: Story) -> None:
     assert not list(Path(ansible.environment["ANSIBLE_LOCAL_TEMP"]).rglob("*"))

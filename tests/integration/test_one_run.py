@@ -34,7 +34,7 @@ def running_module(cluster: Machines) -> str:
     return cluster.shell(cluster.manager, "pgrep --exact --full /usr/bin/python3", check=False).strip()
 
 
-def test_F6_the_module_of_a_killed_run_ends_and_the_next_run_starts(stuck: Machines, ansible: Ansible) -> None:
+def test_the_module_of_a_killed_run_ends_and_the_next_run_starts(stuck: Machines, ansible: Ansible) -> None:
     words = json.dumps({"scale_services": {SERVICE: 3}})
     ansible.playbook("scale.yml", "-e", words, kill_when=lambda: replicas(stuck) == 3 and bool(running_module(stuck)))
     eventually(lambda: running_module(stuck), lambda process: not process, 15, "the module ends on the manager")
@@ -43,7 +43,7 @@ def test_F6_the_module_of_a_killed_run_ends_and_the_next_run_starts(stuck: Machi
     assert following.only.changed and replicas(stuck) == 2
 
 
-def test_F6_a_second_run_on_another_manager_fails_and_names_the_first_one(stuck: Machines, ansible: Ansible) -> None:
+def test_a_second_run_on_another_manager_fails_and_names_the_first_one(stuck: Machines, ansible: Ansible) -> None:
     other = stuck.workers[0]
     # the firewall of a worker does not let other managers in
     rule = "INPUT -p tcp --dport 2377 -j ACCEPT"
@@ -72,7 +72,7 @@ def test_F6_a_second_run_on_another_manager_fails_and_names_the_first_one(stuck:
         stuck.shell(other, f"iptables -D {rule}")
 
 
-def test_F6_the_lock_of_a_restarted_manager_expires(stuck: Machines, ansible: Ansible) -> None:
+def test_the_lock_of_a_restarted_manager_expires(stuck: Machines, ansible: Ansible) -> None:
     words = json.dumps({"scale_services": {SERVICE: 6}})
 
     def power_cut() -> bool:

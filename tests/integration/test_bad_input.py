@@ -147,7 +147,7 @@ def test_invalid_input(cluster: Machines, ansible: Ansible, mistake: Mistake) ->
 
 @pytest.mark.daily
 @pytest.mark.usefixtures("unchanged")
-def test_G4_one_run_reports_the_mistakes_of_all_areas_and_changes_nothing(cluster: Machines, ansible: Ansible) -> None:
+def test_one_run_reports_the_mistakes_of_all_areas_and_changes_nothing(cluster: Machines, ansible: Ansible) -> None:
     before = cluster.everywhere(STATE)
     variables = json.dumps({name: value for name, (value, _message) in SITE.items()})
     refused = ansible.playbook("site.yml", "-e", variables)
@@ -160,28 +160,28 @@ def test_G4_one_run_reports_the_mistakes_of_all_areas_and_changes_nothing(cluste
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A6_a_worker_cannot_manage_the_swarm(cluster: Machines, ansible: Ansible) -> None:
+def test_a_worker_cannot_manage_the_swarm(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.workers[0], "networks", network()).refused()
     assert "this host is a worker, and only a manager can do this" in message
     assert f"Run this task on a manager. This worker knows these managers: {cluster.addresses[cluster.manager]}:2377" in message
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A8_the_advertise_address_of_a_node_cannot_change(cluster: Machines, ansible: Ansible) -> None:
+def test_the_advertise_address_of_a_node_cannot_change(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.manager, "cluster", {"advertise_addr": "10.97.0.99"}).refused()
     assert "advertise_addr is 10.97.0.11, not 10.97.0.99" in message
     assert "The addresses of a node are fixed when it joins. Correct the inventory, or run the playbook readdress" in message
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_B1_no_permission_on_the_socket(cluster: Machines, ansible: Ansible) -> None:
+def test_no_permission_on_the_socket(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.manager, "networks", network(), "--become", "--become-user", "nobody").refused()
     assert "No permission to access unix:///var/run/docker.sock" in message
     assert "become: true" in message and "group docker" in message
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_B1_no_docker_library_on_the_node(cluster: Machines, ansible: Ansible) -> None:
+def test_no_docker_library_on_the_node(cluster: Machines, ansible: Ansible) -> None:
     cluster.shell(cluster.manager, "python3 -m venv --without-pip /tmp/bare")
     try:
         interpreter = ("-e", "ansible_python_interpreter=/tmp/bare/bin/python")
@@ -202,7 +202,7 @@ def stopped(cluster: Machines) -> Iterator[str]:
     eventually(lambda: sorted(cluster.tasks("agent").values()), lambda seen: seen == cluster.workers, 90, "the agent runs on all workers")
 
 
-def test_B1_the_engine_is_stopped(cluster: Machines, ansible: Ansible, stopped: str) -> None:
+def test_the_engine_is_stopped(cluster: Machines, ansible: Ansible, stopped: str) -> None:
     message = ansible.module(stopped, "cluster_info").refused()
     assert "No Engine answers at unix:///var/run/docker.sock" in message
     assert "systemctl start docker" in message

@@ -28,7 +28,7 @@ def removed(cluster: Machines) -> Iterator[None]:
 
 @pytest.mark.daily
 @pytest.mark.usefixtures("removed")
-def test_D3_options_that_are_not_set_survive_an_update(cluster: Machines, ansible: Ansible) -> None:
+def test_options_that_are_not_set_survive_an_update(cluster: Machines, ansible: Ansible) -> None:
     service = {"name": "story-kept", "image": IMAGE, "replicas": 1, "networks": [{"name": "front", "aliases": ["kept"]}]}
     ansible.module(cluster.manager, "services", {"services": [service]}).succeeded()
     cluster.shell(
@@ -49,7 +49,7 @@ def test_D3_options_that_are_not_set_survive_an_update(cluster: Machines, ansibl
     assert not ansible.module(cluster.manager, "services", {"services": [{"name": "story-kept", "replicas": 2}]}).succeeded().only.changed
 
 
-def test_A3_swarm_setting_that_is_not_set_survives(cluster: Machines, ansible: Ansible) -> None:
+def test_swarm_setting_that_is_not_set_survives(cluster: Machines, ansible: Ansible) -> None:
     def spec() -> dict[str, Any]:
         found: dict[str, Any] = json.loads(cluster.shell(cluster.manager, "docker info --format '{{json .Swarm.Cluster.Spec}}'"))
         return found
@@ -67,7 +67,7 @@ def test_A3_swarm_setting_that_is_not_set_survives(cluster: Machines, ansible: A
 
 @pytest.mark.daily
 @pytest.mark.usefixtures("removed")
-def test_D4_failure_shows_the_error_and_the_node_of_the_task(cluster: Machines, ansible: Ansible) -> None:
+def test_failure_shows_the_error_and_the_node_of_the_task(cluster: Machines, ansible: Ansible) -> None:
     services = [
         {"name": "story-missing", "image": "meshwork-lab:absent", "replicas": 1},
         {"name": "story-exits", "image": IMAGE, "command": ["sh", "-c", "exit 3"], "replicas": 1},
@@ -84,7 +84,7 @@ def test_D4_failure_shows_the_error_and_the_node_of_the_task(cluster: Machines, 
 
 
 @pytest.mark.usefixtures("removed")
-def test_D2_D4_module_waits_until_the_new_tasks_run(cluster: Machines, ansible: Ansible) -> None:
+def test_module_waits_until_the_new_tasks_run(cluster: Machines, ansible: Ansible) -> None:
     def services(**options: object) -> bool:
         requested = {"services": [{"name": "story-update", "image": IMAGE, "replicas": 2, **options}]}
         return ansible.module(cluster.manager, "services", requested).succeeded().only.changed
@@ -102,7 +102,7 @@ def test_D2_D4_module_waits_until_the_new_tasks_run(cluster: Machines, ansible: 
 
 
 @pytest.mark.usefixtures("removed")
-def test_D4_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
+def test_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
     def run(image: str, terminal: bool, **options: Any) -> Run:
         requested = {"services": [{"name": "story-moves", "image": image, "replicas": 2, **options}], "wait_timeout": 120}
         return ansible.module(cluster.manager, "services", requested, terminal=terminal)
@@ -129,7 +129,7 @@ def test_D4_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
 
 
 @pytest.mark.usefixtures("removed")
-def test_D4_failed_update_is_rolled_back_with_on_failure(cluster: Machines, ansible: Ansible) -> None:
+def test_failed_update_is_rolled_back_with_on_failure(cluster: Machines, ansible: Ansible) -> None:
     def run(**options: Any) -> Run:
         requested = {"services": [{"name": "story-back", "replicas": 1, "on_failure": "rollback", **options}], "wait_timeout": 90}
         return ansible.module(cluster.manager, "services", requested)
@@ -147,7 +147,7 @@ def test_D4_failed_update_is_rolled_back_with_on_failure(cluster: Machines, ansi
 
 
 @pytest.mark.usefixtures("removed")
-def test_D4_module_waits_until_jobs_have_completed(cluster: Machines, ansible: Ansible) -> None:
+def test_module_waits_until_jobs_have_completed(cluster: Machines, ansible: Ansible) -> None:
     def run(command: str, **options: Any) -> Run:
         job = {"name": "story-job", "image": IMAGE, "mode": "replicated-job", "total_completions": 2, "max_concurrent": 2}
         restart = {"restart_policy": {"condition": "none"}}
@@ -173,7 +173,7 @@ def test_D4_module_waits_until_jobs_have_completed(cluster: Machines, ansible: A
 
 
 @pytest.mark.usefixtures("removed")
-def test_D4_old_task_on_a_paused_node_and_tasks_on_a_lost_node_are_not_waited_for(cluster: Machines, ansible: Ansible) -> None:
+def test_old_task_on_a_paused_node_and_tasks_on_a_lost_node_are_not_waited_for(cluster: Machines, ansible: Ansible) -> None:
     """Docker does not replace the task of a global service on a paused node."""
 
     def run(**options: Any) -> Run:
@@ -201,7 +201,7 @@ def test_D4_old_task_on_a_paused_node_and_tasks_on_a_lost_node_are_not_waited_fo
 
 
 @pytest.mark.usefixtures("removed")
-def test_D4_no_request_is_lost_when_a_service_is_scaled_forced_and_updated(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_no_request_is_lost_when_a_service_is_scaled_forced_and_updated(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
     """Clients send requests to every node all the time. The service answers only after its start, and for a while after SIGTERM."""
     folder, port = "/srv/meshwork-loss", 8095
     for node in cluster.nodes:
@@ -246,7 +246,7 @@ def test_D4_no_request_is_lost_when_a_service_is_scaled_forced_and_updated(clust
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_D1_mode_of_an_existing_service_cannot_change(cluster: Machines, ansible: Ansible) -> None:
+def test_mode_of_an_existing_service_cannot_change(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.manager, "services", {"services": [{"name": "api", "mode": "global"}]}).refused()
     assert message.startswith("services[0] (api): mode is 'replicated' and cannot be changed to 'global' on an existing service.")
     assert "Set `recreate: true`" in message

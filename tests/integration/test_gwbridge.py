@@ -25,7 +25,7 @@ def node(machines: Machines, bare: None) -> Iterator[str]:
     machines.shell(name, remove)
 
 
-def test_B6_docker_uses_a_gwbridge_that_exists_before_the_host_joins(machines: Machines, ansible: Ansible, node: str) -> None:
+def test_docker_uses_a_gwbridge_that_exists_before_the_host_joins(machines: Machines, ansible: Ansible, node: str) -> None:
     dry = ansible.module(node, "gwbridge", REQUESTED, check=True).succeeded().only
     assert "docker_gwbridge" not in machines.shell(node, "docker network ls")
     created = ansible.module(node, "gwbridge", REQUESTED, "--diff").succeeded().only
@@ -50,7 +50,7 @@ def test_B6_docker_uses_a_gwbridge_that_exists_before_the_host_joins(machines: M
     assert not ansible.module(node, "gwbridge", REQUESTED).succeeded().only.changed
 
 
-def test_B6_outside_of_a_swarm_the_gwbridge_is_replaced_directly(machines: Machines, ansible: Ansible, node: str) -> None:
+def test_outside_of_a_swarm_the_gwbridge_is_replaced_directly(machines: Machines, ansible: Ansible, node: str) -> None:
     ansible.module(node, "gwbridge", REQUESTED).succeeded()
     overlapping = {"subnets": [{"subnet": f"{machines.addresses[node]}/32"}]}
     assert "(route on eth0)" in ansible.module(node, "gwbridge", overlapping).refused()

@@ -13,7 +13,7 @@ from stories.machines import Machines
 from stories.playing import Ansible, Run
 
 
-def test_D4_an_interrupted_run_is_completed_by_the_next_one(building: list[Run], figures: list[str]) -> None:
+def test_an_interrupted_run_is_completed_by_the_next_one(building: list[Run], figures: list[str]) -> None:
     interrupted, completing = building
     assert interrupted.returncode != 0
     assert interrupted.of("cluster")[0].changed and not interrupted.of("services"), "the swarm exists, but no service"
@@ -27,13 +27,13 @@ def test_D4_an_interrupted_run_is_completed_by_the_next_one(building: list[Run],
 
 
 @pytest.mark.daily
-def test_A2_all_nodes_are_ready_with_their_roles(cluster: Machines) -> None:
+def test_all_nodes_are_ready_with_their_roles(cluster: Machines) -> None:
     text = cluster.shell(cluster.manager, "docker node ls --format '{{.Hostname}} {{.Status}} {{.Availability}} {{.ManagerStatus}}'")
     rows = {line.split()[0]: line.split()[1:] for line in text.splitlines()}
     assert rows == {cluster.manager: ["Ready", "Active", "Leader"], **{worker: ["Ready", "Active"] for worker in cluster.workers}}
 
 
-def test_A1_A3_the_swarm_has_the_settings_of_the_inventory(cluster: Machines) -> None:
+def test_the_swarm_has_the_settings_of_the_inventory(cluster: Machines) -> None:
     swarm = json.loads(cluster.shell(cluster.manager, "docker info --format '{{json .Swarm}}'"))
     assert swarm["NodeAddr"] == cluster.addresses[cluster.manager]
     assert swarm["Cluster"]["DefaultAddrPool"] == ["10.30.0.0/16"]
@@ -49,7 +49,7 @@ def test_A1_A3_the_swarm_has_the_settings_of_the_inventory(cluster: Machines) ->
         ("back", "10.20.2.0/24", "10.20.2.1", True, False),
     ],
 )
-def test_C1_C2_the_networks_match_the_inventory(
+def test_the_networks_match_the_inventory(
     cluster: Machines, name: str, subnet: str, gateway: str, encrypted: bool, attachable: bool
 ) -> None:
     network = cluster.inspect("network", name)
@@ -59,7 +59,7 @@ def test_C1_C2_the_networks_match_the_inventory(
     assert network["Ingress"] is (name == "ingress")
 
 
-def test_D1_D2_the_services_match_the_inventory(cluster: Machines) -> None:
+def test_the_services_match_the_inventory(cluster: Machines) -> None:
     ids = {name: cluster.inspect("network", name)["Id"] for name in ("front", "back")}
     web, api, agent = (cluster.inspect("service", name)["Spec"] for name in ("web", "api", "agent"))
 
@@ -77,7 +77,7 @@ def test_D1_D2_the_services_match_the_inventory(cluster: Machines) -> None:
     assert sorted(cluster.tasks("agent").values()) == cluster.workers
 
 
-def test_B2_only_nodes_reach_the_ports_of_the_swarm(cluster: Machines) -> None:
+def test_only_nodes_reach_the_ports_of_the_swarm(cluster: Machines) -> None:
     for node, rules in cluster.rules().items():
         jumps = [rule for rule in rules if rule.startswith("-A INPUT") and rule.endswith("-j MESHWORK-SWARM")]
         assert len(jumps) == 1, node
@@ -88,7 +88,7 @@ def test_B2_only_nodes_reach_the_ports_of_the_swarm(cluster: Machines) -> None:
         assert set(text.partition("Members:")[2].split()) == set(cluster.addresses.values())
 
 
-def test_A4_no_output_contains_a_join_token(cluster: Machines, building: list[Run]) -> None:
+def test_no_output_contains_a_join_token(cluster: Machines, building: list[Run]) -> None:
     tokens = cluster.shell(cluster.manager, "docker swarm join-token -q worker; docker swarm join-token -q manager").split()
     # The digest of the root certificate, and the secret of each role. A leaked secret is enough to join.
     secrets = {part for token in tokens for part in token.split("-")[2:]}
@@ -108,7 +108,7 @@ def test_A4_no_output_contains_a_join_token(cluster: Machines, building: list[Ru
 
 
 @pytest.mark.daily
-def test_G4_a_second_run_only_reads_each_host_and_changes_nothing(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_a_second_run_only_reads_each_host_and_changes_nothing(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
     before = cluster.swarm_objects()
     since = cluster.shell(cluster.manager, "sleep 1; date +%s").strip()
     run = ansible.playbook("site.yml").succeeded()
@@ -124,7 +124,7 @@ def test_G4_a_second_run_only_reads_each_host_and_changes_nothing(cluster: Machi
     assert {name for names in logged.values() for name in names} == {"meshwork.swarm.cluster_info"}
 
 
-def test_G4_check_mode_plans_nothing_without_a_difference(cluster: Machines, ansible: Ansible) -> None:
+def test_check_mode_plans_nothing_without_a_difference(cluster: Machines, ansible: Ansible) -> None:
     run = ansible.playbook("site.yml", "--check", "--diff").succeeded()
     assert run.plan["changes"] == []
     assert not [result for result in run.results if result.changed]

@@ -45,7 +45,7 @@ def shop(cluster: Machines) -> Iterator[Machines]:
     cluster.everywhere("docker image rm --force $(docker image ls -q story-shop)", check=False)
 
 
-def test_D8_a_new_build_with_the_same_tag_is_copied_and_updates_the_service(shop: Machines, ansible: Ansible) -> None:
+def test_a_new_build_with_the_same_tag_is_copied_and_updates_the_service(shop: Machines, ansible: Ansible) -> None:
     first = build(shop, "one")
     assert f"load {IMAGE}" in deploy(shop, ansible, "--check").planned("images")
     assert deploy(shop, ansible).of("services")

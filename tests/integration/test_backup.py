@@ -86,13 +86,13 @@ def rebuilt(cluster: Machines, ansible: Ansible) -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A9_a_backup_without_a_majority_must_be_allowed(cluster: Machines, ansible: Ansible) -> None:
+def test_a_backup_without_a_majority_must_be_allowed(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.manager, "backup", {"path": "/root/swarm.tar.gz"}).refused()
     assert "this is the only manager" in message and "allow_interruption: true" in message
 
 
 @pytest.mark.daily
-def test_A9_an_archive_is_private_and_has_a_checksum(cluster: Machines, archive: Path) -> None:
+def test_an_archive_is_private_and_has_a_checksum(cluster: Machines, archive: Path) -> None:
     digest = hashlib.sha256(archive.read_bytes()).hexdigest()
     assert archive.with_name(archive.name + ".sha256").read_text() == f"{digest}  {archive.name}\n"
     assert {path.stat().st_mode & 0o777 for path in archive.parent.iterdir()} == {0o600}
@@ -100,13 +100,13 @@ def test_A9_an_archive_is_private_and_has_a_checksum(cluster: Machines, archive:
     assert cluster.shell(cluster.manager, "ls -A /root | grep meshwork-swarm || true") == ""
 
 
-def test_A9_a_restore_is_refused_if_the_swarm_is_running(cluster: Machines, ansible: Ansible, archive: Path) -> None:
+def test_a_restore_is_refused_if_the_swarm_is_running(cluster: Machines, ansible: Ansible, archive: Path) -> None:
     where = ("-e", f"restore_host={cluster.workers[0]}", "-e", f"restore_archive={archive}")
     assert "managers of a running swarm" in ansible.playbook("restore.yml", *where).refused()
 
 
 @pytest.mark.usefixtures("rebuilt")
-def test_A9_the_swarm_is_restored_on_a_new_machine_with_the_same_address(cluster: Machines, ansible: Ansible, archive: Path) -> None:
+def test_the_swarm_is_restored_on_a_new_machine_with_the_same_address(cluster: Machines, ansible: Ansible, archive: Path) -> None:
     manager, worker = cluster.manager, cluster.workers[0]
     before = objects(cluster, manager)
     started = cluster.shell(worker, "docker ps --no-trunc -q --filter label=com.docker.swarm.service.name").split()
@@ -151,7 +151,7 @@ def follow_the_documentation(cluster: Machines, ansible: Ansible, host: str, oth
 
 
 @pytest.mark.usefixtures("rebuilt")
-def test_A9_the_swarm_is_restored_on_a_machine_with_another_address(cluster: Machines, ansible: Ansible, archive: Path, lost: str) -> None:
+def test_the_swarm_is_restored_on_a_machine_with_another_address(cluster: Machines, ansible: Ansible, archive: Path, lost: str) -> None:
     new, other = cluster.workers
     words = ("-e", f"restore_host={new}", "-e", f"restore_archive={archive}", "--limit", f"!{lost}")
     ansible.playbook("restore.yml", *words).succeeded()
@@ -165,7 +165,7 @@ def test_A9_the_swarm_is_restored_on_a_machine_with_another_address(cluster: Mac
 
 
 @pytest.mark.usefixtures("rebuilt")
-def test_A9_a_swarm_without_a_majority_is_recovered_from_one_manager(cluster: Machines, ansible: Ansible) -> None:
+def test_a_swarm_without_a_majority_is_recovered_from_one_manager(cluster: Machines, ansible: Ansible) -> None:
     ansible.playbook("site.yml", managers=3).succeeded()
     left, dead, back = cluster.nodes
     cluster.shell(left, f"docker node update --label-add story=kept {back}")

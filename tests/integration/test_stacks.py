@@ -59,13 +59,13 @@ def tasks(machines: Machines) -> set[str]:
 
 
 @pytest.mark.usefixtures("files_on_manager")
-def test_D7_stacks_of_docker_stay_unchanged(cluster: Machines, ansible: Ansible) -> None:
+def test_stacks_of_docker_stay_unchanged(cluster: Machines, ansible: Ansible) -> None:
     deploy_with_docker(cluster)
     assert deploy_with_ansible(cluster, ansible, check=True).only.description == []
 
 
 @pytest.mark.usefixtures("files_on_manager")
-def test_D7_docker_replaces_no_task_of_our_stacks(cluster: Machines, ansible: Ansible) -> None:
+def test_docker_replaces_no_task_of_our_stacks(cluster: Machines, ansible: Ansible) -> None:
     assert deploy_with_ansible(cluster, ansible).only.changed
     before = tasks(cluster)
     listed = cluster.shell(cluster.manager, "docker stack ls --format '{{.Name}}'").split()

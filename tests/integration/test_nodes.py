@@ -29,7 +29,7 @@ def set_node(cluster: Machines, ansible: Ansible, node: str, options: Mapping[st
 
 
 @pytest.mark.daily
-def test_A5_labels_are_merged_or_exact(cluster: Machines, ansible: Ansible) -> None:
+def test_labels_are_merged_or_exact(cluster: Machines, ansible: Ansible) -> None:
     worker = cluster.workers[0]
     cluster.shell(cluster.manager, f"docker node update --label-add rack=r1 {worker}")
     assert set_node(cluster, ansible, worker, {"labels": {"zone": "a"}})
@@ -41,7 +41,7 @@ def test_A5_labels_are_merged_or_exact(cluster: Machines, ansible: Ansible) -> N
     assert node_spec(cluster, worker)["Labels"] == {}
 
 
-def test_A5_the_tasks_of_a_drained_node_move_to_other_nodes(cluster: Machines, ansible: Ansible) -> None:
+def test_the_tasks_of_a_drained_node_move_to_other_nodes(cluster: Machines, ansible: Ansible) -> None:
     worker = next(node for node in cluster.tasks("web").values() if node in cluster.workers)
     assert set_node(cluster, ansible, worker, {"availability": "drain"})
     assert not set_node(cluster, ansible, worker, {"availability": "drain"})
@@ -58,13 +58,13 @@ def test_A5_the_tasks_of_a_drained_node_move_to_other_nodes(cluster: Machines, a
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A6_the_only_manager_cannot_be_demoted(cluster: Machines, ansible: Ansible) -> None:
+def test_the_only_manager_cannot_be_demoted(cluster: Machines, ansible: Ansible) -> None:
     requested = {"nodes": [{"id": node_id(cluster, cluster.manager), "role": "worker"}]}
     message = ansible.module(cluster.manager, "nodes", requested).refused()
     assert message == f"node {cluster.manager}: it is the last manager. Promote another node first."
 
 
-def test_B2_the_firewall_still_allows_nodes_that_are_not_in_the_inventory(
+def test_the_firewall_still_allows_nodes_that_are_not_in_the_inventory(
     cluster: Machines, ansible: Ansible, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The role allows such a node again, and an encrypted network that is not in the inventory stays allowed, too."""
@@ -82,7 +82,7 @@ def test_B2_the_firewall_still_allows_nodes_that_are_not_in_the_inventory(
     assert cluster.shell(cluster.manager, read).split() == before
 
 
-def test_A5_A6_hosts_move_between_the_groups_of_managers_and_workers(cluster: Machines, ansible: Ansible) -> None:
+def test_hosts_move_between_the_groups_of_managers_and_workers(cluster: Machines, ansible: Ansible) -> None:
     second, third = cluster.nodes[1:3]
 
     def managers(leading: bool = False) -> set[str]:
@@ -121,7 +121,7 @@ def test_A5_A6_hosts_move_between_the_groups_of_managers_and_workers(cluster: Ma
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A5_the_error_for_an_unknown_node_lists_all_nodes(cluster: Machines, ansible: Ansible) -> None:
+def test_the_error_for_an_unknown_node_lists_all_nodes(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.manager, "nodes", {"nodes": [{"id": "0123456789", "role": "worker"}]}).refused()
     assert "nodes[0] (0123456789)" in message
     assert all(f"({node})" in message for node in cluster.nodes)

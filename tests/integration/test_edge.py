@@ -94,7 +94,7 @@ def servers(cluster: Machines) -> Mapping[str, set[str]]:
 
 
 @pytest.mark.daily
-def test_D6_host_names_and_paths_lead_to_their_services(cluster: Machines, edge: str) -> None:
+def test_host_names_and_paths_lead_to_their_services(cluster: Machines, edge: str) -> None:
     for host, path, service in (
         ("shop.test", "/", "story-shop"),
         ("SHOP.test:80", "/index.html?x", "story-shop"),
@@ -108,7 +108,7 @@ def test_D6_host_names_and_paths_lead_to_their_services(cluster: Machines, edge:
     assert answer == "No service matches this host name and path."
 
 
-def test_D6_services_get_the_address_of_the_client(cluster: Machines, edge: str) -> None:
+def test_services_get_the_address_of_the_client(cluster: Machines, edge: str) -> None:
     route = run(["ip", "netns", "exec", cluster.netns, "ip", "route", "get", edge]).stdout.split()
     client = route[route.index("src") + 1]
     headers = request(cluster, f"http://{edge}/cgi-bin/headers", "shop.test", "--header", "X-Forwarded-For:192.0.2.66") or ""
@@ -119,7 +119,7 @@ def test_D6_services_get_the_address_of_the_client(cluster: Machines, edge: str)
     assert line.stdout.startswith(f"PROXY TCP4 {client} "), line.stdout
 
 
-def test_D6_second_run_and_invalid_labels_change_nothing(cluster: Machines, ansible: Ansible, edge: str) -> None:
+def test_second_run_and_invalid_labels_change_nothing(cluster: Machines, ansible: Ansible, edge: str) -> None:
     again = ansible.playbook("edge.yml").succeeded()
     assert not any(result.changed for result in again.results)
     before = cluster.shell(EDGE, "sha256sum /etc/meshwork-swarm-edge/haproxy.cfg; systemctl show -p MainPID meshwork-swarm-edge")
@@ -155,7 +155,7 @@ def reloaded(ansible: Ansible, seconds: int) -> Run:
     return ansible.playbook("edge.yml", "-e", f"edge_client_timeout={seconds}s").succeeded()
 
 
-def test_D6_reload_and_drained_node_lose_no_request(cluster: Machines, ansible: Ansible, edge: str, figures: list[str]) -> None:
+def test_reload_and_drained_node_lose_no_request(cluster: Machines, ansible: Ansible, edge: str, figures: list[str]) -> None:
     node = cluster.workers[0]
     assert servers(cluster)["service:story-shop"] == set(cluster.nodes)
     assert servers(cluster)["service:story-agent"] == {"node2", "node3"}
@@ -195,7 +195,7 @@ def test_D6_reload_and_drained_node_lose_no_request(cluster: Machines, ansible: 
     )
 
 
-def test_D6_certificates_enable_https_and_the_redirect(cluster: Machines, ansible: Ansible, edge: str) -> None:
+def test_certificates_enable_https_and_the_redirect(cluster: Machines, ansible: Ansible, edge: str) -> None:
     redirect = ("--output", "/dev/null", "--write-out", "%{http_code}:%{redirect_url}")
     openssl = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=shop.test -days 1"
     cluster.shell(EDGE, f"cd /run && {openssl} -keyout story.key -out story.crt && cat story.key story.crt >story-edge.pem")

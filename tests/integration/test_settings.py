@@ -78,7 +78,7 @@ def restored_settings(cluster: Machines, ansible: Ansible) -> Iterator[None]:
 
 
 @pytest.mark.daily
-def test_A3_one_setting_changes_and_all_others_stay(cluster: Machines, ansible: Ansible) -> None:
+def test_one_setting_changes_and_all_others_stay(cluster: Machines, ansible: Ansible) -> None:
     before = swarm_of(cluster)
     requested = {"labels": {"story": "settings", "tier": 1}, "dispatcher_heartbeat_period": "7s"}
     dry = ansible.module(cluster.manager, "cluster", requested, check=True).succeeded()
@@ -97,7 +97,7 @@ def test_A3_one_setting_changes_and_all_others_stay(cluster: Machines, ansible: 
 
 
 @pytest.mark.usefixtures("restored_settings")
-def test_A3_own_root_ca_is_used_and_an_external_ca_stays(
+def test_own_root_ca_is_used_and_an_external_ca_stays(
     cluster: Machines, ansible: Ansible, own: Root, tmp_path: Path, figures: list[str]
 ) -> None:
     settings = yaml.safe_load((CHECKOUT / "inventories/lab/group_vars/swarm.yml").read_text())["swarm_settings"]
@@ -129,7 +129,7 @@ def test_A3_own_root_ca_is_used_and_an_external_ca_stays(
 
 
 @pytest.mark.usefixtures("restored_settings")
-def test_A3_rotation_reports_the_missing_node_and_ends_without_help(cluster: Machines, ansible: Ansible, own: Root) -> None:
+def test_rotation_reports_the_missing_node_and_ends_without_help(cluster: Machines, ansible: Ansible, own: Root) -> None:
     node = cluster.workers[-1]
     run([str(LAB), "--name", cluster.name, "fault", "partition", node])
     try:
@@ -146,7 +146,7 @@ def test_A3_rotation_reports_the_missing_node_and_ends_without_help(cluster: Mac
     assert trusted(cluster) == dict.fromkeys(cluster.nodes, own.fingerprint)
 
 
-def test_A3_root_ca_without_its_key_is_refused(cluster: Machines, ansible: Ansible, own: Root) -> None:
+def test_root_ca_without_its_key_is_refused(cluster: Machines, ansible: Ansible, own: Root) -> None:
     before = swarm_of(cluster)
     message = ansible.module(cluster.manager, "cluster", {"signing_ca_cert": own.certificate, "snapshot_interval": 5000}).refused()
     assert message.startswith("swarm: the new signing_ca_cert ")
@@ -154,7 +154,7 @@ def test_A3_root_ca_without_its_key_is_refused(cluster: Machines, ansible: Ansib
     assert swarm_of(cluster) == before
 
 
-def test_A4_unlock_key_is_rotated_and_never_shown(cluster: Machines, ansible: Ansible) -> None:
+def test_unlock_key_is_rotated_and_never_shown(cluster: Machines, ansible: Ansible) -> None:
     def key() -> str:
         return cluster.shell(cluster.manager, "docker swarm unlock-key -q", check=False).strip()
 
@@ -172,7 +172,7 @@ def test_A4_unlock_key_is_rotated_and_never_shown(cluster: Machines, ansible: An
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_A3_rotate_refuses_to_replace_the_root_ca_of_the_inventory(cluster: Machines, ansible: Ansible) -> None:
+def test_rotate_refuses_to_replace_the_root_ca_of_the_inventory(cluster: Machines, ansible: Ansible) -> None:
     words = json.dumps({"rotate_secrets": ["ca"], "swarm_settings": {"signing_ca_cert": "a certificate"}})
     refused = ansible.playbook("rotate.yml", "-e", words).refused()
     assert refused.startswith("rotate_secrets: ca cannot be rotated, because swarm_settings.signing_ca_cert sets the root certificate")

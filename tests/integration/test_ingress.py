@@ -88,7 +88,7 @@ def configure(cluster: Machines, ansible: Ansible, options: dict[str, Any], *arg
     return ansible.module(cluster.manager, "ingress_network", {**options, "wait_timeout": WAIT}, *arguments, timeout=1200)
 
 
-def test_C2_the_ingress_network_is_replaced_while_services_publish_ports(published: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_the_ingress_network_is_replaced_while_services_publish_ports(published: Machines, ansible: Ansible, figures: list[str]) -> None:
     requested = {"subnets": [{"subnet": "10.20.8.0/24", "gateway": "10.20.8.9"}], "mtu": 1400, "labels": {"team": "green"}}
     message = configure(published, ansible, requested).refused()
     assert all(name in message for name in PORTS) and "replace: in_use" in message
@@ -118,7 +118,7 @@ def test_C2_the_ingress_network_is_replaced_while_services_publish_ports(publish
     assert not configure(published, ansible, requested).succeeded().only.changed
 
 
-def test_C2_the_next_run_completes_a_killed_replacement(published: Machines, ansible: Ansible) -> None:
+def test_the_next_run_completes_a_killed_replacement(published: Machines, ansible: Ansible) -> None:
     before = settings(published)
     first = {"subnets": [{"subnet": "10.20.6.0/24"}], "replace": "in_use"}
     # in the meantime, the user requests another subnet, and no longer allows the replacement: no service publishes ports now
@@ -160,7 +160,7 @@ def killed(cluster: Machines, ansible: Ansible, options: dict[str, Any], moment:
     assert run.returncode != 0
 
 
-def test_C2_suspended_ports_are_restored_without_swarm_ingress(published: Machines, ansible: Ansible) -> None:
+def test_suspended_ports_are_restored_without_swarm_ingress(published: Machines, ansible: Ansible) -> None:
     """A service after an interrupted run, and an inventory in which `swarm_ingress` was removed since."""
     before = settings(published)
     endpoint = published.shell(published.manager, "docker service inspect story-agent --format '{{json .Spec.EndpointSpec}}'").strip()
@@ -183,6 +183,6 @@ def test_C2_suspended_ports_are_restored_without_swarm_ingress(published: Machin
         ({"subnets": [{"subnet": "10.20.8.0/30"}], "replace": "in_use"}, "a subnet of /29 or larger"),
     ],
 )
-def test_C2_invalid_options_are_refused(cluster: Machines, ansible: Ansible, options: dict[str, Any], expected: str) -> None:
+def test_invalid_options_are_refused(cluster: Machines, ansible: Ansible, options: dict[str, Any], expected: str) -> None:
     message = ansible.module(cluster.manager, "ingress_network", options).refused()
     assert expected in message, json.dumps(message)

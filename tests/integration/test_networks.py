@@ -16,7 +16,7 @@ def overlay_names(cluster: Machines) -> set[str]:
 
 @pytest.mark.daily
 @pytest.mark.usefixtures("unchanged")
-def test_C1_C4_a_difference_is_refused_with_the_services_on_the_network(cluster: Machines, ansible: Ansible) -> None:
+def test_a_difference_is_refused_with_the_services_on_the_network(cluster: Machines, ansible: Ansible) -> None:
     requested = [{"name": "front", "subnets": [{"subnet": "10.20.9.0/24"}], "attachable": True}, {"name": "back", "encrypted": False}]
     message = ansible.module(cluster.manager, "networks", {"networks": requested}).refused()
     front, back = message.splitlines()
@@ -28,13 +28,13 @@ def test_C1_C4_a_difference_is_refused_with_the_services_on_the_network(cluster:
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_C1_a_network_in_use_is_not_removed(cluster: Machines, ansible: Ansible) -> None:
+def test_a_network_in_use_is_not_removed(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.module(cluster.manager, "networks", {"networks": [{"name": "back", "state": "absent"}]}).refused()
     assert message.startswith("network back: ") and "services api, web" in message
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_C2_the_ingress_network_is_not_replaced_while_services_publish_ports(cluster: Machines, ansible: Ansible) -> None:
+def test_the_ingress_network_is_not_replaced_while_services_publish_ports(cluster: Machines, ansible: Ansible) -> None:
     requested = {"subnets": [{"subnet": "10.20.8.0/24"}]}
     message = ansible.module(cluster.manager, "ingress_network", requested).refused()
     assert "10.20.8.0/24" in message and "These services publish ports through the network: web." in message
@@ -42,7 +42,7 @@ def test_C2_the_ingress_network_is_not_replaced_while_services_publish_ports(clu
 
 
 @pytest.mark.daily
-def test_C1_an_unused_network_is_created_removed_and_created_again(cluster: Machines, ansible: Ansible) -> None:
+def test_an_unused_network_is_created_removed_and_created_again(cluster: Machines, ansible: Ansible) -> None:
     def networks(check: bool = False, **options: object) -> bool:
         requested = {"networks": [{"name": "story", **options}]}
         return ansible.module(cluster.manager, "networks", requested, check=check).succeeded().only.changed
@@ -71,7 +71,7 @@ def test_C1_an_unused_network_is_created_removed_and_created_again(cluster: Mach
     assert networks(state="absent")
 
 
-def test_C1_exclusive_removes_only_networks_of_the_collection(cluster: Machines, ansible: Ansible) -> None:
+def test_exclusive_removes_only_networks_of_the_collection(cluster: Machines, ansible: Ansible) -> None:
     cluster.shell(cluster.manager, "docker network create --driver overlay --subnet 10.20.5.0/24 foreign")
     listed = [{"name": "front"}, {"name": "back"}]
     try:

@@ -31,7 +31,7 @@ def task_addresses(cluster: Machines, service: str, network: str) -> set[str]:
 
 
 @pytest.mark.daily
-def test_E2_dns_on_the_unencrypted_network(cluster: Machines) -> None:
+def test_dns_on_the_unencrypted_network(cluster: Machines) -> None:
     node, container = cluster.container("agent")
     vip = virtual_ip(cluster, "web", "front")
     tasks = task_addresses(cluster, "web", "front")
@@ -42,26 +42,26 @@ def test_E2_dns_on_the_unencrypted_network(cluster: Machines) -> None:
     assert cluster.lookup(node, container, "api") == set(), "api is not on this network"
 
 
-def test_D2_dnsrr_returns_the_addresses_of_the_tasks(cluster: Machines) -> None:
+def test_dnsrr_returns_the_addresses_of_the_tasks(cluster: Machines) -> None:
     node, container = cluster.container("web")
     assert cluster.lookup(node, container, "api") == task_addresses(cluster, "api", "back")
 
 
 @pytest.mark.daily
-def test_E2_routing_mesh_answers_on_every_node_from_every_node(cluster: Machines) -> None:
+def test_routing_mesh_answers_on_every_node_from_every_node(cluster: Machines) -> None:
     containers = {container for node in cluster.nodes for container in cluster.containers("web", node)}
     for source in (None, *cluster.nodes):
         answers = {node: cluster.curl(f"http://{address}:8080/", source) for node, address in cluster.addresses.items()}
         assert all(answer in containers for answer in answers.values()), f"from {source or 'the controller'}: {answers}"
 
 
-def test_E2_routing_mesh_uses_all_tasks(cluster: Machines) -> None:
+def test_routing_mesh_uses_all_tasks(cluster: Machines) -> None:
     containers = {container for node in cluster.nodes for container in cluster.containers("web", node)}
     address = cluster.addresses[cluster.manager]
     assert {cluster.curl(f"http://{address}:8080/") for _request in range(9)} == containers
 
 
-def test_D2_port_in_host_mode_answers_only_on_nodes_with_a_task(cluster: Machines) -> None:
+def test_port_in_host_mode_answers_only_on_nodes_with_a_task(cluster: Machines) -> None:
     for node, address in cluster.addresses.items():
         expected = (cluster.containers("agent", node) or [None])[0]
         assert (expected is None) is (node == cluster.manager)
@@ -70,7 +70,7 @@ def test_D2_port_in_host_mode_answers_only_on_nodes_with_a_task(cluster: Machine
 
 @pytest.mark.daily
 @pytest.mark.parametrize("network", ["back", "front"])
-def test_E2_only_encrypted_networks_use_esp(cluster: Machines, tmp_path: Path, network: str) -> None:
+def test_only_encrypted_networks_use_esp(cluster: Machines, tmp_path: Path, network: str) -> None:
     number = int(cluster.inspect("network", network)["Options"]["com.docker.network.driver.overlay.vxlanid_list"])
     target = {"back": "api", "front": "web"}[network]
     source = {"back": "web", "front": "agent"}[network]
@@ -91,7 +91,7 @@ def test_E2_only_encrypted_networks_use_esp(cluster: Machines, tmp_path: Path, n
 
 
 @pytest.mark.daily
-def test_E2_verify_reports_what_it_tested_and_changes_nothing(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
+def test_verify_reports_what_it_tested_and_changes_nothing(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
     report = tmp_path / "report.json"
     before = cluster.swarm_objects()
     ansible.playbook("verify.yml", "-e", f"verify_report_path={report}").succeeded()

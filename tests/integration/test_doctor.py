@@ -21,7 +21,7 @@ ipset save; docker ps -a --no-trunc --format '{{.ID}} {{.State}}'; ls -lR --time
 """Everything that a diagnosis could change on a node, without counters. The order of neighbors changes when their hash table grows."""
 
 
-def test_E3_doctor_finds_nothing_on_a_healthy_cluster_and_changes_nothing(cluster: Machines, ansible: Ansible) -> None:
+def test_doctor_finds_nothing_on_a_healthy_cluster_and_changes_nothing(cluster: Machines, ansible: Ansible) -> None:
     # the tasks of an earlier test can still be stopping
     services = """docker ps --format '{{.Label "com.docker.swarm.service.name"}}'"""
     defined = sorted(["agent", "api", "web"] * 2)
@@ -35,7 +35,7 @@ def test_E3_doctor_finds_nothing_on_a_healthy_cluster_and_changes_nothing(cluste
 
 
 @pytest.mark.daily
-def test_E3_verify_shows_the_cause_of_its_failures(cluster: Machines, ansible: Ansible) -> None:
+def test_verify_shows_the_cause_of_its_failures(cluster: Machines, ansible: Ansible) -> None:
     node = cluster.workers[0]
     cluster.shell(node, "sysctl -w net.ipv4.ip_forward=0")
     try:
@@ -47,7 +47,7 @@ def test_E3_verify_shows_the_cause_of_its_failures(cluster: Machines, ansible: A
     assert f"1 problem found on {node}." in done.output
 
 
-def test_E1_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, ansible: Ansible) -> None:
+def test_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, ansible: Ansible) -> None:
     """The last node leaves the swarm for this test, and joins it again as a new node."""
     node = cluster.nodes[-1]
     old = cluster.shell(node, "docker info --format '{{.Swarm.NodeID}}'").strip()

@@ -69,7 +69,7 @@ def frames(cluster: Machines, service: str, node: str, path: Path) -> tuple[int,
     return capture.count(f"{sent} and {ESP}"), capture.count(f"{sent} and {vni(number)}")
 
 
-def test_B2_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
+def test_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
     cluster: Machines, ansible: Ansible, wire: str, member: str, tmp_path: Path, figures: list[str]
 ) -> None:
     ansible.playbook(*ROLE, timeout=900).succeeded()

@@ -107,7 +107,7 @@ def addresses(cluster: Machines, service: str) -> dict[str, str]:
         ),
     ],
 )
-def test_C3_conflicts_between_local_networks_are_refused(
+def test_conflicts_between_local_networks_are_refused(
     cluster: Machines, ansible: Ansible, local: Any, swarm: list[dict[str, Any]], words: list[str]
 ) -> None:
     before = names(cluster)
@@ -118,7 +118,7 @@ def test_C3_conflicts_between_local_networks_are_refused(
     assert names(cluster) == before
 
 
-def test_C3_local_networks(cluster: Machines, ansible: Ansible) -> None:
+def test_local_networks(cluster: Machines, ansible: Ansible) -> None:
     """A bridge network on every host, with a published port, and a macvlan network on one host."""
     house = {"name": "house", "subnets": [{"subnet": "10.99.1.0/24", "gateway": "10.99.1.1"}], "mtu": 1400}
     own = {
@@ -152,7 +152,7 @@ def test_C3_local_networks(cluster: Machines, ansible: Ansible) -> None:
     assert not any({"house", "own-wire"} & each for each in names(cluster).values())
 
 
-def test_C1_tasks_in_both_subnets_of_one_overlay_reach_each_other(cluster: Machines, ansible: Ansible) -> None:
+def test_tasks_in_both_subnets_of_one_overlay_reach_each_other(cluster: Machines, ansible: Ansible) -> None:
     """The tasks do not fit into one of the two small subnets."""
     subnets = ["10.20.61.0/29", "10.20.62.0/29"]
     requested = [{"name": "two", "subnets": [{"subnet": each} for each in subnets], "vnis": [9001, 9002]}]
@@ -201,7 +201,7 @@ def wires(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
     eventually(lambda: set().union(*names(cluster).values()) & {*requested, "wire-config"}, lambda seen: not seen, 20, "all are gone")
 
 
-def test_C3_a_second_run_changes_nothing_and_each_host_has_its_own_range(wires: Machines, ansible: Ansible) -> None:
+def test_a_second_run_changes_nothing_and_each_host_has_its_own_range(wires: Machines, ansible: Ansible) -> None:
     assert not changes(networks(ansible, CONFIGS, SWARM_WIDE).succeeded())
     for node in wires.nodes:
         existing = wires.inspect("network", "wire-config", node)
@@ -212,7 +212,7 @@ def test_C3_a_second_run_changes_nothing_and_each_host_has_its_own_range(wires: 
 
 
 @pytest.mark.parametrize(("name", "subnet"), [("wire", WIRE), ("vlan", VLAN), ("ipvlan", IPVLAN)])
-def test_C3_containers_on_two_nodes_reach_each_other_through_the_lan(
+def test_containers_on_two_nodes_reach_each_other_through_the_lan(
     wires: Machines, name: str, subnet: ipaddress.IPv4Network, tmp_path: Path
 ) -> None:
     found = addresses(wires, f"on-{name}")
@@ -232,7 +232,7 @@ def test_C3_containers_on_two_nodes_reach_each_other_through_the_lan(
     assert caught.count("tcp") or caught.count("vlan and tcp"), "no packet was captured in the LAN"
 
 
-def test_C3_containers_answer_hosts_in_the_lan_and_have_different_mac_addresses(wires: Machines) -> None:
+def test_containers_answer_hosts_in_the_lan_and_have_different_mac_addresses(wires: Machines) -> None:
     found = addresses(wires, "on-wire")
     for node, address in found.items():
         assert wires.curl(f"http://{address}:8080/") == wires.containers("on-wire", node)[0][:12]

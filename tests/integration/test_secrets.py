@@ -74,7 +74,7 @@ def names(cluster: Machines, kind: str) -> set[str]:
 
 
 @pytest.mark.usefixtures("removed")
-def test_D5_new_content_updates_the_services_and_is_never_shown(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
+def test_new_content_updates_the_services_and_is_never_shown(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
     runs: list[Run] = []
     since = cluster.shell(cluster.manager, "date +%s").strip()
 
@@ -153,7 +153,7 @@ def _password(cluster: Machines, password: str) -> None:
 
 
 @pytest.mark.usefixtures("removed")
-def test_D5_image_of_a_private_registry_is_pulled_with_credentials(registry: Machines, ansible: Ansible) -> None:
+def test_image_of_a_private_registry_is_pulled_with_credentials(registry: Machines, ansible: Ansible) -> None:
     cluster, node = registry, registry.manager
     here = cluster.shell(node, "docker info --format '{{.Swarm.NodeID}}'").strip()
     service = {"name": "story-private", "image": PRIVATE, "replicas": 1, "stop_grace_period": "1s"}

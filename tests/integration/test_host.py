@@ -54,7 +54,7 @@ def network_state(cluster: Machines, node: str) -> str:
     return cluster.shell(node, "ip -o link | cut -d' ' -f2; ip xfrm policy; ip netns; ipvsadm -Ln; iptables-save | grep -v '^[#:]'")
 
 
-def test_B5_second_run_changes_nothing(cluster: Machines, ansible: Ansible, node: str) -> None:
+def test_second_run_changes_nothing(cluster: Machines, ansible: Ansible, node: str) -> None:
     before = network_state(cluster, node)
     again = ansible.module(node, "host", OPTIONS, "--diff").succeeded().only
     assert not again.changed and again.values["steps"] == []
@@ -69,7 +69,7 @@ def test_B5_second_run_changes_nothing(cluster: Machines, ansible: Ansible, node
 
 
 @pytest.mark.daily
-def test_B5_manual_changes_are_reverted(cluster: Machines, ansible: Ansible, node: str) -> None:
+def test_manual_changes_are_reverted(cluster: Machines, ansible: Ansible, node: str) -> None:
     is_module = "esp6" in cluster.shell(node, "lsmod").split()
     cluster.shell(
         node,
@@ -87,7 +87,7 @@ def test_B5_manual_changes_are_reverted(cluster: Machines, ansible: Ansible, nod
     assert not ansible.module(node, "host", OPTIONS).succeeded().only.changed
 
 
-def test_B5_higher_values_of_the_operator_stay_after_a_boot(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
+def test_higher_values_of_the_operator_stay_after_a_boot(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
     own = "/etc/sysctl.d/60-operator.conf"
     cleanup.append(f"rm -f {own}; sysctl -qw {IPV6_NEIGHBORS}=65536")
     cluster.shell(node, f"echo '{IPV6_NEIGHBORS} = 200000' > {own}; sysctl -qp {own}")
@@ -99,7 +99,7 @@ def test_B5_higher_values_of_the_operator_stay_after_a_boot(cluster: Machines, a
     assert not ansible.module(node, "host", OPTIONS).succeeded().only.changed
 
 
-def test_B5_file_that_would_overwrite_a_value_at_boot_is_named(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
+def test_file_that_would_overwrite_a_value_at_boot_is_named(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
     later = "/etc/sysctl.d/99-zzz-operator.conf"
     cleanup.append(f"rm -f {later}")
     cluster.shell(node, f"echo '{BRIDGE} = 0' > {later}")
@@ -109,7 +109,7 @@ def test_B5_file_that_would_overwrite_a_value_at_boot_is_named(cluster: Machines
     assert "somaxconn" not in cluster.shell(node, f"cat {SYSCTL_FILE}")
 
 
-def test_B5_missing_kernel_feature_is_reported_only_if_it_is_needed(
+def test_missing_kernel_feature_is_reported_only_if_it_is_needed(
     cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]
 ) -> None:
     folder = "$(dirname $(find / -xdev -name libxt_bpf.so*))"
@@ -122,7 +122,7 @@ def test_B5_missing_kernel_feature_is_reported_only_if_it_is_needed(
     assert "vni_match" not in [feature["name"] for feature in without_encryption.values["features"]]
 
 
-def test_B5_networkd_ignores_the_interfaces_of_docker(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
+def test_networkd_ignores_the_interfaces_of_docker(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
     theirs, ours = "/etc/systemd/network/50-story.network", "/etc/systemd/network/00-meshwork-swarm.network"
     assert ours not in ansible.module(node, "host", OPTIONS).succeeded().only.values["files"], "the service is not running or enabled"
     cleanup.append(f"ip link del vethstory; rm -f {theirs}; systemctl stop systemd-networkd.socket systemd-networkd.service")
@@ -148,7 +148,7 @@ def test_B5_networkd_ignores_the_interfaces_of_docker(cluster: Machines, ansible
     assert ours not in cluster.shell(node, "ls -d /etc/systemd/network/*")
 
 
-def test_B5_absent_removes_only_the_files_of_the_module(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
+def test_absent_removes_only_the_files_of_the_module(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
     cleanup.append("true")
     before = cluster.shell(node, "find /etc -type f -newermt 2000-01-01 | sort")
     removed = ansible.module(node, "host", {"state": "absent"}).succeeded().only
@@ -160,7 +160,7 @@ def test_B5_absent_removes_only_the_files_of_the_module(cluster: Machines, ansib
     assert not ansible.module(node, "host", {"state": "absent"}).succeeded().only.changed
 
 
-def test_B5_configuration_stays_after_a_power_failure(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
+def test_configuration_stays_after_a_power_failure(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
     own = ("net.core.somaxconn", "net.ipv4.conf.all.rp_filter", "net.ipv4.conf.default.rp_filter")
     before = [f"{name}={value}" for name, value in zip(own, sysctl(cluster, node, *own), strict=True)]
     cleanup.append(f"sysctl -qw {' '.join(before)}")
@@ -203,7 +203,7 @@ def availability(cluster: Machines, node: str) -> str:
     return cluster.shell(cluster.manager, f"docker node inspect {node} --format '{{{{.Spec.Availability}}}}'").strip()
 
 
-def test_B6_docker_gwbridge_is_recreated_only_on_a_drained_node(cluster: Machines, ansible: Ansible, node: str, figures: list[str]) -> None:
+def test_docker_gwbridge_is_recreated_only_on_a_drained_node(cluster: Machines, ansible: Ansible, node: str, figures: list[str]) -> None:
     subnet, mtu = bridge(cluster, node)
     requested = {"subnets": [{"subnet": "172.31.244.0/24"}], "mtu": 1380}
     refused = ansible.module(node, "gwbridge", requested)
