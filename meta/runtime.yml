@@ -33,7 +33,8 @@ plugin_routing:
       redirect: meshwork.swarm.verify_report
     surroundings:
       redirect: meshwork.swarm.host_addresses
-  # The action plugin run is for modules that change something, read for those that get a `_phase`. firewall, images and services have action plugins of their own.
+  # The action plugin run is for modules that change something, read for those that get a `_phase`.
+  # firewall, images and services have action plugins of their own.
   modules:
     attachments:
       action_plugin: meshwork.swarm.run

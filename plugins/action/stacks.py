@@ -72,7 +72,9 @@ class ActionModule(ActionBase):
             if result.get("failed"):
                 break
         shown = ("changed", "steps", "diff", "failed", "unreachable", "msg")
-        return {**{name: result[name] for name in shown if name in result}, "warnings": [*map(readable, result["warnings"])]}
+        # Ansible has turned the warnings of modules into objects
+        warnings = [readable(each) if isinstance(each, str) else each for each in result["warnings"]]
+        return {**{name: result[name] for name in shown if name in result}, "warnings": warnings}
 
     def _run_module(self, name: str, arguments: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
         """Run a module of the collection as a task does. In a terminal, the module `services` shows its progress."""

@@ -6,6 +6,14 @@
 
 from __future__ import annotations
 
+DOCUMENTATION = r"""
+name: _edge
+short_description: "Internal: A decision of the role edge"
+version_added: 1.1.0
+author: The meshwork.swarm contributors (@meshwork)
+description: Private. It can change in any release.
+"""
+
 from collections.abc import Callable
 from typing import Any
 

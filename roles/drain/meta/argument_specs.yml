@@ -30,8 +30,10 @@ argument_specs:
         default: 300
   give_back:
     short_description: Restore the availability of a node
+    description: Gives the node the availability that the role has saved.
     options: *options
   forget:
     short_description: Delete the saved availability of an earlier node
+    description: Deletes the file on the host.
     options:
       drain_host: *host
