@@ -30,7 +30,12 @@ WEB = {
     "publish": [{"target_port": 8080, "published_port": 8080}],
     "placement": {"constraints": ["node.role == manager"]},
 }
-VARIABLES = {"swarm_networks": [], "swarm_secrets": [{"name": "password", "content": CONTENT}], "swarm_services": [WEB]}
+VARIABLES = {
+    "swarm_ingress": {"subnets": [{"subnet": "10.20.0.0/24", "gateway": "10.20.0.1"}]},
+    "swarm_networks": [],
+    "swarm_secrets": [{"name": "password", "content": CONTENT}],
+    "swarm_services": [WEB],
+}
 PYTHON = '#!/bin/sh\necho $$ > /run/story-module.pid\nexec /usr/bin/python3 "$@"\n'
 """Records the process of a module, so that the test can kill it."""
 
