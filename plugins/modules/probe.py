@@ -19,8 +19,8 @@ description:
     mode. C(tasks.NAME) resolves to the addresses of the running tasks."
   - "C(vip): the running tasks of a service answer TCP connections to its VIP. If there are several tasks, more than one of them answers.
     With IPVS, the connection table of the kernel shows which task got a connection."
-  - "C(routing_mesh): each TCP port published in ingress mode answers at the address of every node. The routing mesh does not serve
-    IPv6 clients, so a node with an IPv6 address tests its own ports at 127.0.0.1."
+  - "C(routing_mesh): each TCP port published in ingress mode answers at the address of every node. Before Engine 29.8, the routing mesh
+    does not serve IPv6 clients, so a node with an IPv6 address tests its own ports at 127.0.0.1."
   - "C(host_mode): each TCP port published in host mode answers on the nodes that run a task of the service, and on no other node."
   - "C(ping): a task on each other node answers a small ping, and one that has the size of the MTU. This covers each overlay network and the
     ingress network."

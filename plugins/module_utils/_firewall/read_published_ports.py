@@ -35,7 +35,7 @@ _ISOLATION_CHAIN = ":DOCKER-ISOLATION-STAGE-2 "
 class DockerRules:
     """The existing and the missing rules of Docker.
 
-    `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the routing mesh only supports IPv4. `others` are
+    `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
     ENCRYPTION and ISOLATION, read only with firewalld. `missing` are rules that this host needs: ports of the routing mesh, and ISOLATION.
     """
 

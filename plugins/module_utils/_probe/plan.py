@@ -299,7 +299,7 @@ def _known(cluster: Cluster, hostname: str, tcp_ports: Mapping[str, Sequence[int
     results.extend(_unallocated(network, hostname) for network in cluster.networks if network.driver == "overlay" and not network.vnis)
     results.extend(_skipped_encryption(cluster, hostname))
     if any(probe.is_mesh_over_ipv6 for probe in _published_ports(cluster)):
-        reason = "the routing mesh does not serve IPv6 clients. Each node with an IPv6 address has tested its own ports over IPv4"
+        reason = "before Engine 29.8, the routing mesh does not serve IPv6 clients. Each IPv6 node has tested its own ports over IPv4"
         results.append(skip(ROUTING_MESH, "over IPv6", hostname, reason))
     return results
 

@@ -11,6 +11,7 @@ from typing import Any, cast
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Command
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_firewall import Swarm, read_firewall
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import parse_rules
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 from fakes.evidence import RECORDED
 
@@ -132,3 +133,14 @@ def test_the_security_table_and_translated_outgoing_packets_close_ports() -> Non
     rules = Rules(nat=":OUTPUT ACCEPT [0:0]\n-A OUTPUT -p tcp -m tcp --dport 2377 -j REDIRECT --to-ports 3128\n")
     rules.saved += "*security\n:INPUT ACCEPT [0:0]\n-A INPUT -p udp -m udp --dport 7946 -j DROP\nCOMMIT\n"
     assert {(each["port"], each["direction"]) for each in read(rules)["denied"]} == {("2377/tcp", "out"), ("7946/udp", "in")}
+
+
+def test_the_routing_mesh_of_engine_29_8_is_in_the_chain_docker() -> None:
+    """The rules are from a node with a development version of 29.8."""
+    rules = Rules()
+    rules.saved = (RECORDED / "without-docker-ingress.iptables").read_text()
+    assert "DOCKER-INGRESS" not in rules.saved
+    found = read(rules)["published"]["8080/tcp"]
+    assert (found["to"], found["denied"]) == ("172.18.0.2:8080", "")
+    for_the_firewall = parse_rules(rules.saved, mesh="-A PREROUTING -p tcp -m tcp --dport 8080 -j MARK --set-xmark 0x100/0xffffffff")
+    assert (for_the_firewall.published, for_the_firewall.missing) == ({(8080, "tcp")}, ())
