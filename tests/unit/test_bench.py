@@ -43,6 +43,8 @@ def test_missed_goals_are_shown_with_their_values() -> None:
 
 def test_the_real_playbook_finds_the_replayed_hosts_converged() -> None:
     """The program fails if the plan has a change or a problem."""
-    done = subprocess.run([sys.executable, "tests/bench/controller.py", "6"], cwd=bench.CHECKOUT, capture_output=True, text=True)
+    done = subprocess.run(
+        [sys.executable, "tests/bench/controller.py", "6"], cwd=bench.CHECKOUT, capture_output=True, text=True, check=False
+    )
     assert done.returncode == 0, done.stderr
     assert json.loads(done.stdout)["hosts"] == 6
