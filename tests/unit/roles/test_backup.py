@@ -90,8 +90,8 @@ def test_the_default_folder_is_refused_under_awx(
 @pytest.mark.parametrize(
     ("folder", "lost"),
     [
-        ("/work/swarm-backups", True),
-        ("/work/swarm-backups/", True),
+        ("/project/swarm-backups", True),
+        ("/project/swarm-backups/", True),
         ("archives", True),
         ("/runner/artifacts", True),
         ("/runners/archives", False),
@@ -99,8 +99,8 @@ def test_the_default_folder_is_refused_under_awx(
     ],
 )
 def test_only_folders_of_the_job_are_refused_and_only_under_awx(folder: str, lost: bool) -> None:
-    assert lost_with_the_job(folder, "/work", 7, "") == lost
-    assert not lost_with_the_job(folder, "/work", "", "")
+    assert lost_with_the_job(folder, "/project", 7, "") == lost
+    assert not lost_with_the_job(folder, "/project", "", "")
 
 
 @pytest.mark.parametrize(("managers", "chosen"), [(["a", "b", "c"], "b"), (["b", "a"], "b"), (["a"], "a")])
