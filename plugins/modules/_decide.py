@@ -35,3 +35,10 @@ EXAMPLES = r"""
     what: view
   run_once: true
 """
+
+RETURN = r"""
+hosts:
+  description: What follows from all hosts. Each decision has its own values.
+  returned: for the decisions V(view) and V(role)
+  type: dict
+"""

@@ -120,6 +120,11 @@ options:
             so the module cannot compare it.
         type: bool
         default: false
+  _host_addresses:
+    description: Private. The subnets and MTUs of the hosts, with which the networks are compared.
+    type: dict
+    default: {}
+    version_added: 1.1.0
   image_references:
     description: The references to use in place of the images in the files, as in M(meshwork.swarm.services).
     type: dict

@@ -66,6 +66,6 @@ def test_every_module_that_changes_something_knows_its_run() -> None:
     routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
     routed = {name for name, route in routing.items() if route == {"action_plugin": "meshwork.swarm.run"}}
     # host_plan only reads, but needs an action plugin for its options
-    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "host_plan"}
+    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "host_plan"}
     changing = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py") if "run_reading(" not in path.read_text()}
     assert routed | own == changing

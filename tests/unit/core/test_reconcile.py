@@ -200,7 +200,7 @@ def test_a_timeout_shows_the_tasks_of_a_service(run_module: Runner) -> None:
     engine = furnished()
     engine.delays.task_start = 10**6
     result = run_module("services", engine, {"services": [{"name": "web", "image": "nginx:1.28"}], "wait_timeout": 5})
-    assert result["msg"] == "Timed out after 5 s: service web: 0 of 2 tasks running."
+    assert result["msg"] == "Timed out after 5 s: service web: 0 of 2 tasks running, task 1 preparing on node1, task 2 preparing on node1."
 
 
 def test_a_run_does_not_wait_for_an_update_that_was_rolled_back(run_module: Runner) -> None:

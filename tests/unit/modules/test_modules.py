@@ -38,7 +38,7 @@ PACKAGE = "ansible_collections.meshwork.swarm.plugins.modules."
 UTILITIES = "ansible_collections.meshwork.swarm.plugins.module_utils."
 ALL = sorted(path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py"))
 EACH = pytest.mark.parametrize("name", ALL)
-ON_CONTROLLER = ("diagnosis", "preflight", "site_plan", "stacks", "trace")
+ON_CONTROLLER = ("_decide", "diagnosis", "preflight", "site_plan", "stacks", "trace")
 """Modules whose action plugin does all the work."""
 EACH_ON_HOSTS = pytest.mark.parametrize("name", [name for name in ALL if name not in ON_CONTROLLER])
 TABLES: dict[str, tuple[Table, str]] = {
@@ -163,10 +163,6 @@ def test_the_role_cluster_supports_every_setting_of_the_module() -> None:
     specs = yaml.safe_load((role / "meta" / "argument_specs.yml").read_text())["argument_specs"]["main"]["options"]
     settings = {name: (option["type"], option.get("elements")) for name, option in specs["cluster_settings"]["options"].items()}
     assert settings == {name: (option["type"], option.get("elements")) for name, option in argument_spec(SWARM).items()}
-    (task,) = (each["meshwork.swarm.cluster"] for each in yaml.safe_load((role / "tasks" / "swarm.yml").read_text()) if len(each) > 3)
-    assert {name: value for name, value in task.items() if name in settings} == {
-        name: f"{{{{ cluster_settings.{name} | default(omit) }}}}" for name in settings
-    }
 
 
 @EACH_ON_HOSTS
@@ -204,7 +200,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
     modules = [name for name in ALL if "docker_host" in documented(name)]
     assert sorted(runtime["action_groups"]["swarm"]) == modules
     # restore reads its archive before it connects to an Engine, stacks runs other modules, and for evidence a stopped Engine is no error
-    assert {*ENGINE_MODULES, "evidence", "restore", "stacks"} == set(modules)
+    assert {*ENGINE_MODULES, "_wait_for_tasks", "evidence", "restore", "stacks"} == set(modules)
 
 
 # --- invalid input
@@ -412,7 +408,7 @@ def test_plans_and_steps_do_not_show_tokens() -> None:
     manager = FakeEngine()
     manager.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
     requested = module.RequestedMembership(remote_addrs=("10.0.0.11:2377",), join_token=_tokens(manager)[0])
-    plan = module.plan_membership(requested, module.Host(own_membership(FakeEngine())))
+    plan = module.plan_membership(requested, module.HostMembership(own_membership(FakeEngine())))
     assert plan.steps[0].call.body["JoinToken"] == _tokens(manager)[0]
     cluster = importlib.import_module(UTILITIES + "_swarm.apply")
     found = cluster.Cluster(own_membership(manager), cluster.read_swarm(manager.get("/swarm")))

@@ -218,7 +218,7 @@ def test_a_timeout_shows_the_tasks_of_the_service(run_module: Runner) -> None:
     engine = with_services()
     failing(engine)
     result = run_module("networks", engine, {"networks": [REQUESTED], "wait_timeout": 5})
-    assert result["msg"] == "Timed out after 5 s: service web: 0 of 1 tasks running", result
+    assert result["msg"] == "Timed out after 5 s: service web: 0 of 1 tasks running, task preparing on node1", result
     assert [step["action"] for step in result["steps"]] == ["create", "update"]
 
 
@@ -248,7 +248,7 @@ def test_a_paused_update_is_retried_by_the_next_run(run_module: Runner) -> None:
     assert planned["steps"][0]["description"] == "update service web: retry the paused update"
     again = run_module("networks", engine, {"networks": [REQUESTED]})
     assert again["msg"] == (
-        "Docker paused an update. service web: 0 of 1 tasks running, update paused. "
+        "Docker paused an update. service web: 0 of 1 tasks running, update paused, task preparing on node1. "
         "Fix this service (`site --tags services`), and run again to continue the replacement."
     )
 

@@ -172,7 +172,8 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
         "daemon_config": {
             **engine,
             **{name: [] for name in ("pending_restart", "missing_packages", "missing_libraries")},
-            **dict.fromkeys(("saved_availability", "saved_node_id"), ""),
+            **dict.fromkeys(("saved_availability", "saved_node_id", "_restart_reason"), ""),
+            "_install": {},
         },
         "cluster": {"membership": membership, "steps": []},
         "image_references": {"images": [IMAGE], "used": []},

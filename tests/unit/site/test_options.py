@@ -164,3 +164,8 @@ def test_a_role_fails_only_for_the_variables_that_it_needs():
     run = run_of({"m1": {"images_services": unknown}, "w1": {"swarm_address": unknown}}, active=["m1"], targeted=["m1"])
     assert [len(compare.compare_for_role(replace(run, roles=[role]))["problems"]) for role in ("host", "images")] == [0, 1]
     assert [len(TASKS[name].problems(run)) for name in ("host", "firewall")] == [0, 1]
+
+
+def test_the_swarm_gets_every_setting():
+    settings = {"snapshot_interval": 7, "labels": {"team": "blue"}, "autolock_managers": False}
+    assert settings.items() <= cluster.swarm(run_of({"m1": {**MANAGER, "swarm_settings": settings}})).items()
