@@ -95,7 +95,7 @@ FULL: dict[str, Any] = {
         "platforms": [{"os": "linux", "architecture": "amd64"}],
         "replicas_max_per_node": 2,
     },
-    "limits": {"cpus": "0.5", "memory": "64M", "pids": 50},
+    "limits": {"cpus": "0.5", "memory": "64M", "pids": 50, "swap": "16M", "memory_swappiness": 10},
     "reservations": {"cpus": "100m", "memory": "16M", "generic_resources": {"ssd": 1}},
     "logging": {"driver": "json-file", "options": {"max-size": "1m"}},
 }
@@ -171,7 +171,7 @@ OTHER: dict[str, Any] = {
         "platforms": [],
         "replicas_max_per_node": 3,
     },
-    "limits": {"cpus": "0.6", "memory": "65M", "pids": 51},
+    "limits": {"cpus": "0.6", "memory": "65M", "pids": 51, "swap": "17M", "memory_swappiness": 11},
     "reservations": {"cpus": "0.2", "memory": "17M", "generic_resources": {"hdd": 2}},
     "logging": {"driver": "local", "options": {"max-size": "2m"}},
 }

@@ -25,6 +25,7 @@ NEEDS: dict[str, dict[str, Any]] = {
     # other options that an option needs
     "publish": {"endpoint_mode": "dnsrr"},
     "endpoint_mode": {"networks": [{"name": "contract-back"}]},
+    "limits.swap": {"limits.memory": "64M"},
     "seccomp.profile": {"seccomp.mode": "custom"},
 }
 SINCE = {row.option: row.since for row in SERVICE}
@@ -64,7 +65,8 @@ class OptionRuns:
     def __init__(self, subject: Subject, runner: Runner) -> None:
         self.subject = subject
         self.runner = runner
-        self.options = sorted(option for option in VALUES if SINCE[option] <= subject.engine.api)
+        api = getattr(subject.engine, "services_api", subject.engine.api)
+        self.options = sorted(option for option in VALUES if SINCE[option] <= api)
         created = self.run({option: self._base(option) for option in self.options}, False)
         assert (created["failed"], created["changed"]) == (False, True), created
         first = {option: VALUES[option][0] for option in self.options}
@@ -145,7 +147,7 @@ def test_every_option_has_two_values() -> None:
     assert set(FIRST) | set(JOB) == {row.option for row in SERVICE}
     assert set(SECOND) == set(FIRST) - {"mode"}, "another test changes the mode"
     assert set(BEFORE) <= set(FIRST)
-    assert newest(FULL, (1, 46)) == FULL
+    assert newest(FULL, (1, 52)) == FULL
 
 
 def test_mode_changes_only_with_recreate(service: Subject, run_module: Runner) -> None:
