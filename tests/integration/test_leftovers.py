@@ -1,9 +1,11 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A node that leaves while its swarm mode is broken keeps its containers and networks. The playbook site repairs it."""
+"""Nodes keep containers and networks if they leave a broken swarm, or if an older state is restored. The playbook site repairs it."""
 
 from __future__ import annotations
+
+import json
 
 import pytest
 from stories.machines import Machines, eventually
@@ -20,7 +22,6 @@ def leave_broken(cluster: Machines, node: str) -> None:
     node_id = cluster.shell(node, INFO % "NodeID").strip()
     cluster.shell(cluster.manager, f"docker node promote {node_id}")
     cluster.shell(node, LEAVE, timeout=180)
-    cluster.shell(cluster.manager, f"docker node demote {node_id}")
     remove = f"docker node rm --force {node_id}; docker node ls -q"
     eventually(lambda: cluster.shell(cluster.manager, remove), lambda listed: node_id not in listed, 60, "the old node is removed")
 
@@ -42,3 +43,19 @@ def test_site_restarts_docker_on_a_host_with_leftovers(cluster: Machines, ansibl
     assert not old & set(cluster.shell(node, "docker ps -q").split())
     eventually(cluster.serve_as_defined, bool, 120, "all services run their tasks")
     assert cluster.curl(f"http://{cluster.addresses[node]}:8080/")
+
+
+def test_site_repairs_workers_with_an_ingress_network_that_is_newer_than_the_restored_state(cluster: Machines, ansible: Ansible) -> None:
+    stopped = "systemctl stop docker.socket docker.service && {} && systemctl reset-failed docker.service; systemctl start docker.service"
+    cluster.shell(cluster.manager, stopped.format("cp -a /var/lib/docker/swarm /root/story-state"), timeout=180)
+    other = {"swarm_ingress": {"subnet": "10.20.6.0/24"}, "ingress_replace": "in_use"}
+    ansible.playbook("site.yml", "--tags", "ingress", "-e", json.dumps(other), timeout=600).succeeded()
+    cluster.shell(cluster.manager, stopped.format("rm -r /var/lib/docker/swarm && mv /root/story-state /var/lib/docker/swarm"), timeout=180)
+    states = "docker node ls --format '{{.Status}}'"
+    eventually(lambda: cluster.shell(cluster.manager, states, check=False).split(), (["Ready"] * 3).__eq__, 120, "all nodes are ready")
+
+    played = ansible.playbook("site.yml", timeout=600).succeeded()
+
+    assert "restart Docker, which still has the old network ingress" in played.planned("cluster"), played.output
+    eventually(cluster.serve_as_defined, bool, 120, "all services run their tasks")
+    assert all(cluster.curl(f"http://{address}:8080/") for address in cluster.addresses.values())
