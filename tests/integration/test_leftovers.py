@@ -29,8 +29,14 @@ def leave_broken(cluster: Machines, node: str) -> None:
 @pytest.mark.parametrize("joined", [False, True], ids=["outside the swarm", "joined by hand"])
 def test_site_restarts_docker_on_a_host_with_leftovers(cluster: Machines, ansible: Ansible, joined: bool) -> None:
     node = cluster.workers[-1]
-    leave_broken(cluster, node)
-    old = set(cluster.shell(node, "docker ps -q").split())
+    # a leave that meets the next start of the node is clean
+    for _attempt in range(3):
+        leave_broken(cluster, node)
+        old = set(cluster.shell(node, "docker ps -q").split())
+        if old:
+            break
+        ansible.playbook("site.yml").succeeded()
+        eventually(cluster.serve_as_defined, bool, 120, "all services run their tasks")
     assert old and cluster.shell(node, NETWORKS).split()
     if joined:
         token = cluster.shell(cluster.manager, "docker swarm join-token -q worker")
