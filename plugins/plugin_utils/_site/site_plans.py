@@ -15,12 +15,14 @@ from ...module_utils._core.item import parse_items
 from ...module_utils._core.plan import planned
 from ...module_utils._core.table import Json
 from ...module_utils._membership.leftovers import plan_restart
+from ...module_utils._networks.address_plan import list_names
 from ...module_utils._nodes.model import NODE, read_node
 from ...module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
 from .._hosts.rolling_restart import plan_restarts, read_hosts
 from .._preflight.checks import site_messages
 from .._preflight.hosts import REGISTERED, check_hosts
 from . import cluster, hosts, networks
+from .groups import CHOICE_VARIABLE
 from .phases import PHASES, selected
 from .plan import SitePlan, plan_site
 from .run import HOSTS_RESULT, Run
@@ -37,6 +39,7 @@ def whole_plan(run: Run) -> SitePlan:
     manager, groups = run.hosts.manager, run.site.groups
     mistakes = [*run.site.unknown_variables(run.active), *(text for result in results.values() for text in result["mistakes"])]
     problems = [*_failures(run), *mistakes, *(run.site.differences(manager, run.active) if manager else ()), *_unseen(run)]
+    problems += _other_hosts(run)
     warnings = [text for result in results.values() for text in result["notes"]]
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
@@ -73,6 +76,19 @@ def _failures(run: Run) -> Iterator[str]:
         for result in map(run.site[host].result, (RESULT, *REGISTERED)):
             if result.get("failed") and not result.get("unreachable"):
                 yield f"{host}: {result['msg']}"
+
+
+def _other_hosts(run: Run) -> Iterator[str]:
+    """The playbook chooses its hosts before it sees the variables of the inventory. These must not describe another swarm."""
+    hosts, chosen = set(run.site.groups.hosts), run.own.text(CHOICE_VARIABLE)
+    others, lacking = [name for name in run.active if name not in hosts], sorted(hosts.difference(run.targeted))
+    if chosen and others:
+        yield (
+            f"{list_names(others)}: these hosts are not in the group {chosen}, which the inventory sets as {CHOICE_VARIABLE}. "
+            f"Remove this variable from the inventory, and run with -e {CHOICE_VARIABLE}={chosen}."
+        )
+    if lacking and not run.limited:
+        yield f"{list_names(lacking)}: these managers or workers are not in the group swarm, so the run would omit them. Add them to it."
 
 
 def _unseen(run: Run) -> list[str]:

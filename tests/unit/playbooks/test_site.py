@@ -338,3 +338,10 @@ def test_the_ports_are_tested_before_a_host_joins(play: Play, arguments: tuple[s
     done = play("site", {"m1": Node("manager", port=7789), "new": Node(swarm="")}, "--check", *arguments, plans=NOTHING)
     assert done.returncode == 0, done.output
     assert {host: options["data_path_port"] for host, options in done.of("preflight_host").items()} == dict.fromkeys(tested, 7789)
+
+
+def test_no_host_of_another_swarm_joins_if_the_inventory_sets_the_choice(play: Play) -> None:
+    nodes = {name: Node("manager", swarm="", variables={"swarm_group": "production"}) for name in ("m1", "m2")}
+    done = play("site", nodes, "--tags", "nodes", groups={"swarm_managers": ["m1", "m2"], "production": ["m1"]})
+    assert "m2: these hosts are not in the group production" in done.text and "-e swarm_group=production" in done.text, done.output
+    assert (done.returncode, done.changes) == (2, [])
