@@ -19,7 +19,7 @@ from ...module_utils._membership.ports import DATA_PATH_PORT
 from ...module_utils._networks.model import is_encrypted
 from ...module_utils._preflight.peers import list_peers
 from .._hosts.visibility import read_view, show_view
-from .networks import present, requested_ingress, requested_local, swarm_networks
+from .networks import present, requested_ingress, swarm_networks
 from .run import Hosts, Run
 
 WORK: Mapping[str, tuple[str, ...]] = {
@@ -47,8 +47,10 @@ def read_options(run: Run) -> Json:
     named = [each for each in (address, own.cluster_listen_addr, own.cluster_data_path_addr) if each and not is_address(each)]
     gather = own.live_manager_gather
     if gather is None:
+        # also with an empty list: the networks of the swarm can need one that only other hosts have
+        local = own.source("networks_local") or own.source("swarm_host_local_networks")
         gather = ["addresses", "overlays", *(["networks"] if run.limited else [])]
-        gather += ["interfaces", "local_networks"] if requested_local(own) else []
+        gather += ["interfaces", "local_networks"] if local else []
     # the list of nodes shows which hosts are in the same swarm
     gather = list(dict.fromkeys([*gather, "nodes", *(["interfaces"] if named else [])]))
     return {"gather": gather, "reference_clock": time.time(), **({"_name": address} if address in named else {})}

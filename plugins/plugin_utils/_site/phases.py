@@ -114,6 +114,8 @@ PHASES = (
     # new labels or roles can let a node run other services
     Phase("moved_images", "images", "again", follows=("nodes", "last_demotion"), tags=IMAGE_TAGS),
     Phase("ingress", "ingress", "ingress", "ingress_network", manager=True),
+    # the plan has compared only the hosts that have a variable for local networks
+    Phase("compare_local_networks", "networks", "compare", follows=("local_networks", "networks")),
     Phase("local_networks", "networks", "local", "networks"),
     Phase("networks", "networks", "networks", "networks", manager=True),
     Phase("absent_local_networks", "networks", "absent_local", follows=("local_networks",)),

@@ -64,6 +64,7 @@ def _other_phases(run: Run) -> list[str]:
         "first_images": images and not run.live_manager,
         "choose_again": len(run.view["managers"]) > 1,
         "moved_images": images,
+        "compare_local_networks": networks.uses_local_networks(run),
         "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
         "old_contents": bool(acting.source("services_secrets") or acting.source("services_configs")),
     }

@@ -169,3 +169,8 @@ def test_a_role_fails_only_for_the_variables_that_it_needs():
 def test_the_swarm_gets_every_setting():
     settings = {"snapshot_interval": 7, "labels": {"team": "blue"}, "autolock_managers": False}
     assert settings.items() <= cluster.swarm(run_of({"m1": {**MANAGER, "swarm_settings": settings}})).items()
+
+
+def test_a_host_with_an_empty_list_is_compared_with_the_local_networks_of_the_others():
+    read = [compare.read_options(run_of({"m1": own}))["gather"] for own in ({}, {"swarm_local_networks": []})]
+    assert ["local_networks" in gather for gather in read] == [False, True]
