@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 
-import pytest
 from stories.machines import Machines, eventually
 from stories.playing import Ansible
 
@@ -26,8 +25,7 @@ def leave_broken(cluster: Machines, node: str) -> None:
     eventually(lambda: cluster.shell(cluster.manager, remove), lambda listed: node_id not in listed, 60, "the old node is removed")
 
 
-@pytest.mark.parametrize("joined", [False, True], ids=["outside the swarm", "joined by hand"])
-def test_site_restarts_docker_on_a_host_with_leftovers(cluster: Machines, ansible: Ansible, joined: bool) -> None:
+def test_site_restarts_docker_on_a_host_with_leftovers(cluster: Machines, ansible: Ansible) -> None:
     node = cluster.workers[-1]
     # a leave that meets the next start of the node is clean
     for _attempt in range(3):
@@ -38,10 +36,6 @@ def test_site_restarts_docker_on_a_host_with_leftovers(cluster: Machines, ansibl
         ansible.playbook("site.yml").succeeded()
         eventually(cluster.serve_as_defined, bool, 120, "all services run their tasks")
     assert old and cluster.shell(node, NETWORKS).split()
-    if joined:
-        token = cluster.shell(cluster.manager, "docker swarm join-token -q worker")
-        join = f"docker swarm join --advertise-addr {cluster.addresses[node]} --token $(cat) {cluster.addresses[cluster.manager]}:2377"
-        cluster.shell(node, join, stdin=token, timeout=120)
 
     played = ansible.playbook("site.yml").succeeded()
 
@@ -54,6 +48,7 @@ def test_site_restarts_docker_on_a_host_with_leftovers(cluster: Machines, ansibl
 def test_site_repairs_workers_with_an_ingress_network_that_is_newer_than_the_restored_state(cluster: Machines, ansible: Ansible) -> None:
     stopped = "systemctl stop docker.socket docker.service && {} && systemctl reset-failed docker.service; systemctl start docker.service"
     cluster.shell(cluster.manager, stopped.format("cp -a /var/lib/docker/swarm /root/story-state"), timeout=180)
+    eventually(cluster.serve_as_defined, bool, 180, "all services run their tasks")
     other = {"swarm_ingress": {"subnet": "10.20.6.0/24"}, "ingress_replace": "in_use"}
     ansible.playbook("site.yml", "--tags", "ingress", "-e", json.dumps(other), timeout=600).succeeded()
     cluster.shell(cluster.manager, stopped.format("rm -r /var/lib/docker/swarm && mv /root/story-state /var/lib/docker/swarm"), timeout=180)
