@@ -62,7 +62,7 @@ def test_an_mtu_that_is_too_large_is_refused(cluster: Machines, ansible: Ansible
     dry = ansible.playbook(
         "site.yml", "--tags", "networks", "--check", "-e", json.dumps({"swarm_networks": [{"name": "story-wide", "subnets": subnets}]})
     ).succeeded()
-    assert dry.shows("Set `mtu: 1350`.")
+    assert [step.endswith("MTU 1350") for step in dry.planned("networks")] == [True], "without an MTU, the network gets one that fits"
 
 
 @pytest.mark.usefixtures("unchanged")
