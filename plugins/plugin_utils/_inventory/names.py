@@ -94,7 +94,7 @@ ADVICE = {
         "signing_ca_key": "Use swarm_signing_ca_key.",
     },
 }
-"""For names of other tools without an option of ours, by an option that tells the kind of the entry."""
+"""For names of other tools without an option of ours, by an option that shows the kind of the entry."""
 
 
 def meant_option(name: str, options: Mapping[str, Any]) -> tuple[str, str]:
