@@ -1,7 +1,7 @@
 ---
 namespace: meshwork
 name: swarm
-version: 1.1.0
+version: 1.2.0
 readme: README.md
 authors:
   - The meshwork.swarm founders
@@ -16,9 +16,6 @@ tags:
   - infrastructure
 dependencies: {}
 repository: https://github.com/meshwork/swarm
-documentation: https://github.com/meshwork/swarm/tree/main/docs
-homepage: https://github.com/meshwork/swarm
-issues: https://github.com/meshwork/swarm/issues
 build_ignore:
   - .git
   - .venv

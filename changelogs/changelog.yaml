@@ -4,19 +4,19 @@ releases:
   1.0.0:
     changes:
       bugfixes:
-        - playbook site - a restart of Docker for new settings that would cost the swarm its majority is refused in the plan, before ``daemon.json``
-          changes.
-        - playbook doctor - names ``iptables`` in ``daemon.json`` as the cause of missing rules. The playbook mend no longer restarts Docker for
-          it.
-        - playbook site - no longer fails after a join if Engine 26.1 closes the connection when it is asked for the endpoints of the ingress
-          network.
+        - playbook doctor - names ``iptables`` in ``daemon.json`` as the cause of missing rules. The playbook mend no longer restarts
+          Docker for it.
         - playbook mend - no longer reports a failing service directly after it has replaced a container of this service.
+        - playbook site - a restart of Docker for new settings that would cost the swarm its majority is refused in the plan, before
+          ``daemon.json`` changes.
+        - playbook site - no longer fails after a join if Engine 26.1 closes the connection when it is asked for the endpoints of the
+          ingress network.
       major_changes:
-        - playbook doctor - shows why a swarm does not work. It compares the state of all hosts, and shows each cause once, with its impact and
-          its fix.
+        - playbook doctor - shows why a swarm does not work. It compares the state of all hosts, and shows each cause once, with its
+          impact and its fix.
         - playbook preflight - checks hosts before they join a swarm, including all ports between each pair of hosts and the path MTU.
-        - playbook site - the plan has the results of preflight if a host will join. A closed port between the hosts stops the run before the
-          first change.
+        - playbook site - the plan has the results of preflight if a host will join. A closed port between the hosts stops the run before
+          the first change.
         - playbook trace - shows the path of a packet through the swarm, hop by hop, and where it ends.
       minor_changes:
         - playbook verify - if a test fails, the findings of the doctor explain it in the same output.
@@ -32,8 +32,115 @@ releases:
         An editor can complete and check the inventory with the JSON Schema in ``docs/``.
 
         Further playbooks verify the cluster with real traffic, and cover the operation: remove and replace nodes, back up, restore, and recover.
-    fragments:
-      - 1.0.0.yml
-      - 11-doctor.yml
-      - 12-plan-and-waits.yml
+    release_date: '2026-12-26'
+  1.1.0:
+    changes:
+      bugfixes:
+        - Modules name the cause if the Docker SDK of a host does not work with its version of requests.
+        - Old names of variables, module options and filter arguments work again, with one warning that has the new name.
+        - Old return values, the role ``drain`` and the filters ``hosts_apart``, ``local_network_faults``, ``proof_report`` and ``surroundings``
+          are back.
+        - doctor - Finds a published port that another program uses also on Engine 29.
+        - doctor - Finds rules that drop or redirect packets in the table security, in the nat chains of nftables, by the original port
+          (``--ctorigdstport``), and for ports in host mode.
+        - doctor, preflight - The disk checks also cover ``/var/lib/containerd``, where the containerd image store keeps images.
+        - doctor, trace - On Engine 28 and 29, a healthy swarm with a published port no longer has a finding. Each table of iptables
+          and each chain of nftables is checked with the address and port that a packet has there, before or after DNAT.
+        - engine role - detect a Docker SDK that cannot connect with the installed ``requests``, and install one that can in a virtual
+          environment.
+        - engine role - install the command ``docker`` on Debian 13, ``ca-certificates`` with apt, and ``kernel-modules-extra`` on RHEL
+          10.
+        - engine role - work on hosts without ``python3-apt`` or ``python3-libdnf5``, and let dnf replace ``moby-engine`` with Docker's
+          packages.
+        - host - check mode, and so the playbook ``site``, no longer refuses a host without iptables if Docker is not installed yet.
+        - images - ``prune`` keeps builds that were never pushed if containerd stores the images, and builds whose tag ends with a commit
+          ID.
+        - images - a copied image for another architecture than the node fails before a service changes. The check of the disk space
+          includes containerd.
+        - images - with ``digests``, a registry that is down gives a warning, and services keep their digest.
+        - ingress_network - completes a replacement that was interrupted with the label ``io.meshwork.swarm.parked``. The service stayed
+          without its ports.
+        - 'inventory - ``mode: 400`` of a secret or a config is the mode 0400, with a warning. It was 0620.'
+        - inventory - misspelled variables of the roles, and variables in another letter case, are problems. They were ignored.
+        - inventory - options that are text get what you typed, not what YAML makes of it (``1.10``, ``NO``, ``yes``, ``0755``, ``22:22``).
+          The next run updates the services, labels and secrets that had got a changed value, and the plan shows it. To keep such a
+          value, write it as it was deployed. Ordinary integers, ``true`` and ``false`` do not change.
+        - inventory - very deep or very large values get a message in place of a traceback.
+        - mend - On Engine 29 and 25.0.13 or newer, missing IPsec states are repaired by a restart of Docker. A new container does not
+          restore them there.
+        - networks, ingress_network - With IPv6 between the nodes, messages state the real MTU of the interface.
+        - playbooks - use the strategy ``linear`` whatever ``ansible.cfg`` sets. Roles work with ``serial`` and the strategy ``free``,
+          or refuse them by name.
+        - recover, readdress - A host with only a name in ``ansible_host`` keeps the address with which it has joined.
+        - restore - reads archives whose manifest has the key ``taken``, or keys that it does not know.
+        - roles engine and host - restore the availability that is saved in ``/var/lib/meshwork-swarm/engine-restart``. The node stayed
+          drained.
+        - secrets, configs - a content above the limit of Docker is refused before it is read or decoded.
+        - services - a file mode without quotes and leading zero, such as ``400``, is refused. It gave the file the mode 0620.
+        - services - options of a tmpfs with which Docker starts no task are refused. ``noexec`` works with every Engine.
+        - services, stacks - a new registry password is a change, which replaces no running task. Existing services get a record of
+          their credentials with their next update, or at once with ``resend`` in the entry of the registry.
+        - site - a variable of the whole swarm that differs between hosts, or that the manager does not see, is a problem. It was ignored.
+        - site - an encrypted ingress network or network of a stack is refused, too, if a separate data-path address would leave it
+          unencrypted.
+        - site, reset, remove_node, membership, cluster - Docker is restarted on a host that has kept containers or networks of an earlier
+          swarm, or an ingress network that is newer than a restored backup. Before, tasks did not start there, and ``site`` timed out.
+        - stacks - a later file replaces the target of a published port, and its ``env_file`` overrides an earlier ``environment``,
+          as with ``docker stack deploy``.
+        - stacks - a value without quotes in ``env``, such as ``1.10`` or ``NO``, stays as it is written.
+        - stacks - accept an anchor that is defined again, a folder named ``.env``, a cycle in ``depends_on`` without conditions, the
+          limit -1, empty values of options, and a missing file of a secret that no active service uses.
+        - stacks - leave out the options of a ``tmpfs`` with which Docker rejects every task, such as ``uid``, with a warning.
+        - stacks - no deprecation warnings with ansible-core 2.22, which also no longer masks the server and user names of ``registries``.
+        - stacks - numbers without quotes in ``environment``, labels and options get the text that Docker gives them, with a warning
+          if it differs from the file.
+        - stacks - read ``.env`` as ``docker compose`` does, so a value can begin with ``#``. An ``env_file`` with ``export A=1`` sets
+          the variable ``A``.
+        - stacks - replace ``~`` with the home folder in all paths, and refuse a misspelled ``restart``.
+        - stacks - report deep nesting and invalid ``generic_resources`` or capabilities with a message instead of a traceback.
+        - stacks - the ``mode`` 400 of a secret, config or tmpfs is 0400 and no longer 0620, with a warning.
+        - stacks - write images as ``docker stack deploy`` does, such as ``nginx:latest``. Existing services keep their spelling and
+          their tasks.
+        - verify, trace - With IPv6 addresses for the nodes, the routing mesh is tested over IPv4. ``verify`` says that it does not
+          serve IPv6 clients.
+      minor_changes:
+        - Backups, labels, reports and files on hosts have a ``format_version``. The collection reads each older version, and refuses
+          a newer one by name.
+        - The tarball no longer contains ``tests/`` and ``molecule/``.
+        - doctor - Names a host that still has containers or networks of an earlier swarm (F117). ``mend`` restarts Docker there.
+        - engine role - RHEL, Rocky Linux and AlmaLinux need no variables. ``engine_source`` and ``engine_python`` have the new default
+          ``auto``.
+        - engine role - ``engine_registry_cas`` installs the CA certificates of private registries.
+        - engine role - all modules find the libraries in the virtual environment, so the inventory need not set ``ansible_python_interpreter``.
+        - engine role - the plan names the repository and the packages that the role installs, and the packages that they replace.
+        - inventory - ``ansible_host`` can be a DNS name or an alias of ssh. The plan shows the address that the host gets in the swarm.
+        - inventory - a template of Docker without ``!unsafe`` is reported at its line, with the fix.
+        - inventory - for an option of Compose or community.docker, such as ``ports`` or ``secret_name``, the message names the option
+          to use.
+        - inventory - the groups ``swarm_managers`` and ``swarm_workers`` are enough. ``swarm_managers_group`` and ``swarm_workers_group``
+          name other groups, and ``-e swarm_group=NAME`` chooses one of several swarms.
+        - inventory - the short forms of Compose and the docker CLI work for ``networks``, ``publish``, ``mounts``, ``secrets``, ``configs``,
+          ``env``, labels, ``command``, the ``test`` of a health check, ``subnet`` and ``swarm_labels``. The schema for editors knows
+          them.
+        - mend - After the repairs, the role waits until nodes and tasks are stable, and no longer for a fixed time.
+        - networks, ingress_network - A new overlay network without ``mtu`` gets the largest MTU that fits between the nodes, if Docker's
+          default is too large. That is the case with IPv6 addresses and with many VPNs. Existing networks stay as they are, with a
+          warning.
+        - role backup - refuses a ``backup_folder`` that AWX deletes at the end of the job, such as the default one.
+        - role edge - ``edge_certificates`` takes the directories of certbot. If HAProxy refuses a configuration, the role shows its
+          reason.
+        - services - the options ``limits.swap`` and ``limits.memory_swappiness`` set the swap of tasks on Engine 29. ``limits.pids``
+          accepts ``-1``.
+        - services - the wait ends early if the tasks can never run, and a timeout shows the state and the node of each waiting task.
+        - services - with ``-v``, ``logs`` or the variable ``swarm_task_logs``, the module shows the last log lines of a task that exits.
+        - site - the plan has a sign for each change and is grouped by role. ``-v`` shows each step. The run includes only the phases
+          that have steps.
+        - site - the time of the controller grows linearly with the number of hosts.
+        - stacks - read Compose files and env files in UTF-16, and the variable ``COMPOSE_PROFILES``.
+        - stacks - refuse files above the limits in ``docs/stacks.md`` with a clear message. Below them, the time is linear.
+        - stacks - warn about ``restart`` with the value ``no``, and about ``encrypted`` with the value ``false``, which encrypts a
+          network in Docker.
+        - stacks - warn if quotes, a comment or spaces in an ``env_file`` become a part of a value.
+      release_summary: Inventories, playbooks, backups and hosts of every earlier release keep working. ``docs/upgrading.md`` lists
+        the old names and the stored formats.
     release_date: '2026-12-26'

@@ -1,6 +1,6 @@
 ---
 add_plugin_period: true
-changelog_nice_yaml: false
+changelog_nice_yaml: true
 changelog_sort: alphanumerical
 changes_file: changelog.yaml
 changes_format: combined
@@ -10,8 +10,8 @@ mention_ancestor: true
 new_plugins_after_name: removed_features
 notesdir: fragments
 output:
-  - file: CHANGELOG.md
-    format: md
+  - file: CHANGELOG.rst
+    format: rst
 prelude_section_name: release_summary
 prelude_section_title: Release Summary
 sanitize_changelog: true

@@ -16,7 +16,7 @@ CHECKOUT = Path(__file__).resolve().parents[2]
 CODE = [*CHECKOUT.glob("plugins/**/*.py")]
 TEXT = [
     path
-    for pattern in ("roles/**/*.yml", "roles/*/README.md", "playbooks/*.yml", "docs/*.md", "README.md")
+    for pattern in ("roles/**/*.yml", "roles/*/README.md", "playbooks/*.yml", "docs/**/*.md", "README.md")
     for path in CHECKOUT.glob(pattern)
 ]
 UNCLEAR = {
