@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: edge_routes
 short_description: "Internal: Plan the routes of a reverse proxy for a swarm"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Reads the labels of the services, and returns which host names, paths and ports lead to which service, and on which nodes it answers.
   - The role C(meshwork.swarm.edge) uses this filter for the configuration of HAProxy. Its README describes the labels.
@@ -59,12 +58,6 @@ seealso:
   - module: meshwork.swarm.cluster_info
 """
 
-EXAMPLES = r"""
-- name: Show which host names lead to which service
-  ansible.builtin.debug:
-    msg: "{{ (info.nodes | meshwork.swarm.edge_routes(info.services, info.tasks)).rules }}"
-"""
-
 RETURN = r"""
 _value:
   description:
@@ -75,14 +68,14 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.plan import plan_edge
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("cluster_info")
 def edge_routes(
     nodes: Sequence[Mapping[str, Any]],
     services: Sequence[Mapping[str, Any]],
@@ -94,16 +87,8 @@ def edge_routes(
     used_ports: Mapping[Any, str] | None = None,
 ) -> dict[str, Any]:
     """The routes of all services."""
-    try:
-        reserved, used = ({int(port): owner for port, owner in (each or {}).items()} for each in (reserved_ports, used_ports))
-        return plan_edge(nodes, services, tasks, addresses or {}, reserved, on_node, node_id, used)
-    except (KeyError, TypeError, ValueError) as error:
-        raise AnsibleFilterError(f"edge_routes: the input is not from cluster_info: {error!r}") from error
+    reserved, used = ({int(port): owner for port, owner in (each or {}).items()} for each in (reserved_ports, used_ports))
+    return plan_edge(nodes, services, tasks, addresses or {}, reserved, on_node, node_id, used)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return with_old_names({"edge_routes": edge_routes})
+FilterModule = filter_module(edge_routes)

@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: host_addresses
 short_description: "Internal: Collect the subnets and MTUs of all hosts, for the check of new networks"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Combines the V(addresses) that M(meshwork.swarm.cluster_info) returned for each host. The result has the options C(used_subnets) and
     C(underlay) of M(meshwork.swarm.networks) and M(meshwork.swarm.ingress_network).
@@ -26,44 +25,23 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Create a network that does not overlap addresses of hosts
-  meshwork.swarm.networks:
-    networks:
-      - name: back
-        subnets:
-          - subnet: 10.20.2.0/24
-    used_subnets: "{{ addresses.used_subnets }}"
-    underlay: "{{ addresses.underlay }}"
-  vars:
-    addresses: "{{ ansible_play_hosts | map('extract', hostvars) | meshwork.swarm.host_addresses }}"
-"""
-
 RETURN = r"""
 _value:
   description: A dictionary with C(used_subnets) and C(underlay).
   type: dict
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.address_plan import collect_host_addresses
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("cluster_info")
 def host_addresses(hosts: Iterable[Mapping[str, Any]]) -> dict[str, list[dict[str, Any]]]:
     """The subnets and MTUs of all hosts. Raises AnsibleFilterError."""
-    try:
-        return collect_host_addresses(list(hosts))
-    except (KeyError, ValueError) as error:
-        raise AnsibleFilterError(f"host_addresses: live_manager_info is not a result of cluster_info: {error}") from error
+    return collect_host_addresses(list(hosts))
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return with_old_names({"host_addresses": host_addresses})
+FilterModule = filter_module(host_addresses)

@@ -10,20 +10,13 @@ DOCUMENTATION = r"""
 name: hosts_with_separate_data_path
 short_description: "Internal: Find hosts with a separate address for container traffic"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Returns the nodes whose data-path address differs from their advertise address. For hosts in no swarm, it compares the addresses in the
     inventory.
   - Docker does not encrypt networks between these hosts.
 extends_documentation_fragment:
   - meshwork.swarm.hosts
-"""
-
-EXAMPLES = r"""
-- name: Show the hosts between which networks would not be encrypted
-  ansible.builtin.debug:
-    msg: "{{ groups['swarm'] | map('extract', hostvars) | meshwork.swarm.hosts_with_separate_data_path }}"
 """
 
 RETURN = r"""
@@ -33,25 +26,17 @@ _value:
   elements: str
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.peers import with_separate_data_path
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing()
 def hosts_with_separate_data_path(hosts: Iterable[Mapping[str, Any]]) -> list[str]:
     """The hosts whose data-path address differs from their advertise address."""
-    try:
-        return with_separate_data_path(list(hosts))
-    except SwarmError as error:
-        raise AnsibleFilterError(f"hosts_with_separate_data_path: {error}") from error
+    return with_separate_data_path(list(hosts))
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"hosts_with_separate_data_path": hosts_with_separate_data_path}
+FilterModule = filter_module(hosts_with_separate_data_path)

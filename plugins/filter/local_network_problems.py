@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: local_network_problems
 short_description: "Internal: Find conflicts between the local networks of hosts"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Compares the local networks of all hosts, including config-only networks.
   - It finds parent interfaces that do not exist, hosts without a config-only network that a network of the swarm needs, and address ranges
@@ -40,12 +39,6 @@ seealso:
   - module: meshwork.swarm.networks
 """
 
-EXAMPLES = r"""
-- name: Show the problems of the local networks
-  ansible.builtin.debug:
-    msg: "{{ hosts | meshwork.swarm.local_network_problems(swarm_networks) }}"
-"""
-
 RETURN = r"""
 _value:
   description: One message for each problem, with the host and the fix. Empty if there are none.
@@ -53,36 +46,27 @@ _value:
   elements: str
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts import local_networks as compare_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 VARIABLES = ("swarm_local_networks", "swarm_host_local_networks")
 
 
+@plumbing()
 def local_network_problems(
     hosts: Sequence[Mapping[str, Any]], networks: Sequence[Mapping[str, Any]] = (), others: Sequence[Mapping[str, Any]] = ()
 ) -> list[str]:
     """The problems of the local networks. Raises AnsibleFilterError."""
     not_read: dict[str, Any] = {"local_networks": (), "interfaces": {}}
     requested = {str(host["inventory_hostname"]): [each for name in VARIABLES for each in host.get(name) or ()] for host in others}
-    try:
-        return compare_hosts.local_network_problems(
-            [compare_hosts.parse_host(str(host["name"]), host["requested"], host["info"], bool(host["drained"])) for host in hosts],
-            networks,
-            [compare_hosts.parse_host(name, entries, not_read, False) for name, entries in requested.items()],
-        )
-    except SwarmError as error:
-        raise AnsibleFilterError(str(error)) from error
+    return compare_hosts.local_network_problems(
+        [compare_hosts.parse_host(str(host["name"]), host["requested"], host["info"], bool(host["drained"])) for host in hosts],
+        networks,
+        [compare_hosts.parse_host(name, entries, not_read, False) for name, entries in requested.items()],
+    )
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return with_old_names({"local_network_problems": local_network_problems})
+FilterModule = filter_module(local_network_problems)

@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: preflight_peers
 short_description: "Internal: The hosts that send test packets to each other before they join a swarm"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Returns each host with its addresses, and whether it is a manager and already in a swarm.
   - Fails if the address of an interface is not known. The role P(meshwork.swarm.live_manager#role) reads it on the host.
@@ -36,25 +35,17 @@ _value:
   elements: dict
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.peers import list_peers
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing()
 def preflight_peers(hosts: Iterable[Mapping[str, Any]], managers: Sequence[str]) -> list[dict[str, Any]]:
     """The hosts with their addresses."""
-    try:
-        return list_peers(list(hosts), managers)
-    except SwarmError as error:
-        raise AnsibleFilterError(f"preflight_peers: {error}") from error
+    return list_peers(list(hosts), managers)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"preflight_peers": preflight_peers}
+FilterModule = filter_module(preflight_peers)

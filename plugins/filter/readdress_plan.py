@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: readdress_plan
 short_description: "Internal: Plan how the nodes of a swarm move to other addresses"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Compares the addresses of the nodes with the requested ones. Returns which hosts must leave the swarm and join again, in which order,
     and the problems that prevent it. The role P(meshwork.swarm.readdress#role) applies the plan.
@@ -43,12 +42,6 @@ seealso:
   - module: meshwork.swarm.cluster_info
 """
 
-EXAMPLES = r"""
-- name: Show which nodes would move
-  ansible.builtin.debug:
-    msg: "{{ (hosts | meshwork.swarm.readdress_plan(info.nodes)).summary }}"
-"""
-
 RETURN = r"""
 _value:
   description:
@@ -58,16 +51,15 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import running_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress import plan_readdress, read_members, show_moves
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("cluster_info")
 def readdress_plan(
     hosts: Sequence[Mapping[str, Any]],
     nodes: Sequence[Mapping[str, Any]],
@@ -75,18 +67,8 @@ def readdress_plan(
     encrypted: Sequence[str] = (),
 ) -> dict[str, Any]:
     """The plan for all hosts."""
-    try:
-        shown = show_moves(plan_readdress(read_members(hosts), nodes, encrypted))
-        return {**shown, "running_services": running_services(services)}
-    except SwarmError as error:
-        raise AnsibleFilterError(str(error)) from error
-    except (KeyError, TypeError, ValueError) as error:
-        raise AnsibleFilterError(f"readdress_plan: the input is not a result of cluster_info: {error!r}") from error
+    shown = show_moves(plan_readdress(read_members(hosts), nodes, encrypted))
+    return {**shown, "running_services": running_services(services)}
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return with_old_names({"readdress_plan": readdress_plan})
+FilterModule = filter_module(readdress_plan)

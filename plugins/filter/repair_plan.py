@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: repair_plan
 short_description: "Internal: Select the findings of a diagnosis that can be repaired"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Returns the repairs of each host. The role C(meshwork.swarm.mend) uses them.
 options:
@@ -32,24 +31,17 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import plan_repairs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("diagnosis")
 def repair_plan(findings: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     """The repairs of all hosts."""
-    try:
-        return plan_repairs(findings)
-    except (KeyError, TypeError) as error:
-        raise AnsibleFilterError(f"repair_plan: the input is not from diagnosis ({error!r}). Use its findings without changes.") from error
+    return plan_repairs(findings)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"repair_plan": repair_plan}
+FilterModule = filter_module(repair_plan)

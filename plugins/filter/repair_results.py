@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: repair_results
 short_description: "Internal: Find out which repairs helped"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Compares the findings and the tests before and after repairs. A repair helped if its finding is gone, and if no test fails that passed
     before.
@@ -40,26 +39,19 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import check_repairs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("diagnosis, probe and repair_plan")
 def repair_results(
     before: Mapping[str, Any], after: Mapping[str, Any], repairs: Mapping[str, Sequence[Mapping[str, Any]]]
 ) -> dict[str, Any]:
     """What helped, and what is left to do."""
-    try:
-        return check_repairs(before, after, repairs)
-    except (KeyError, TypeError) as error:
-        raise AnsibleFilterError(f"repair_results: the input is not from diagnosis, probe and repair_plan ({error!r}).") from error
+    return check_repairs(before, after, repairs)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"repair_results": repair_results}
+FilterModule = filter_module(repair_results)

@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: restart_plan
 short_description: "Internal: Plan the restarts of the Engines in a swarm"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Returns the order in which the nodes of a swarm are drained and their Engines are restarted, or the problems that prevent this.
   - The role C(meshwork.swarm.engine) uses this plan.
@@ -55,12 +54,6 @@ seealso:
   - module: meshwork.swarm.daemon_config
 """
 
-EXAMPLES = r"""
-- name: Show the order of the restarts
-  ansible.builtin.debug:
-    msg: "{{ (hosts | meshwork.swarm.restart_plan(info.nodes)).summary }}"
-"""
-
 RETURN = r"""
 _value:
   description:
@@ -71,10 +64,9 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import (
     DRAINED,
     plan_restarts,
@@ -82,9 +74,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_rest
     running_services,
     show_restarts,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("cluster_info")
 def restart_plan(
     hosts: Sequence[Mapping[str, Any]],
     nodes: Sequence[Mapping[str, Any]],
@@ -94,18 +87,8 @@ def restart_plan(
     managers: Sequence[str] = (),
 ) -> dict[str, Any]:
     """The plan for all hosts."""
-    try:
-        plan = plan_restarts(read_hosts(hosts), nodes, method, allow_interruption, managers)
-        return {**show_restarts(plan), "running_services": running_services(services)}
-    except (KeyError, TypeError, ValueError) as error:
-        raise AnsibleFilterError(
-            f"restart_plan: the input is not a result of cluster_info ({error!r}). Use its return values without changes."
-        ) from error
+    plan = plan_restarts(read_hosts(hosts), nodes, method, allow_interruption, managers)
+    return {**show_restarts(plan), "running_services": running_services(services)}
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return with_old_names({"restart_plan": restart_plan})
+FilterModule = filter_module(restart_plan)

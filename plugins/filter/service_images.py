@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: service_images
 short_description: "Internal: List the images of services and stacks"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Returns each image once, as the option C(images) of M(meshwork.swarm.image_references).
   - Reads the Compose files of the stacks on the controller. Stacks with a mistake are left out, since M(meshwork.swarm.stacks) reports it.
@@ -39,12 +38,6 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the images of all services and stacks
-  ansible.builtin.debug:
-    msg: "{{ swarm_services | meshwork.swarm.service_images(swarm_stacks, [], []) | map(attribute='name') }}"
-"""
-
 RETURN = r"""
 _value:
   description: The images, each with the placement constraints of its services.
@@ -52,13 +45,15 @@ _value:
   elements: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.image_references import requested_images
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import load_stacks
 
 
+@plumbing()
 def service_images(
     services: Sequence[Mapping[str, Any]], stacks: Sequence[Mapping[str, Any]], copied: Sequence[str], source: Sequence[str]
 ) -> list[dict[str, Any]]:
@@ -67,9 +62,4 @@ def service_images(
     return requested_images([*services, *(each for stack in loaded for each in stack.services)], copied, source)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"service_images": service_images}
+FilterModule = filter_module(service_images)

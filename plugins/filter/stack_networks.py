@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: stack_networks
 short_description: "Internal: List the networks that stacks create"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Reads the Compose files of the stacks on the controller. Stacks with a mistake are left out, since M(meshwork.swarm.stacks) reports it.
 positional: _input
@@ -23,12 +22,6 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the networks of all stacks
-  ansible.builtin.debug:
-    msg: "{{ swarm_stacks | meshwork.swarm.stack_networks | map(attribute='name') }}"
-"""
-
 RETURN = r"""
 _value:
   description: The networks, with the options of M(meshwork.swarm.networks).
@@ -36,20 +29,17 @@ _value:
   elements: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import load_stacks
 
 
+@plumbing()
 def stack_networks(stacks: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """The networks of all stacks."""
     return [dict(network) for stack in load_stacks({"stacks": stacks}).stacks for network in stack.networks]
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"stack_networks": stack_networks}
+FilterModule = filter_module(stack_networks)

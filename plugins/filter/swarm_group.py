@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: swarm_group
 short_description: "Internal: Check that a group has hosts"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - For C(hosts) of a play. Ansible would end with success if the group had no hosts, for example because its name is misspelled.
   - Accepts an empty group in a syntax check, and if Ansible only lists hosts, tasks or tags.
@@ -27,28 +26,24 @@ options:
     default: swarm
 """
 
-EXAMPLES = r"""
-- name: Run on all hosts of the swarm
-  hosts: "{{ groups | meshwork.swarm.swarm_group }}"
-"""
-
 RETURN = r"""
 _value:
   description: The name of the group.
   type: str
 """
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections.abc import Mapping, Sequence
 
 from ansible import context
 from ansible.errors import AnsibleFilterError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 WITHOUT_A_RUN = ("syntax", "listhosts", "listtasks", "listtags")
 """The options of ansible-playbook that run nothing. Many inventories are missing then, as in an editor."""
 FIXES = {"swarm": "Add the group, with your hosts in its children swarm_managers and swarm_workers"}
 
 
+@plumbing()
 def swarm_group(groups: Mapping[str, Sequence[str]], group: str = "swarm") -> str:
     """The name of the group. Raises AnsibleFilterError if it has no hosts."""
     if groups.get(group) or any(context.CLIARGS.get(option) for option in WITHOUT_A_RUN):
@@ -60,9 +55,4 @@ def swarm_group(groups: Mapping[str, Sequence[str]], group: str = "swarm") -> st
     )
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"swarm_group": swarm_group}
+FilterModule = filter_module(swarm_group)

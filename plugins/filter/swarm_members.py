@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: swarm_members
 short_description: "Internal: Collect the nodes of a swarm, including those outside the inventory"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Collects what the role P(meshwork.swarm.live_manager#role) has read on each host. A firewall must accept all these nodes, or they lose
     the connection to the swarm.
@@ -20,12 +19,6 @@ extends_documentation_fragment:
 seealso:
   - plugin: meshwork.swarm.peer_addresses
     plugin_type: filter
-"""
-
-EXAMPLES = r"""
-- name: Show the nodes that are not in the inventory
-  ansible.builtin.debug:
-    msg: "{{ (groups['swarm'] | map('extract', hostvars) | meshwork.swarm.swarm_members).unlisted }}"
 """
 
 RETURN = r"""
@@ -38,22 +31,19 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.peers import members
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing()
 def swarm_members(hosts: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     """The nodes of the swarm."""
     found = asdict(members(list(hosts)))
     return {name: list(value) if isinstance(value, tuple) else value for name, value in found.items()}
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"swarm_members": swarm_members}
+FilterModule = filter_module(swarm_members)

@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: swarm_states
 short_description: "Internal: Find problems of the hosts of a swarm"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Compares the results of M(meshwork.swarm.cluster_info) on all hosts with each other, and with the nodes that the swarm lists.
   - It finds hosts in another swarm, removed nodes, two hosts with the same node ID, incomplete joins, locked managers, expired
@@ -44,12 +43,6 @@ seealso:
   - module: meshwork.swarm.cluster_info
 """
 
-EXAMPLES = r"""
-- name: Show the problems of all hosts
-  ansible.builtin.debug:
-    msg: "{{ (hosts | meshwork.swarm.swarm_states('manager1')).problems }}"
-"""
-
 RETURN = r"""
 _value:
   description:
@@ -59,28 +52,21 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.states import IGNORABLE, compare_states
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("cluster_info")
 def swarm_states(hosts: Sequence[Mapping[str, Any]], manager: str, ignored: Sequence[str] = (), unlock_key: bool = False) -> dict[str, Any]:
     """The problems of all hosts, and the managers that can be unlocked."""
     unknown = sorted(set(ignored) - set(IGNORABLE))
     if unknown:
         raise AnsibleFilterError(f"swarm_states: {', '.join(unknown)} cannot be ignored. Use only {', '.join(IGNORABLE)}.")
-    try:
-        return compare_states(hosts, manager, ignored, unlock_key)
-    except (KeyError, TypeError) as error:
-        raise AnsibleFilterError(f"swarm_states: the input is not a result of cluster_info: {error!r}") from error
+    return compare_states(hosts, manager, ignored, unlock_key)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return with_old_names({"swarm_states": swarm_states})
+FilterModule = filter_module(swarm_states)

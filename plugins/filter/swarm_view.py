@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: swarm_view
 short_description: "Internal: Find the live managers, and what a run does not see of the swarm"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Compares the swarms of all hosts, finds the live managers, and lists what a run with C(--limit) does not see.
   - The role P(meshwork.swarm.live_manager#role) runs it once for all hosts of the play.
@@ -48,14 +47,6 @@ seealso:
   - module: meshwork.swarm.cluster_info
 """
 
-EXAMPLES = r"""
-- name: Show what this run does not see
-  ansible.builtin.debug:
-    msg: "{{ (hosts | meshwork.swarm.swarm_view(ansible_play_hosts, ansible_play_hosts_all, groups['swarm_managers'])).missing }}"
-  vars:
-    hosts: "{{ groups['swarm'] | map('extract', hostvars) }}"
-"""
-
 RETURN = r"""
 _value:
   description:
@@ -72,13 +63,14 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.visibility import read_view, show_view
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("cluster_info")
 def swarm_view(
     inventory: Sequence[Mapping[str, Any]],
     run: Sequence[str],
@@ -87,16 +79,8 @@ def swarm_view(
     networks: Sequence[Mapping[str, Any]] = (),
 ) -> dict[str, Any]:
     """What a run sees of the swarm."""
-    try:
-        view = read_view(list(inventory), run, targeted, managers, networks)
-    except (KeyError, TypeError) as error:
-        raise AnsibleFilterError(f"swarm_view: the input is not a result of cluster_info: {error!r}") from error
+    view = read_view(list(inventory), run, targeted, managers, networks)
     return show_view(view)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"swarm_view": swarm_view}
+FilterModule = filter_module(swarm_view)

@@ -10,8 +10,7 @@ DOCUMENTATION = r"""
 name: used_ports
 short_description: "Internal: Find the TCP ports that other programs on a host use"
 version_added: 1.0.0
-author:
-  - The meshwork.swarm contributors (@meshwork)
+author: The meshwork.swarm contributors (@meshwork)
 description:
   - Reads which programs listen on the TCP ports of a host. The sockets of the proxy itself are left out.
 positional: unit, program, addresses, other_addresses
@@ -39,34 +38,25 @@ options:
     default: {}
 """
 
-EXAMPLES = r"""
-- name: Show the ports that a web server cannot use
-  ansible.builtin.debug:
-    msg: "{{ sockets.stdout | meshwork.swarm.used_ports('nginx.service', 'nginx', ['0.0.0.0']) }}"
-"""
-
 RETURN = r"""
 _value:
   description: Each port with the name of the program that uses it.
   type: dict
 """
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.ports import used_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.ports import used_ports as find_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
-def _used_ports(
+@plumbing()
+def used_ports(
     sockets: str, unit: str, program: str, addresses: Collection[str], other_addresses: Mapping[Any, str] | None = None
 ) -> dict[int, str]:
     """The ports of other programs."""
-    return used_ports(sockets, unit, program, addresses, {int(port): address for port, address in (other_addresses or {}).items()})
+    return find_ports(sockets, unit, program, addresses, {int(port): address for port, address in (other_addresses or {}).items()})
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return {"used_ports": _used_ports}
+FilterModule = filter_module(used_ports)

@@ -42,27 +42,20 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.old_names import with_old_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
+@plumbing("cluster_info and probe")
 def verify_report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: Mapping[str, Any]) -> dict[str, Any]:
     """The report of all hosts."""
     if isinstance(probed, (str, Mapping)) or not isinstance(probed, Sequence):
         raise AnsibleFilterError(f"verify_report: the input is a {type(probed).__name__}. Use a list of the return values of probe.")
-    try:
-        return report(probed, untested, facts)
-    except (KeyError, TypeError) as error:
-        raise AnsibleFilterError(f"verify_report: the input is not from cluster_info and probe ({error!r}).") from error
+    return report(probed, untested, facts)
 
 
-class FilterModule:
-    """The filters of this file."""
-
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Filters by name."""
-        return with_old_names({"verify_report": verify_report})
+FilterModule = filter_module(verify_report)

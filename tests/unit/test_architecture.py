@@ -26,7 +26,7 @@ FLOORS = (
 )
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""
 CONTROLLER_FLOORS = (
-    *("ansible_internals", "text_table", "results", "this_run", "old_names", "interpreter", "evidence"),
+    *("ansible_internals", "text_table", "results", "this_run", "plumbing", "interpreter", "evidence"),
     *("_compose", "_inventory", "stacks", "_hosts", "_preflight", "_site", "_operations", "_doctor", "_trace", "_verify", "_edge"),
     *("decisions", "task"),
 )

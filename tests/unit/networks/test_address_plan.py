@@ -73,6 +73,7 @@ def test_an_address_without_a_route_is_listed() -> None:
 def test_a_host_without_addresses_is_left_out() -> None:
     assert host_addresses([{"inventory_hostname": "a"}, {"inventory_hostname": "b", "live_manager_info": {"membership": {}}}]) == {
         "used_subnets": [],
+        "taken": [],
         "underlay": [],
     }
 

@@ -100,7 +100,7 @@ def test_the_results_of_probes_have_their_old_names_and_values() -> None:
 @pytest.mark.parametrize("name", FILTERS)
 def test_each_filter_with_renames_applies_them(name: str) -> None:
     module = importlib.import_module(f"ansible_collections.meshwork.swarm.plugins.filter.{name}")
-    assert module.FilterModule().filters()[name].__wrapped__ is getattr(module, name)
+    assert module.FilterModule().filters()[name].__wrapped__.__name__ == name
 
 
 FACTS = {"nodes": [], "networks": [], "services": [], "tasks": []}
