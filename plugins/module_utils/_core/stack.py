@@ -15,6 +15,7 @@ from .table import Difference, Json, Kind, Row, dig
 from .values import labels
 
 PREFIX = "com.docker.stack."
+IMAGE_LABEL = PREFIX + "image"
 
 
 def stack_of(document: Mapping[str, Any]) -> str:
@@ -28,7 +29,8 @@ def _kept(requested: Mapping[str, str], found: Mapping[str, str]) -> dict[str, s
 
 
 def _same(requested: Mapping[str, str], found: Any) -> bool:
-    return {**_kept(requested, found or {}), **requested} == dict(found or {})
+    """The label with the image only repeats the option `image`, and `docker service update --image` does not change it."""
+    return {**_merged(requested, found), IMAGE_LABEL: ""} == {**(found or {}), IMAGE_LABEL: ""}
 
 
 def _merged(requested: Mapping[str, str], found: Any) -> dict[str, str]:

@@ -14,13 +14,13 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from ...module_utils._core.item import STACK_LABEL
+from ...module_utils._core.stack import IMAGE_LABEL
 from ...module_utils._core.values import capabilities
 from ...module_utils._services.model import JOBS, PREDEFINED
 from ...module_utils._services.registry import familiar
 from .model import Json, Project
 from .names import defined_volume, object_name
 
-IMAGE_LABEL = "com.docker.stack.image"
 SAME = {
     "entrypoint": "command",
     "command": "args",
