@@ -14,7 +14,7 @@ from typing import Any
 
 from .._core.records import Entry, Records
 from .._core.stack import labels_row
-from .._core.table import Json, Kind, Row, Table, Unfit, dig
+from .._core.table import Json, Kind, Row, Table, Unfit, dig, nested
 from .._core.values import (
     ADDRESSES,
     BOOLEAN,
@@ -39,7 +39,6 @@ from .registry import familiar
 
 SECOND = 10**9
 CONTAINER = references.CONTAINER
-HEALTH = CONTAINER + "Healthcheck/"
 PRIVILEGES = CONTAINER + "Privileges/"
 DISABLED = ["NONE"]
 MILLISECOND = 10**6
@@ -87,39 +86,37 @@ TEST = Kind("list", _test, list, tuple, list, elements="str")
 INTERVAL = Kind("str", _interval, DURATION.show)
 
 
-def _health(document: Mapping[str, Any]) -> Mapping[str, Any]:
-    return dig(document, HEALTH.rstrip("/").split("/")) or {}
+def health_rows(path: str) -> Table:
+    """The rows of the health check at `path`, which services and standalone containers share."""
+    keys = path.split("/")
 
+    def get_disabled(document: Mapping[str, Any]) -> bool:
+        return list(dig(document, (*keys, "Test")) or ()) == DISABLED
 
-def _writable_health(document: Json) -> Json:
-    container: Json = document.setdefault("Spec", {}).setdefault("TaskTemplate", {}).setdefault("ContainerSpec", {})
-    container["Healthcheck"] = dict(container.get("Healthcheck") or {})
-    health: Json = container["Healthcheck"]
-    return health
+    def get_test(document: Mapping[str, Any]) -> tuple[str, ...]:
+        return () if get_disabled(document) else tuple(dig(document, (*keys, "Test")) or ())
 
+    def put_disabled(document: Json, value: bool) -> None:
+        health = nested(document, keys)
+        if value:
+            health["Test"] = list(DISABLED)
+        elif get_disabled(document):
+            del health["Test"]
 
-def _get_test(document: Mapping[str, Any]) -> tuple[str, ...]:
-    test = _health(document).get("Test") or ()
-    return () if list(test) == DISABLED else tuple(test)
+    def put_test(document: Json, value: tuple[str, ...]) -> None:
+        """An empty test does not enable the test of the image again if it is disabled."""
+        if value or not get_disabled(document):
+            nested(document, keys)["Test"] = list(value)
 
-
-def _put_test(document: Json, value: tuple[str, ...]) -> None:
-    """Set the test. An empty test does not enable the test of the image again if it is disabled."""
-    health = _writable_health(document)
-    if value or health.get("Test") != DISABLED:
-        health["Test"] = list(value)
-
-
-def _get_disabled(document: Mapping[str, Any]) -> bool:
-    return list(_health(document).get("Test") or ()) == DISABLED
-
-
-def _put_disabled(document: Json, value: bool) -> None:
-    health = _writable_health(document)
-    if value:
-        health["Test"] = list(DISABLED)
-    elif health.get("Test") == DISABLED:
-        del health["Test"]
+    return (
+        Row("healthcheck.disable", f"{path}/Test", BOOLEAN, absent=False, get=get_disabled, put=put_disabled, quiet=True),
+        Row("healthcheck.test", f"{path}/Test", TEST, absent=(), get=get_test, put=put_test),
+        Row("healthcheck.interval", f"{path}/Interval", INTERVAL, absent=0),
+        Row("healthcheck.timeout", f"{path}/Timeout", INTERVAL, absent=0),
+        Row("healthcheck.retries", f"{path}/Retries", INTEGER, absent=0),
+        Row("healthcheck.start_period", f"{path}/StartPeriod", INTERVAL, absent=0),
+        Row("healthcheck.start_interval", f"{path}/StartInterval", INTERVAL, absent=0, since=(1, 44)),
+    )
 
 
 def _profile(value: Any) -> str:
@@ -174,13 +171,7 @@ ROWS: Table = (
     Row("stop_grace_period", CONTAINER + "StopGracePeriod", DURATION, absent=10 * SECOND),
     MOUNTS.row("mounts", CONTAINER + "Mounts"),
     *references.ROWS,
-    Row("healthcheck.disable", HEALTH + "Test", BOOLEAN, absent=False, get=_get_disabled, put=_put_disabled, quiet=True),
-    Row("healthcheck.test", HEALTH + "Test", TEST, absent=(), get=_get_test, put=_put_test),
-    Row("healthcheck.interval", HEALTH + "Interval", INTERVAL, absent=0),
-    Row("healthcheck.timeout", HEALTH + "Timeout", INTERVAL, absent=0),
-    Row("healthcheck.retries", HEALTH + "Retries", INTEGER, absent=0),
-    Row("healthcheck.start_period", HEALTH + "StartPeriod", INTERVAL, absent=0),
-    Row("healthcheck.start_interval", HEALTH + "StartInterval", INTERVAL, absent=0, since=(1, 44)),
+    *health_rows(CONTAINER + "Healthcheck"),
     Row("hosts", CONTAINER + "Hosts", HOSTS, absent=()),
     Row("dns.nameservers", CONTAINER + "DNSConfig/Nameservers", ADDRESSES, absent=()),
     Row("dns.search", CONTAINER + "DNSConfig/Search", WORDS, absent=()),
