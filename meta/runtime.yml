@@ -3,12 +3,14 @@ requires_ansible: ">=2.19.0"
 # the modules that speak to an Engine and share its options
 action_groups:
   swarm:
+    - _engine_documents
     - _wait_for_tasks
     - attachments
     - backup
     - cluster
     - cluster_info
     - configs
+    - containers
     - evidence
     - gwbridge
     - image_references
@@ -22,6 +24,7 @@ action_groups:
     - secrets
     - services
     - stacks
+    - volumes
 plugin_routing:
   # old names, see docs/upgrading.md
   filter:
@@ -71,4 +74,8 @@ plugin_routing:
     restore:
       action_plugin: meshwork.swarm.run
     secrets:
+      action_plugin: meshwork.swarm.run
+    containers:
+      action_plugin: meshwork.swarm.run
+    volumes:
       action_plugin: meshwork.swarm.run
