@@ -3,7 +3,10 @@ requires_ansible: ">=2.19.0"
 # the modules that speak to an Engine and share its options
 action_groups:
   swarm:
+    - _drain_impact
     - _engine_documents
+    - _node_traffic
+    - _rebalance
     - _wait_for_tasks
     - attachments
     - backup
@@ -78,4 +81,12 @@ plugin_routing:
     containers:
       action_plugin: meshwork.swarm.run
     volumes:
+      action_plugin: meshwork.swarm.run
+    _drain_impact:
+      action_plugin: meshwork.swarm.read
+    _rebalance:
+      action_plugin: meshwork.swarm.run
+    _edge_servers:
+      action_plugin: meshwork.swarm.run
+    _upgrade:
       action_plugin: meshwork.swarm.run

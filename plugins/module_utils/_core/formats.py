@@ -20,6 +20,8 @@ VERSIONS: Mapping[str, int] = {
     "availability": 1,
     "backup": 1,
     "daemon-marker": 1,
+    "move": 1,
+    "reboot": 1,
     "lock": 1,
     "plan": 1,
     "readdress": 1,
