@@ -119,6 +119,12 @@ options:
         description:
           - The labels of the service. They replace all existing ones, except for those of its stack (C(com.docker.stack.)).
         type: dict
+      team:
+        description:
+          - The team of the service, for networks with C(allowed_teams). It is stored as the label C(io.meshwork.swarm.team).
+          - A change restarts no task. An empty string removes it.
+        type: str
+        version_added: 1.2.0
       container_labels:
         description:
           - The labels of the containers. They replace all existing ones, except for those of the stack.

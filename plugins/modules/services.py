@@ -105,6 +105,10 @@ options:
         description: The same for configs, from M(meshwork.swarm.configs).
         type: dict
         default: {}
+      _encrypted:
+        description: Internal. Whether these networks will be encrypted, by name.
+        type: dict
+        version_added: 1.2.0
 """
 
 EXAMPLES = r"""

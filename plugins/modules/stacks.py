@@ -103,6 +103,10 @@ options:
           - host_ip
           - image_volume
         default: []
+      team:
+        description: The team of all services of the stack, for networks with C(allowed_teams). A change restarts no task.
+        type: str
+        version_added: 1.2.0
       on_failure:
         description: What to do if the tasks of an updated service do not run. See M(meshwork.swarm.services).
         type: str

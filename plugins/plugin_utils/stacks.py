@@ -41,7 +41,7 @@ class Request:
     warnings: tuple[str, ...]
 
 
-def load_stacks(options: Mapping[str, Any], planned: Mapping[str, Sequence[str]] | None = None) -> Request:
+def load_stacks(options: Mapping[str, Any], planned: Mapping[str, Any] | None = None) -> Request:
     """Load the files of the module `stacks`. `planned` has the names of networks, secrets and configs that an earlier plan creates."""
     stacks, problems, pruned = [], [], []
     for given in options["stacks"]:
@@ -95,11 +95,12 @@ def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], tally: 
     project = load_project(files, read_text, environment, entry.get("profiles") or (), name, tally)
     stack = convert_project(project, read_bytes, entry.get("ignore") or ())
     references = {**{normalized(image): each for image, each in image_references.items()}, **image_references}
+    team = {"team": entry["team"]} if entry.get("team") else {}
     return replace(
         stack,
         networks=_with_option(stack.networks, entry, "replace"),
         secrets=_with_option(stack.secrets, entry, "force"),
-        services=_with_option(with_references(stack.services, references), entry, "on_failure"),
+        services=_with_option(with_references([{**each, **team} for each in stack.services], references), entry, "on_failure"),
     )
 
 

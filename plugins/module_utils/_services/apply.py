@@ -181,7 +181,8 @@ def _planned(option: Mapping[str, Any]) -> dict[str, Any]:
     """The option `planned` for the planner."""
     kinds = [kind for kind in ("networks", "secrets", "configs") if kind in option]
     newest = {kind: {str(name): str(found) for name, found in (option.get(f"newest_{kind}") or {}).items()} for kind in kinds}
-    return {"planned": {kind: frozenset(option[kind] or ()) for kind in kinds}, "newest": newest}
+    encryption = {str(name): bool(value) for name, value in (option.get("_encrypted") or {}).items()}
+    return {"planned": {kind: frozenset(option[kind] or ()) for kind in kinds}, "newest": newest, "planned_encryption": encryption}
 
 
 def options() -> dict[str, Any]:
@@ -214,6 +215,7 @@ def options() -> dict[str, Any]:
                 "configs": dict(names),
                 "newest_secrets": {"type": "dict", "default": {}, "no_log": False},
                 "newest_configs": {"type": "dict", "default": {}},
+                "_encrypted": {"type": "dict"},
             },
         },
         "wait": {"type": "bool", "default": True},

@@ -13,7 +13,7 @@ from .._core.table import Difference
 from .logins import Logins
 from .model import JOBS
 
-TASK_OPTIONS = frozenset({"mode", "replicas", "labels", "update_config", "rollback_config", "placement"})
+TASK_OPTIONS = frozenset({"mode", "replicas", "labels", "team", "update_config", "rollback_config", "placement"})
 """Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""
 
 

@@ -13,6 +13,7 @@ from .._core.item import Item
 from .._core.stack import labels_row
 from .._core.table import Json, Kind, Row, Table, dig, get, nested, read
 from .._core.values import COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
+from .._networks.access import team_row
 from . import container
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
 from .ports import ATTACHMENTS, PUBLISH, put_ports
@@ -139,6 +140,7 @@ SERVICE: Table = (
     Row("max_concurrent", "Spec/Mode/ReplicatedJob/MaxConcurrent", INTEGER),
     *container.ROWS,
     labels_row("labels", "Spec/Labels"),
+    team_row("Spec/Labels"),
     ATTACHMENTS.row("networks", TASK + "Networks"),
     Row("endpoint_mode", "Spec/EndpointSpec/Mode", choice("vip", "dnsrr"), absent="vip"),
     Row("publish", "Spec/EndpointSpec/Ports", PUBLISH, absent=(), put=put_ports),

@@ -18,7 +18,7 @@ from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
 from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
-from .impact import tasks_text, update_impact
+from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .logins import Logins, registry_for
 from .model import SERVICE, forced_updates, is_job, with_forced
 from .port_order import order_updates
@@ -36,6 +36,7 @@ from .references import with_ids, with_names
 from .scheduling import Candidates, check_placement, depends_on_nodes, task_count
 from .spec import all_options, exact_spec, predicted_service, service_from_spec, service_spec, updated_spec, without_old_platforms
 from .suspended_ports import has_suspended_ports
+from .windows import check_windows
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""
@@ -47,7 +48,7 @@ class Services:
 
     `parallel` maps the temporary network of a replacement to the network that it replaces. `spaces` has the addresses of each network.
     `secrets` and `configs` have the ID and the name of the newest object of each name. These and the nodes are empty if no requested
-    service depends on them.
+    service depends on them. `encrypted` has the names of the encrypted networks, and `ingress` that of the ingress network.
     """
 
     items: tuple[Item, ...] = ()
@@ -58,6 +59,8 @@ class Services:
     secrets: Mapping[str, Named] = field(default_factory=dict)
     configs: Mapping[str, Named] = field(default_factory=dict)
     parallel: Mapping[str, str] = field(default_factory=dict)
+    encrypted: frozenset[str] = frozenset()
+    ingress: str = "ingress"
 
     @property
     def names(self) -> Mapping[str, Collection[str]]:
@@ -73,7 +76,8 @@ class RequestedServices:
     `former` has them as this run has found them: if one is gone, it is created from there. `stacks` has the stack in an entry, by service.
     `supersede` replaces an update in progress; otherwise the plan waits for its end. `planned` has the names of networks, secrets and
     configs that an earlier task creates, and `newest` the names of their newest objects, both only in check mode. `force` has the number of
-    forced updates that a service should have. `wait_timeout` is in seconds, None if the run does not wait.
+    forced updates that a service should have. `wait_timeout` is in seconds, None if the run does not wait. `planned_encryption` has
+    the networks whose encryption an earlier task sets, also only in check mode.
     """
 
     items: tuple[Item, ...]
@@ -88,6 +92,7 @@ class RequestedServices:
     wait_timeout: float | None = None
     logins: Logins = field(default_factory=Logins)
     former: Mapping[str, Item] = field(default_factory=dict)
+    planned_encryption: Mapping[str, bool] = field(default_factory=dict)
 
 
 def lists_needed(requested: RequestedServices, items: Sequence[Item]) -> frozenset[str]:
@@ -160,7 +165,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     unchanged = [draft.after[item.name] for item in present if item.name not in draft.changed and item.name not in draft.resent]
     draft.warnings += requested.logins.warnings(unchanged)
     if found.nodes:
-        _check_capacity(draft, present, found)
+        _check_capacity(draft, present, found, requested.planned_encryption)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     steps = (*draft.waits, *draft.removals, *updates, *draft.creations)
     return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
@@ -180,12 +185,14 @@ def _plan_new(draft: _Draft, item: Item, requested: RequestedServices, found: Se
     draft.changed.add(item.name)
 
 
-def _check_capacity(draft: _Draft, present: Sequence[Item], found: Services) -> None:
+def _check_capacity(draft: _Draft, present: Sequence[Item], found: Services, planned: Mapping[str, bool]) -> None:
     """Add the problems and warnings about nodes and addresses, for all services as they will be."""
     candidates = Candidates(found.nodes)
     active = [node for node in found.nodes if takes_tasks(node)]
     tasks = {item.name: _concurrent_tasks(item, candidates, found) for item in draft.after.values()}
+    encrypted = {name for name in (*found.encrypted, *planned) if planned.get(name, True)}
     for problems, warnings in (
+        check_windows(present, draft.after, candidates, encrypted, found.ingress),
         check_placement(present, frozenset(draft.changed), draft.after, found.nodes),
         check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed),
     ):
@@ -238,7 +245,9 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     if updating(current) and not requested.supersede:
         draft.waits.append(_wait(current))
     current = replace(current, document=after.document)
-    spec = exact_spec(item, current) if exact else updated_spec(item, current, changes)
+    # a new spec can differ in empty sections, for which Docker would replace the tasks
+    renewed = exact and any(change.option.partition(".")[0] not in TASK_OPTIONS for change in changes)
+    spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
     draft.updates.append(_update(item, current, changes, spec, found, requested.logins))
 
 

@@ -19,7 +19,7 @@ from .._core.private import HIDDEN
 from .._core.table import read
 from .._engine.client import Engine
 from .._networks.capacity import NetworkSpace
-from .._networks.model import Networks, read_network
+from .._networks.model import ENCRYPTED_OPTION, Networks, read_network
 from .._networks.parallel import parallel_networks
 from .._networks.read import network_names
 from .._networks.read_containers import attachments
@@ -107,6 +107,8 @@ class ServiceList:
             secrets=newest_objects(secrets),
             configs=newest_objects(configs),
             parallel=self._parallel,
+            encrypted=frozenset(str(each["Name"]) for each in self._usable if ENCRYPTED_OPTION in (each.get("Options") or {})),
+            ingress=self.network_names.get(self._mesh or "", "ingress"),
         )
 
     @cached_property

@@ -12,6 +12,7 @@ from typing import Any
 
 from .._core.item import Item, of_ours, owner_label
 from .._core.table import Difference, Json, differences, read, write
+from .._networks.access import TEAM_LABEL
 from .model import SERVICE, with_defaults
 
 WITHOUT_DEFAULT = ("init", "limits.swap", "limits.memory_swappiness")
@@ -48,7 +49,7 @@ def exact_spec(item: Item, current: Item) -> Json:
     """The body of an update with an exact entry: a new spec, with what clients and this collection have added to the current one."""
     spec, before = service_spec(item, exact=True), current.document["Spec"]
     template, old = spec["TaskTemplate"], before["TaskTemplate"]
-    spec["Labels"] = {**spec["Labels"], **of_ours(before.get("Labels") or {})}
+    spec["Labels"].update({name: value for name, value in of_ours(before.get("Labels") or {}).items() if name != TEAM_LABEL})
     template["ForceUpdate"] = old.get("ForceUpdate") or 0
     image = {"image": item.values["image"]} if "image" in item.values else {}
     if not differences(SERVICE, image, current.values):

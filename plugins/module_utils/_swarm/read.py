@@ -18,10 +18,12 @@ from .._membership.certificate import show_certificate
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._membership.model import Membership, show_membership
 from .._membership.read import own_membership, read_held
+from .._nodes.model import platform
 from .._nodes.read import list_nodes, show_node
 
 Shown = dict[str, Any]
 LOCAL_NETWORKS = "local_networks"
+ENDPOINTS = "_endpoints"
 PARTS = ("swarm", "nodes", "networks", "services", "tasks", "attachments", "join_tokens", "unlock_key")
 """What `read_cluster` can read from a live manager."""
 
@@ -38,6 +40,10 @@ def read_cluster(engine: Engine, gather: Sequence[str], reference_clock: float |
     shown: Shown = {"membership": show_membership(membership), "host": _host(engine, membership, reference)}
     if LOCAL_NETWORKS in gather:
         shown[LOCAL_NETWORKS] = _local_networks(engine)
+    if ENDPOINTS in gather and engine.on_this_host:
+        from .read_endpoints import read_endpoints
+
+        shown[ENDPOINTS] = read_endpoints(engine)
     if membership.live_manager:
         shown.update({part: _read_part(engine, part) for part in gather if part in PARTS})
     return shown
@@ -81,7 +87,7 @@ def routing_mesh(engine: Engine, membership: Membership) -> bool | None:
 
 
 def _nodes(engine: Engine) -> list[Shown]:
-    return [show_node(node) for node in list_nodes(engine)]
+    return [{**show_node(node), "os": platform(node)} for node in list_nodes(engine)]
 
 
 def _join_tokens(engine: Engine) -> Shown:

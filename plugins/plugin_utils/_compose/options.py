@@ -21,6 +21,7 @@ def stack_options() -> dict[str, Any]:
         "profiles": {"type": "list", "elements": "str", "default": []},
         "prune": {"type": "bool", "default": False},
         "ignore": {"type": "list", "elements": "str", "choices": [*DANGEROUS, *DANGEROUS_VALUES], "default": []},
+        "team": {"type": "str"},
         "on_failure": {"type": "str", "choices": ["fail", "pause", "rollback"], "default": "fail"},
         "replace": {"type": "str", "choices": ["never", "unused", "rolling"], "default": "never"},
         "force": {"type": "bool", "default": False},

@@ -10,6 +10,7 @@ import itertools
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._networks.model import is_encrypted
 from .convert import Stack
 from .model import Json
 
@@ -19,7 +20,7 @@ PREFIX = "stack_"
 
 
 def plan_entries(
-    stacks: Sequence[Stack], pruned: Sequence[str], registries: Sequence[Json] = (), planned: Mapping[str, Sequence[str]] | None = None
+    stacks: Sequence[Stack], pruned: Sequence[str], registries: Sequence[Json] = (), planned: Mapping[str, Any] | None = None
 ) -> list[Json]:
     """The option `plans` of the module `host_plan` for these stacks. `planned` has the names of objects that earlier plans create.
 
@@ -31,13 +32,21 @@ def plan_entries(
     entries = [_entry("networks", {"networks": lists["networks"]})]
     entries += [_entry(kind, {kind: lists[kind], **later}) for kind in CONTENTS]
     new = {kind: [*(planned or {}).get(kind, ()), *names[kind]] for kind in ("networks", *CONTENTS)}
-    services = _entry("services", {"services": lists["services"], "registries": [*registries], "planned": new})
+    encryption = planned_encryption(lists["networks"], planned)
+    services = _entry("services", {"services": lists["services"], "registries": [*registries], "planned": {**new, **encryption}})
     entries.append({**services, "prune": [*pruned], "keep": names["services"]})
     entries = [entry for entry in entries if entry["options"][entry["module"]] or entry.get("prune")]
     if pruned:
         removals = [(f"absent_{kind}", kind) for kind in ("networks", *CONTENTS)]
         entries += [{**_entry(kind, {kind: []}, name), "prune": [*pruned], "keep": names[kind]} for name, kind in removals]
     return entries
+
+
+def planned_encryption(networks: Sequence[Mapping[str, Any]], earlier: Mapping[str, Any] | None = None) -> Json:
+    """The part of the option `planned` of the module `services` for the networks that set `encrypted`, added to an `earlier` one."""
+    found = {str(each["name"]): is_encrypted(each) for each in networks if each.get("encrypted") is not None}
+    found = {**(earlier or {}).get("_encrypted", {}), **found}
+    return {"_encrypted": found} if found else {}
 
 
 def _entry(module: str, options: Json, name: str = "") -> Json:

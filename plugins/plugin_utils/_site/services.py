@@ -12,8 +12,9 @@ from typing import Any
 from ...module_utils._core.table import Json
 from ...module_utils._networks.address_plan import list_names
 from ...module_utils._services.image_references import requested_images
+from .._compose.plan import planned_encryption
 from ..stacks import load_stacks
-from .networks import absent, host_addresses, names, present
+from .networks import absent, host_addresses, names, present, requested_ingress
 from .run import Run
 from .variables import Variables
 
@@ -106,10 +107,11 @@ def absent_contents(kind: str) -> Options:
     return options
 
 
-def planned_objects(own: Variables) -> dict[str, list[str]]:
+def planned_objects(own: Variables) -> Json:
     """The networks, secrets and configs that earlier phases create. In check mode, they do not exist yet."""
     networks = own.services_networks if own.source("services_networks") else names(present(own.networks_list))
-    return {"networks": networks or [], "secrets": names(present(own.services_secrets)), "configs": names(present(own.services_configs))}
+    contents = {kind: names(present(own.value(f"services_{kind}"))) for kind in USERS}
+    return {"networks": networks or [], **contents, **planned_encryption([*requested_ingress(own), *present(own.networks_list)])}
 
 
 def services(run: Run) -> Json | None:

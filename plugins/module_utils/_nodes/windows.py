@@ -1,0 +1,23 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Windows nodes. The modules do not run on them, and they cannot take part in an encrypted network."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+WINDOWS = "windows"
+
+
+def untested_nodes(nodes: Iterable[Mapping[str, Any]], tested: Iterable[str]) -> list[dict[str, str]]:
+    """The nodes of `cluster_info` whose ID is not in `tested`, each with the reason."""
+    ids = set(tested)
+    reasons = {True: "it is a Windows node, and the tests run only on Linux", False: "no host of this run is this node"}
+    return [
+        {"node": str(node["hostname"]), "os": str(node.get("os") or ""), "reason": reasons[node.get("os") == WINDOWS]}
+        for node in sorted(nodes, key=lambda node: str(node["hostname"]))
+        if node["id"] not in ids
+    ]
