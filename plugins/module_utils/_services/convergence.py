@@ -100,8 +100,10 @@ class Progress:
             text += f", update {self.updating}"
         if self.monitored:
             text += f", {self.monitored} started and monitored for another {math.ceil(self.monitor_left)} s (update_config.monitor)"
-        text += "".join(f", {each}" for each in self.waiting[:SHOWN_TASKS])
-        text += f" and {len(self.waiting) - SHOWN_TASKS} more" if len(self.waiting) > SHOWN_TASKS else ""
+        # the next attempt of a job that has failed is nothing to wait for
+        waiting = () if self.job and self.ended else self.waiting
+        text += "".join(f", {each}" for each in waiting[:SHOWN_TASKS])
+        text += f" and {len(waiting) - SHOWN_TASKS} more" if len(waiting) > SHOWN_TASKS else ""
         return f"{text} ({self.failure})" if self.failure else text
 
 

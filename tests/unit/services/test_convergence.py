@@ -189,6 +189,7 @@ def test_job_has_ended_if_it_fails_more_often_than_its_policy_allows(policy: dic
     found_progress = progress(found, tasks, NODES, clock=(NOW or 0) + 3)
     assert found_progress.ended is ended
     assert ("Docker restarts the job without end, in spite of its restart_policy" in found_progress.failure) is ended
+    assert (" starting " in str(found_progress)) is not ended
     complete = task("complete", 0, requested="complete", JobIteration={})
     assert not progress(found, [*tasks, complete], NODES, clock=(NOW or 0) + 3).ended, "this slot has completed in the end"
 
