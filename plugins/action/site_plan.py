@@ -6,13 +6,13 @@
 
 from __future__ import annotations
 
-import json
-from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import RESULT, whole_plan
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import Verdict, judge, read_review, reviewed_plan, write_plan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import RESULT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run, refusal
 
@@ -26,25 +26,30 @@ class ActionModule(ActionBase):
     _VALID_ARGS = frozenset(("path",))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """The plan. Fails if it has problems."""
+        """The plan. Fails if it has problems, if it is not the approved one, and on request if it has changes."""
         super().run(tmp, task_vars)
         run = current_run(self, task_vars or {}, planning=True)
-        plan = whole_plan(run)
+        plan = reviewed_plan(run)
         # Ansible shows the summary of a failure
         for line, color in render(plan, details=Display().verbosity > 0)[: -1 if plan.problems else None]:
             Display().display(line, color=color or None)
-        path = self._task.args.get("path")
-        if path:
-            try:
-                Path(path).expanduser().write_text(json.dumps(plan.shown(), indent=2) + "\n", encoding="utf-8")
-            except OSError as error:
-                return refusal(self, [f"Cannot write the plan to {path}: {error.strerror}. Nothing was changed."])
-        if plan.problems:
-            return refusal(self, [summary(plan)])
         found = [each for host in run.active for each in run.site[host].result(RESULT)["plans"].values()] if self._task.diff else []
+        diffs = [diff for each in found for diff in each["diff"]]
+        try:
+            review = read_review(run, self._task.args.get("path") or "")
+            verdict = Verdict(summary(plan)) if plan.problems else judge(review, plan)
+            write_plan(review, plan, diffs, verdict.status)
+        except SwarmError as error:
+            return refusal(self, [f"{error} Nothing was changed."])
+        if verdict.refusal:
+            return refusal(self, [verdict.refusal])
+        if verdict.warning:
+            Display().warning(verdict.warning)
+        if verdict.note:
+            Display().display(verdict.note, color="green")
         return {
             "changed": bool(plan.changes) and self._task.check_mode,
             "roles": plan.roles,
             "_includes": [] if self._task.check_mode else plan.includes,
-            "diff": [diff for each in found for diff in each["diff"]],
+            "diff": diffs,
         }

@@ -6,8 +6,10 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from itertools import chain, repeat
 
 from ...module_utils._core.formats import versioned
 from ...module_utils._core.table import Json
@@ -24,6 +26,7 @@ class Change:
     """One change of the site. `where` has the hosts on which it is made, or the swarm.
 
     The table has one line for all changes with the same `topic`, such as the files and values that prepare a kernel.
+    The `digest` stands for all values that the change writes. `hidden` is true if no output shows some of them.
     """
 
     phase: str
@@ -33,6 +36,8 @@ class Change:
     impact: str = ""
     call: str = ""
     topic: str = ""
+    digest: str = field(default="", compare=False)
+    hidden: bool = field(default=False, compare=False)
 
     @property
     def role(self) -> str:
@@ -50,6 +55,15 @@ class SitePlan:
     phases: frozenset[str] = frozenset()
     assumed: bool = False
     """True if the Engine of a node could not be read. Its swarm can then need more than the plan shows."""
+    unplanned: tuple[str, ...] = ()
+    """The hosts of the run that have no plan, since they are unreachable or have failed."""
+    unlisted: tuple[Json, ...] = ()
+    """The objects of the swarm that the inventory lacks, each with its `kind` and `name`."""
+
+    @property
+    def status(self) -> str:
+        """For scripts, since Ansible has the same exit code for drift and for errors."""
+        return "error" if self.problems or self.unplanned else "changes" if self.changes else "unchanged"
 
     @property
     def swarm(self) -> bool:
@@ -73,9 +87,10 @@ class SitePlan:
 
     def shown(self) -> Json:
         """The plan as JSON."""
-        fields = ("role", "where", "action", "description", "impact", "call")
+        fields = ("role", "where", "action", "description", "impact", "call", "digest")
         changes = [{name: getattr(change, name) for name in fields if getattr(change, name)} for change in self.changes]
-        return versioned("plan", {"changes": changes, "problems": [*self.problems], "warnings": [*self.warnings], "roles": self.roles})
+        lists = {name: [*getattr(self, name)] for name in ("problems", "warnings", "roles", "unplanned", "unlisted")}
+        return versioned("plan", {"status": self.status, "changes": changes, **lists})
 
 
 def plan_site(
@@ -86,18 +101,29 @@ def plan_site(
     for host, plans in hosts.items():
         for name, plan in plans.items():
             by_phase.setdefault(plan.get("phase", name), []).append((host, plan))
-    changes: dict[Change, dict[str, None]] = {}
+    changes: dict[Change, list[Change]] = {}
     texts: dict[str, dict[str, dict[str, None]]] = {"problems": {t: {} for t in problems}, "warnings": {t: {} for t in warnings}}
     for phase in PHASES:
         for host, plan in by_phase.get(phase.name, ()):
             for change in _changes(phase, host, plan):
-                changes.setdefault(replace(change, where=()), {}).update(dict.fromkeys(change.where))
+                changes.setdefault(replace(change, where=()), []).append(change)
             for kind, places in texts.items():
                 for text in plan[kind]:
                     places.setdefault(text, {}).update({} if phase.manager else {host: None})
-    merged = tuple(replace(change, where=tuple(places)) for change, places in changes.items())
+    merged = tuple(map(_merged, changes.values()))
     found = (_texts(places, len(hosts)) for places in texts.values())
     return SitePlan(merged, next(found), next(found), len(hosts), frozenset((*by_phase, *other_phases)))
+
+
+def _merged(same: Sequence[Change]) -> Change:
+    """One change for the same one on several hosts. It has no digest unless each of them has one."""
+    digests = sorted(change.digest for change in same)
+    return replace(
+        same[0],
+        where=tuple(dict.fromkeys(place for change in same for place in change.where)),
+        digest=hashlib.sha256(" ".join(digests).encode()).hexdigest() if all(digests) else "",
+        hidden=any(change.hidden for change in same),
+    )
 
 
 def places_text(places: Sequence[str], hosts: int) -> str:
@@ -115,11 +141,11 @@ def _texts(found: Mapping[str, Iterable[str]], hosts: int) -> tuple[str, ...]:
 def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
     """The changes of one plan: its steps, what the role restarts for it, and what it waits for."""
     place, results = (SWARM if phase.manager else host,), plan["results"]
-    for step in plan["steps"]:
+    for step, values in zip(plan["steps"], chain(plan.get("_digests", ()), repeat({}))):
         # a swarm begins on one host
         where, impact = (host,) if step["action"] == "init" else place, step.get("impact") or ""
         topic = "" if impact else _topic(phase, step["action"], plan)
-        yield Change(phase.name, where, step["action"], step["description"], impact, step.get("call") or "", topic)
+        yield Change(phase.name, where, step["action"], step["description"], impact, step.get("call") or "", topic, **values)
     lost, saved = ", ".join(results.get("missing_docker_rules") or ()), results.get("saved_availability")
     others = (
         ("_restart_reason", "restart", f"restart Docker: {results.get('_restart_reason')}", "its tasks move to other nodes"),

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ..text_table import Line, text_table, wrapped
@@ -26,18 +27,33 @@ COLORS = {CREATE: "green", CHANGE: "yellow", REPLACE: "yellow", REMOVE: "red"}
 
 def render(plan: SitePlan, details: bool = False) -> list[Line]:
     """The lines of the plan. With `details`, each step has its own line, with its call."""
-    changes = _shown(plan, details)
-    rows = [(f"{_sign(change):>3}", *_place(change, plan.hosts)) for change in changes]
+    changes = shown_changes(plan, details)
+    rows = [(f"{sign_of(change):>3}", *_place(change, plan.hosts)) for change in changes]
     lines, role = [], ""
     for change, row in zip(changes, text_table(rows, WIDTH)):
         lines += [(change.role, "")] if change.role != role else []
-        lines += [(line, COLORS[_sign(change)]) for line in row]
+        lines += [(line, COLORS[sign_of(change)]) for line in row]
         lines += [(f"       {change.call}", "dark gray")] if details and change.call else []
         role = change.role
     for title, texts, color in (("Warnings", plan.warnings, "purple"), ("Problems", plan.problems, "red")):
         if texts:
             lines += [("", ""), (title, color), *((line, "") for text in texts for line in wrapped(text, WIDTH, "  - "))]
+    if plan.unlisted:
+        lines += [*([("", "")] if lines else []), (unlisted_text(plan), "cyan")]
     return [*lines, *([("", "")] if lines else []), (summary(plan, details), "")]
+
+
+def unlisted_text(plan: SitePlan) -> str:
+    """What the swarm has and the inventory lacks, in one line."""
+    kinds: dict[str, list[str]] = {kind: [] for kind in ("stack", "service", "network", "secret", "config")}
+    for each in plan.unlisted:
+        kinds[each["kind"]].append(each["name"])
+    parts = [f"{kind}{'s' if len(names) > 1 else ''} {_names(names)}" for kind, names in kinds.items() if names]
+    return f"In the swarm, but not in the inventory: {'; '.join(parts)}."
+
+
+def _names(names: Sequence[str]) -> str:
+    return ", ".join(names[:MAX_NAMES]) + (f" and {len(names) - MAX_NAMES} more" if len(names) > MAX_NAMES else "")
 
 
 def summary(plan: SitePlan, details: bool = False) -> str:
@@ -49,13 +65,13 @@ def summary(plan: SitePlan, details: bool = False) -> str:
     if not plan.changes:
         verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
         return f"Nothing to do: {hosts}{' and the swarm' if plan.swarm else ''} {verb} as defined in the inventory."
-    shown = _shown(plan, details)
-    counts = Counter(map(_sign, shown))
+    shown = shown_changes(plan, details)
+    counts = Counter(map(sign_of, shown))
     numbers = f"{counts[CREATE]} to create, {counts[CHANGE] + counts[REPLACE]} to change, {counts[REMOVE]} to remove"
     return f"Plan for {hosts}: {numbers}.{' Add -v for details.' if any(change.topic for change in shown) else ''}"
 
 
-def _shown(plan: SitePlan, details: bool) -> list[Change]:
+def shown_changes(plan: SitePlan, details: bool) -> list[Change]:
     """The changes with one for each topic. A topic with a single change is not shorter than this change."""
     topics = Counter(change.topic for change in plan.changes)
     found: dict[Change, dict[str, None]] = {}
@@ -66,7 +82,8 @@ def _shown(plan: SitePlan, details: bool) -> list[Change]:
     return [replace(change, where=tuple(places)) for change, places in found.items()]
 
 
-def _sign(change: Change) -> str:
+def sign_of(change: Change) -> str:
+    """Whether a change creates, changes, replaces or removes."""
     return SIGNS.get(change.action, CHANGE)
 
 
@@ -76,6 +93,5 @@ def _place(change: Change, hosts: int) -> tuple[str, str]:
     place = SWARM if change.where == (SWARM,) else places_text(change.where, hosts)
     if len(place) <= PLACE_WIDTH:
         return place, text
-    count, names = len(change.where), ", ".join(change.where[:MAX_NAMES])
-    others = f" and {count - MAX_NAMES} more" if count > MAX_NAMES else ""
-    return f"{count} host{'' if count == 1 else 's'}", f"{text}, on {names}{others}"
+    count = len(change.where)
+    return f"{count} host{'' if count == 1 else 's'}", f"{text}, on {_names(change.where)}"

@@ -95,10 +95,13 @@ def test_the_plan_can_be_written_as_json() -> None:
     plan = plan_site({"n1": {"cluster": planned([("init", "create a swarm")])}, "n2": {"engine": {**NOTHING, "problems": ["too old"]}}})
     assert json.loads(json.dumps(plan.shown())) == {
         "format_version": 1,
+        "status": "error",
         "changes": [{"role": "cluster", "where": ["n1"], "action": "init", "description": "create a swarm"}],
         "problems": ["n2: too old"],
         "warnings": [],
         "roles": ["cluster"],
+        "unplanned": [],
+        "unlisted": [],
     }
 
 

@@ -1,0 +1,35 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Writes results to a file. Runs on the controller only."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import verify_junit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.files import write_file
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run, refusal
+
+
+class ActionModule(ActionBase):
+    """Reads the results from the variables of the hosts."""
+
+    _supports_check_mode = True
+    _supports_async = False
+    _requires_connection = False
+    _VALID_ARGS = frozenset(("what", "path"))
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Write the file, also in check mode."""
+        super().run(tmp, task_vars)
+        run = current_run(self, task_vars or {})
+        try:
+            untested = [host for host in run.targeted if host not in run.active]
+            write_file(self._task.args["path"], verify_junit(run.result("verify_report"), untested), "the results")
+        except SwarmError as error:
+            return refusal(self, [str(error)])
+        return {"changed": False}

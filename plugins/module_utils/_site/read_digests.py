@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A digest for each step of a plan, with which a later run can tell that it would write the same values, also the hidden ones.
+
+Plans are posted in merge requests, and a salt would not stop their readers from trying passwords. So a digest is an HMAC, and its key
+never leaves the host: the join token for managers, which all managers share, and on other hosts the machine ID (machine-id(5)).
+"""
+
+from __future__ import annotations
+
+import hmac
+import json
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from .._core.errors import EngineError
+from .._core.plan import Call, Plan, Step
+from .._core.private import hide
+from .._core.work import Reconciliation
+from .._secrets.model import DIGEST_LABEL
+from .._services.logins import LABEL as LOGIN_LABEL
+
+MACHINE_ID = Path("/etc/machine-id")
+MACHINE_ID_LENGTH = 32
+SALTED = (DIGEST_LABEL, LOGIN_LABEL)
+"""These labels get a new salt in each run."""
+CONTENTS = ("Data", "SigningCAKey")
+"""The keys in the body of a call whose values no diff shows."""
+Changed = Mapping[str, tuple[Any, Any]]
+"""The objects that a plan changes, each before and after."""
+
+
+def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[Any], plan: Plan[Any], engine: Any) -> list[dict[str, Any]]:
+    """The `digest` of each step, which is empty on a host without a key, and whether the step writes `hidden` values."""
+    if not plan.steps:
+        return []
+    key, before, after = _read_key(engine), work.show(plan.before), work.show(plan.after)
+    changed = {name: (before.get(name), after.get(name)) for name in {**before, **after} if before.get(name) != after.get(name)}
+    named = {name for step in plan.steps for name in _names(step)}
+    shared = {name: each for name, each in changed.items() if name not in named}
+    # neither the calls nor the diffs have these values
+    unshown = options if module == "daemon_config" else {"registries": options.get("registries") or ()}
+    found = []
+    for step in plan.steps:
+        objects = {**shared, **{name: changed[name] for name in _names(step) if name in changed}}
+        call = [step.call.method, step.call.path, _unsalted(step.call.body)] if isinstance(step.call, Call) else []
+        text = _text(["meshwork.swarm plan", module, step.item, call, objects, unshown])
+        hidden = _hides(objects) or _has_content(call) or bool(options.get("registries")) or _text(hide(unshown)) != _text(unshown)
+        found.append({"digest": hmac.new(key, text.encode(), "sha256").hexdigest() if key else "", "hidden": hidden})
+    return found
+
+
+def _read_key(engine: Any) -> bytes:
+    try:
+        if (engine.get("/info").get("Swarm") or {}).get("ControlAvailable"):
+            return str(engine.get("/swarm")["JoinTokens"]["Manager"]).encode()
+    except EngineError:
+        # the steps of the host can be the fix for a manager without a majority
+        pass
+    try:
+        found = MACHINE_ID.read_bytes().strip()
+    except OSError:
+        return b""
+    return found if len(found) == MACHINE_ID_LENGTH else b""
+
+
+def _names(step: Step) -> tuple[str, ...]:
+    """The names that the object of a step can have in a diff."""
+    return step.item, step.name, step.item.partition(" ")[2]
+
+
+def _text(value: Any) -> str:
+    return json.dumps(value, sort_keys=True, default=lambda each: dict(each) if isinstance(each, Mapping) else str(each))
+
+
+def _unsalted(value: Any) -> Any:
+    if isinstance(value, Mapping):
+        return {name: _unsalted(each) for name, each in value.items() if name not in SALTED}
+    return value
+
+
+def _has_content(value: Any) -> bool:
+    if isinstance(value, Mapping):
+        return any(value.get(name) for name in CONTENTS) or any(map(_has_content, value.values()))
+    return isinstance(value, list) and any(map(_has_content, value))
+
+
+def _hides(objects: Changed) -> bool:
+    """Whether the diff has a placeholder for one of the new values."""
+    new = [
+        {name: each for name, each in after.items() if each != (before or {}).get(name)} if isinstance(after, Mapping) else after
+        for before, after in objects.values()
+    ]
+    return _text(hide(new)) != _text(new)

@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads what the swarm has, but the inventory does not. No run changes these objects, so a deleted entry would be forgotten."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from .._core.errors import EngineUnreachable, MissingLibrary
+from .._core.item import STACK_LABEL
+from .._core.table import Json
+from .._engine import client
+
+
+def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> Json:
+    """The return values of the module `host_plan`."""
+    return {"plans": plans, **({"_unlisted": _read_unlisted(kinds, entries, plans)} if kinds else {})}
+
+
+def _read_unlisted(kinds: Sequence[str], entries: Sequence[Json], plans: Mapping[str, Json]) -> list[Json]:
+    """The objects of these kinds, such as "services", that no entry of `plan_modules` names, and that none of its `plans` removes."""
+    hosts = [entry["options"]["docker_host"] for entry in entries if "docker_host" in entry["options"]]
+    try:
+        engine = client.connect({"docker_host": (*hosts, client.SOCKET)[0], "timeout": 60})
+    except (EngineUnreachable, MissingLibrary):
+        return []
+    if not (engine.get("/info").get("Swarm") or {}).get("ControlAvailable"):
+        return []
+    removed = {step.get("item") for plan in plans.values() for step in plan["steps"] if step["action"] == "remove"}
+    found: dict[tuple[str, str], str] = {}
+    for kind in kinds:
+        listed = {each.get("name") for entry in entries if entry["module"] == kind for each in entry["options"][kind]}
+        noun = kind.removesuffix("s")
+        for own, name, stack in _objects(engine, kind):
+            if name not in listed and f"{noun} {own}" not in removed:
+                found[noun, name] = stack
+    return [{"kind": noun, "name": name, "stack": stack} for (noun, name), stack in sorted(found.items())]
+
+
+def _objects(engine: Any, kind: str) -> Iterator[tuple[str, str, str]]:
+    """The name of each object in Docker and in an inventory, and its stack. Without those that Docker or a run creates for its own use."""
+    # only one host compiles these
+    from .._engine.lock import NAME as LOCK
+    from .._networks.parallel import PARALLEL_LABEL
+    from .._secrets.model import NAME_LABEL
+
+    for document in engine.get(f"/{kind}", {"filters": {"scope": ["swarm"]}} if kind == "networks" else None) or ():
+        spec: Mapping[str, Any] = document.get("Spec") or document
+        labels, name = spec.get("Labels") or {}, str(spec["Name"])
+        if not (spec.get("Ingress") or PARALLEL_LABEL in labels or (kind, name) == ("configs", LOCK)):
+            yield name, str(labels.get(NAME_LABEL) or name), str(labels.get(STACK_LABEL) or "")

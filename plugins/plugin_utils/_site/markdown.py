@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The plan of the site as Markdown, for a merge request.
+
+Names and errors come from hosts. So all of them are inside of code blocks, where they cannot become links, mentions, HTML or quick actions.
+"""
+
+from __future__ import annotations
+
+import difflib
+import json
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from ...module_utils._core.table import Json
+from .plan import SitePlan, places_text
+from .table import CREATE, REMOVE, shown_changes, sign_of, summary, unlisted_text
+
+MAX_CHARACTERS = 12_000
+"""For each of the five blocks. GitHub refuses a comment with more than 65,536 characters."""
+
+
+def markdown(plan: SitePlan, diffs: Sequence[Json] = ()) -> str:
+    """`diffs` are those of `--diff`, with placeholders for the hidden values."""
+    parts = [f"### {summary(plan).removesuffix(' Add -v for details.')}"]
+    unplanned = [f"{host}: this host is unreachable or has failed, so it has no plan." for host in plan.unplanned]
+    if plan.problems or unplanned:
+        parts += ["**Problems**", _block([*plan.problems, *unplanned])]
+    if plan.changes:
+        parts.append(_block(_changes(plan), "diff"))
+    if plan.warnings:
+        parts += ["**Warnings**", _block(plan.warnings)]
+    if plan.unlisted:
+        parts.append(_block([unlisted_text(plan)]))
+    objects = [line for text in dict.fromkeys(map(_diff, diffs)) for line in text.splitlines()]
+    if objects:
+        parts += ["<details><summary>The objects before and after</summary>", _block(objects, "diff"), "</details>"]
+    return "\n\n".join(parts) + "\n"
+
+
+def _changes(plan: SitePlan) -> Iterator[str]:
+    """The first character of a line gives it its color."""
+    role = ""
+    for change in shown_changes(plan, details=False):
+        if change.role != role:
+            role = change.role
+            yield f"# {role}"
+        sign = sign_of(change)
+        yield f"{sign if sign in (CREATE, REMOVE) else '!'} {places_text(change.where, plan.hosts)}: {change.description}"
+        if change.impact:
+            yield f"    impact: {change.impact}"
+
+
+def _diff(diff: Json) -> str:
+    """Each object under its name, with the lines that differ."""
+    before, after = diff.get("before") or {}, diff.get("after") or {}
+    lines = []
+    for name in {**before, **after}:
+        old, new = (json.dumps(side[name], indent=2, sort_keys=True).splitlines() if name in side else [] for side in (before, after))
+        lines += [f"# {name}", *(line for line in list(difflib.unified_diff(old, new, n=1, lineterm=""))[2:] if line[0] != "@")]
+    return "\n".join(lines)
+
+
+def _block(lines: Iterable[str], language: str = "text") -> str:
+    """A code block that no text can end. A line break in a text cannot begin a line that looks like a change."""
+    kept: list[str] = []
+    size, left = 0, [" ".join(line.splitlines()) for line in lines]
+    for line in left:
+        size += len(line) + 1
+        if size > MAX_CHARACTERS:
+            break
+        kept.append(line)
+    text = "\n".join(kept)
+    fence = "`" * max([3, *(len(run) + 1 for run in re.findall("`+", text))])
+    cut = f"\n\n**{len(left) - len(kept)} more lines do not fit here. See the output of the run.**" if len(kept) < len(left) else ""
+    return f"{fence}{language}\n{text}\n{fence}{cut}"

@@ -1,0 +1,135 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The contract of `site` with a CI system: the files of a plan, the failure on drift, and the approved plan. See docs/ci.md."""
+
+from __future__ import annotations
+
+import difflib
+import json
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Json
+from .._inventory.variables import Spec, parse_variable
+from ..files import write_file
+from .approval import compare_plans, parse_plan
+from .markdown import markdown
+from .plan import SitePlan
+from .run import Run
+from .site_plans import RESULT, whole_plan
+
+VARIABLES: Mapping[str, Spec] = {
+    "site_plan_markdown_path": {"type": "str"},
+    "site_approved_plan": {"type": "str"},
+    "site_fail_on_changes": {"type": "bool"},
+}
+GUARDS = ("site_approved_plan", "site_fail_on_changes")
+UNSIGNED = "The approved plan has no digests, as those of earlier releases. Only the descriptions of its changes were compared."
+
+
+@dataclass(frozen=True)
+class Review:
+    """What the variables ask for. `approved` is the content of the approved plan."""
+
+    path: str = ""
+    markdown_path: str = ""
+    fail_on_changes: bool = False
+    approved_path: str = ""
+    approved: Json | None = None
+
+
+def read_review(run: Run, path: str) -> Review:
+    """Raises SwarmError. A guard that is misspelled or empty must stop the run, since it would apply a plan without a review."""
+    raw = run.own.raw
+    parsed = {name: parse_variable(name, raw[name], run.own.template, spec) for name, spec in VARIABLES.items() if name in raw}
+    problems = [*_misspelled(raw), *(problem for each in parsed.values() for problem in each.problems)]
+    values = {name: each.value for name, each in parsed.items()}
+    review = Review(path, values.get("site_plan_markdown_path") or "", bool(values.get("site_fail_on_changes")))
+    if problems:
+        raise SwarmError("\n".join(problems))
+    if "site_approved_plan" not in values:
+        return review
+    file = values["site_approved_plan"]
+    if not file:
+        raise SwarmError("site_approved_plan is empty. Set the file of the reviewed plan, or remove the variable to apply without one.")
+    if _real(file) in map(_real, (review.path, review.markdown_path)):
+        raise SwarmError(f"site_approved_plan: the new plan would overwrite {file}, and then count as approved. Write it to another file.")
+    try:
+        text = Path(file).expanduser().read_text(encoding="utf-8", errors="replace")
+    except OSError as error:
+        raise SwarmError(f"site_approved_plan: cannot read {file}: {error.strerror}.") from None
+    return replace(review, approved_path=file, approved=parse_plan(text, f"site_approved_plan: {file}"))
+
+
+def _misspelled(raw: Mapping[str, object]) -> Iterator[str]:
+    for name in raw:
+        if name.startswith("site") and name not in GUARDS:
+            yield from (f"{name}: unknown variable. Did you mean {meant}?" for meant in difflib.get_close_matches(name, GUARDS, 1, 0.9))
+
+
+def _real(path: str) -> str:
+    return os.path.realpath(os.path.expanduser(path))
+
+
+def compared_kinds(run: Run) -> list[str]:
+    """The kinds of objects of which the plan of this host has all entries of the inventory. Stacks can have each kind."""
+    if run.host != run.live_manager or not run.selects("stacks"):
+        return []
+    return [kind for kind in ("networks", "services", "secrets", "configs") if run.selects(kind if kind == "networks" else "services")]
+
+
+def reviewed_plan(run: Run) -> SitePlan:
+    """The plan, and what it does not cover. With a mistake in the inventory, its entries can be incomplete."""
+    plan = replace(whole_plan(run), unplanned=tuple(host for host in run.targeted if host not in run.active))
+    if plan.problems or run.live_manager not in run.active:
+        return plan
+    manager = run.site[run.live_manager]
+    stacks = {"", *(stack["name"] for stack in manager.stacks_list)} if manager.result(RESULT).get("_unlisted") else set()
+    # a whole stack is one name
+    found = [
+        (each["kind"], each["name"]) if each["stack"] in stacks else ("stack", each["stack"])
+        for each in manager.result(RESULT).get("_unlisted", ())
+    ]
+    return replace(plan, unlisted=tuple({"kind": kind, "name": name} for kind, name in sorted(set(found))))
+
+
+def write_plan(review: Review, plan: SitePlan, diffs: Sequence[Json], status: str = "") -> None:
+    """Write the files that were asked for. Raises SwarmError, before the JSON can tell a script that all is well."""
+    if review.markdown_path:
+        write_file(review.markdown_path, markdown(plan, diffs), "the plan")
+    if review.path:
+        write_file(review.path, json.dumps({**plan.shown(), "status": status or plan.status}, indent=2) + "\n", "the plan")
+
+
+@dataclass(frozen=True)
+class Verdict:
+    """With a `refusal`, the run ends. `status` replaces the one of the plan."""
+
+    refusal: str = ""
+    status: str = ""
+    note: str = ""
+    warning: str = ""
+
+
+def judge(review: Review, plan: SitePlan) -> Verdict:
+    """Whether the run can continue with a plan that has no problems."""
+    verdict = Verdict()
+    if review.approved is not None:
+        found = compare_plans(review.approved, plan)
+        if found.differences:
+            first = f"Stale plan: the new plan differs from {review.approved_path}. Nothing was changed. Review a new plan."
+            return Verdict("\n".join([first, *(f"  - {text}" for text in found.differences)]), "stale")
+        if plan.assumed and plan.changes:
+            reason = "Docker does not answer on the managers, so the plan lacks the changes of the swarm"
+            return Verdict(f"site_approved_plan: {reason}. Nothing was changed. Start Docker, and review a new plan.", "error")
+        verdict = Verdict(note=f"The plan equals {review.approved_path}.", warning=UNSIGNED if found.unsigned else "")
+    if review.fail_on_changes and plan.unplanned:
+        return Verdict(f"{', '.join(plan.unplanned)}: unreachable or failed, so the plan is incomplete. Nothing was changed.")
+    if review.fail_on_changes and plan.changes:
+        return Verdict("Drift: the plan has changes, and site_fail_on_changes is true. Nothing was changed.")
+    return verdict
