@@ -117,6 +117,11 @@ unit-newest: venv ## run the unit tests of the controller with the newest ansibl
 properties: venv ## run the property tests with new random examples; add each counterexample to its test as @example(...)
 	@pytest tests/unit -m hypothesis --hypothesis-profile random
 
+.PHONY: browser
+browser: venv ## test the page of the playbook report in headless Chromium; the screenshots are in .build/browser/
+	@command -v chromium >/dev/null || tests/bin/debian-packages.sh chromium
+	@pytest tests/browser --junitxml=$(RESULTS)/browser.xml
+
 .PHONY: fuzz
 fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED repeats a run
 	@PYTHONPATH=tests:.build/collections python -m fuzz.parsers $(or $(FUZZ_SECONDS),60) $(SEED)

@@ -21,7 +21,9 @@ import yaml
 CHECKOUT = Path(__file__).resolve().parents[2]
 LIST = CHECKOUT / "tests" / "unit" / "released" / "names.txt"
 COLLECTION = "meshwork.swarm."
-PLAYBOOK_VARIABLES = re.compile(r"\b(?:rotate_secrets|scale_services|site_plan_path)\b")
+PLAYBOOK_VARIABLES = re.compile(
+    r"\b(?:rotate_secrets|scale_services|site_plan_path|site_plan_markdown_path|site_fail_on_changes|site_approved_plan)\b"
+)
 """Variables that no role and no schema describes. They count while a playbook or an action plugin names them."""
 
 
@@ -91,7 +93,7 @@ def names(root: Path = CHECKOUT) -> set[str]:
     found = {*plugins(root, "module", "modules"), *plugins(root, "filter", "filter"), *roles(root)}
     for path in root.glob("docs/inventory.schema.json"):
         found.update(f"variable {name}" for name in json.loads(path.read_text())["properties"])
-    for path in (*root.glob("playbooks/*.yml"), *root.glob("plugins/action/*.py")):
+    for path in (*root.glob("playbooks/*.yml"), *root.glob("plugins/action/*.py"), *root.glob("plugins/plugin_utils/_site/review.py")):
         found.update(f"variable {name}" for name in PLAYBOOK_VARIABLES.findall(path.read_text()))
     for path in public(root, "playbooks/*.yml"):
         found.add(f"playbook {path.stem}")

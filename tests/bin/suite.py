@@ -33,7 +33,7 @@ WITHOUT_EFFECT_ON_A_LAB = (
 LAB_NAME = os.environ.get("LAB_NAME") or "test"
 STORIES = CHECKOUT / "tests" / "integration"
 SLOWEST = 10
-WITHOUT_LAB = ("sanity-all", "unit", "unit-newest", "properties", "lint")
+WITHOUT_LAB = ("sanity-all", "unit", "unit-newest", "properties", "browser", "lint")
 # The longest files run first, so that all labs finish at about the same time. The others follow.
 LONGEST_STORIES = (
     "test_credentials",

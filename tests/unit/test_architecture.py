@@ -26,9 +26,9 @@ FLOORS = (
 )
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""
 CONTROLLER_FLOORS = (
-    *("ansible_internals", "text_table", "results", "this_run", "plumbing", "interpreter", "evidence", "engine_connections"),
+    *("ansible_internals", "text_table", "files", "results", "this_run", "plumbing", "interpreter", "evidence", "engine_connections"),
     *("_compose", "_inventory", "stacks", "_hosts", "_preflight", "_site", "_operations", "_doctor", "_trace", "_verify", "_edge"),
-    *("_adopt", "_report", "decisions", "task"),
+    *("_report", "_adopt", "decisions", "task"),
 )
 """The same for the folders and files of plugin_utils."""
 IMPURE_FOLDERS = ("_engine", "_system", "_kernel")
