@@ -11,18 +11,20 @@ here. Their structures are in linux/rtnetlink.h, linux/if_link.h, linux/neighbou
 
 from __future__ import annotations
 
+import errno
 import socket
 import struct
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 ROUTE, XFRM, NETFILTER = 0, 6, 12
 GET_LINK, GET_ADDRESS, GET_NEIGHBOR, GET_QUEUE = 18, 22, 30, 38
 GET_STATE, GET_POLICY = 0x12, 0x15
-GET_CONNECTION = 0x101
+GET_CONNECTION, DELETE_CONNECTION = 0x101, 0x102
+GET_CHAIN = 0xA04
 ERROR, DONE = 2, 3
-REQUEST, DUMP = 0x1, 0x301
+REQUEST, ACKNOWLEDGE, DUMP = 0x1, 0x4, 0x301
 NESTED = 0x8000
 BUFFER = 1 << 17
 SECONDS = 10.0
@@ -40,6 +42,9 @@ FORWARDING = b"\x03"
 """BR_STATE_FORWARDING, in IFLA_BRPORT_STATE."""
 OUTGOING = 1
 """XFRM_POLICY_OUT."""
+SEEN_REPLY = 0x2
+OPEN_STATES = range(1, 6)
+"""TCP_CONNTRACK_SYN_SENT to TCP_CONNTRACK_CLOSE_WAIT."""
 
 
 def links() -> dict[str, dict[str, Any]]:
@@ -113,6 +118,20 @@ def queues() -> dict[int, list[str]]:
     return found
 
 
+def nftables_chains() -> list[dict[str, Any]]:
+    """The chains of nftables that the kernel calls at a hook (linux/netfilter/nf_tables.h). Empty if it does not support nftables."""
+    families = {1: "inet", 2: "ip", 3: "arp", 5: "netdev", 7: "bridge", 10: "ip6"}
+    try:
+        chains = [(families.get(message[0], ""), _attributes(message[4:])) for message in _dump(NETFILTER, GET_CHAIN, bytes(4))]
+    except OSError:
+        return []
+    return [
+        {"family": family, "table": _text(values[1]), "name": _text(values[3]), "drops": values.get(5) == bytes(4)}
+        for family, values in chains
+        if 4 in values
+    ]
+
+
 def ipsec_states() -> list[dict[str, Any]]:
     """The IPsec states (security associations) without their keys (struct xfrm_usersa_info)."""
     found = []
@@ -171,6 +190,41 @@ def esp_received(sources: Iterable[str], destination: str) -> dict[str, float]:
                 left = _attributes(received[HEADER.size + 4 :]).get(7, b"")
                 found[source] = round(lifetime - int.from_bytes(left, "big"), 1)
     return found
+
+
+class Connection(NamedTuple):
+    """An entry of conntrack. It is `busy` while a TCP connection can carry data, or until another flow has a reply. `key` identifies it."""
+
+    protocol: int
+    busy: bool
+    key: bytes
+
+
+def connections(address: str) -> list[Connection]:
+    """The tracked connections that an IPv4 address has started or answers, after address translation. Raises OSError."""
+    found, packed = [], socket.inet_aton(address)
+    for message in _dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0])):
+        if packed not in message:
+            continue
+        # linux/netfilter/nfnetlink_conntrack.h: CTA_TUPLE_ORIG, CTA_TUPLE_REPLY, CTA_STATUS and CTA_PROTOINFO
+        values = _attributes(message[4:])
+        directions = [_attributes(values[1]), _attributes(values[2])]
+        if packed in (_attributes(each[1])[1] for each in directions):
+            state = _attributes(_attributes(values.get(4, b"")).get(1, b"")).get(1)
+            busy = state[0] in OPEN_STATES if state else not int.from_bytes(values[3], "big") & SEEN_REPLY
+            found.append(Connection(_attributes(directions[0][2])[1][0], busy, values[1]))
+    return found
+
+
+def forget(entries: Iterable[Connection]) -> None:
+    """Delete entries of conntrack, so that the next packet of each flow passes the table nat again. Raises OSError."""
+    with _open(NETFILTER) as netlink:
+        for entry in entries:
+            body = bytes([socket.AF_INET, 0, 0, 0]) + _attribute(NESTED | 1, entry.key)
+            netlink.send(HEADER.pack(HEADER.size + len(body), DELETE_CONNECTION, REQUEST | ACKNOWLEDGE, 1, 0) + body)
+            code = -struct.unpack_from("=i", netlink.recv(BUFFER), HEADER.size)[0]
+            if code not in (0, errno.ENOENT):
+                raise OSError(code, "the kernel refused to delete a tracked connection")
 
 
 def _open(protocol: int) -> socket.socket:
