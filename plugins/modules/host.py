@@ -18,7 +18,8 @@ description:
     in check mode.
   - Can exclude Docker's interfaces from systemd-networkd and NetworkManager, and turn off offloads of network cards that damage VXLAN
     packets.
-  - Changes only its own files, which are C(/etc/modules-load.d/meshwork-swarm.conf), C(/etc/sysctl.d/99-zz-meshwork-swarm.conf),
+  - Changes only its own files, which are those of O(prune_days),
+    C(/etc/modules-load.d/meshwork-swarm.conf), C(/etc/sysctl.d/99-zz-meshwork-swarm.conf),
     C(/etc/systemd/network/00-meshwork-swarm.network), C(/etc/NetworkManager/conf.d/90-meshwork-swarm.conf),
     C(/etc/udev/rules.d/90-meshwork-swarm-offload.rules) and C(/etc/systemd/system/docker.service.d/90-meshwork-swarm.conf).
   - On a host with one processor, dockerd uses C(GOMAXPROCS=2) from its next start. Otherwise, a manager can be without overlay networks
@@ -91,6 +92,20 @@ options:
       - V(never) removes the file that turns them off at boot. Their current state stays.
     type: str
     choices: [auto, always, never]
+  prune_days:
+    description:
+      - Installs the timer C(meshwork-swarm-prune.timer). Once a day, it removes unused images and build cache that are older than this
+        number of days. It never removes volumes, containers or networks.
+      - An image with a tag stays unless it came from a registry. So images that were built on the host or copied to it stay.
+      - The timer needs systemd and the program C(docker). Its files are C(/usr/local/lib/meshwork-swarm-prune.sh) and
+        C(/etc/systemd/system/meshwork-swarm-prune.*). V(0) removes them.
+    type: int
+    version_added: 1.2.0
+  _daemon:
+    description:
+      - Set by the playbook C(site) for its plan, not by tasks. The requested settings of daemon.json. With them, the module warns if
+        container logs have no size limit.
+    type: dict
 notes:
   - The module does not set the parameters of IPVS (C(net.ipv4.vs.*)), since Docker sets them in each namespace. It also does not set
     C(net.netfilter.nf_conntrack_max), which depends on the other tasks of the host. Use O(sysctls) for it.

@@ -14,7 +14,7 @@ from .._core.commands import Command, RemoveFile, WriteFile, failed
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._system.host import Host
-from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, Unmanage
+from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
 from .files import NETWORKMANAGER, ethtool_arguments
 from .model import OPTIONS, parse_host
 from .plan import Observed, plan_host
@@ -120,6 +120,8 @@ def actions(call: Any) -> tuple[Command | WriteFile | RemoveFile, ...]:
         return (Command(("sysctl", "-q", "-w", *(f"{key}={value}" for key, value in call.values))),)
     if isinstance(call, DisableOffloads):
         return (Command(("ethtool", "-K", call.card, *ethtool_arguments(call.offloads).split())),)
+    if isinstance(call, SwitchTimer):
+        return (Command(tuple(str(call).split())),)
     return _file_actions(call)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .files import ethtool_arguments
+from .files import PRUNE_TIMER, ethtool_arguments
 from .sysctl import dotted
 
 
@@ -63,6 +63,16 @@ class DeleteInterfaces:
 
     def __str__(self) -> str:
         return "; ".join(f"ip link delete {name}" for name in self.interfaces)
+
+
+@dataclass(frozen=True)
+class SwitchTimer:
+    """Turn the timer that prunes images on or off, now and at boot."""
+
+    on: bool
+
+    def __str__(self) -> str:
+        return f"systemctl {'enable' if self.on else 'disable'} --now {PRUNE_TIMER}"
 
 
 @dataclass(frozen=True)

@@ -24,8 +24,11 @@ OPTIONS: dict[str, Any] = {
     "sysctls": {"type": "dict"},
     "interfaces_unmanaged": {"type": "bool"},
     "offload_workaround": {"type": "str", "choices": ["auto", "always", "never"]},
+    "prune_days": {"type": "int"},
+    "_daemon": {"type": "dict"},
 }
 
+MAX_DAYS = 3650
 ENDPOINTS_PER_NODE = 1024
 """A Linux bridge has 1024 ports, so no node has more endpoints on an overlay network (BR_PORT_BITS in net/bridge/br_private.h)."""
 DOCKER_NEIGHBORS = 65536
@@ -248,6 +251,9 @@ class Desired:
     sysctls: Mapping[str, str] = field(default_factory=dict)
     unmanaged: bool | None = None
     offload: str | None = None
+    prune_days: int | None = None
+    daemon: Mapping[str, Any] | None = None
+    """The settings that the run will write to daemon.json. Only the plan of the site has them, and checks the logs with them."""
 
     @property
     def features(self) -> tuple[Feature, ...]:
@@ -272,6 +278,9 @@ def parse_host(options: Mapping[str, Any]) -> Desired:
     nodes = options.get("nodes")
     if nodes is not None and nodes < 1:
         raise InvalidOption("nodes", "a number of nodes, 1 or more", nodes)
+    days = options.get("prune_days")
+    if days is not None and not 0 <= days <= MAX_DAYS:
+        raise InvalidOption("prune_days", f"a number of days up to {MAX_DAYS}, or 0 to remove the timer", days)
     return Desired(
         present=options["state"] == "present",
         encrypted=bool(options["encrypted"]),
@@ -280,6 +289,8 @@ def parse_host(options: Mapping[str, Any]) -> Desired:
         sysctls=_sysctls(options.get("sysctls") or {}),
         unmanaged=options.get("interfaces_unmanaged"),
         offload=options.get("offload_workaround"),
+        prune_days=days,
+        daemon=options.get("_daemon"),
     )
 
 

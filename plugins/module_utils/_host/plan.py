@@ -11,7 +11,8 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
 from .._core.plan import Plan, Problem, Step
-from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, Unmanage
+from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
+from .disk import UNLIMITED_LOGS, prune_files
 from .files import (
     ENGINE_FILE,
     FILES,
@@ -21,6 +22,10 @@ from .files import (
     NETWORKMANAGER,
     NETWORKMANAGER_FILE,
     OFFLOAD_FILE,
+    PRUNE_SCRIPT,
+    PRUNE_SERVICE_FILE,
+    PRUNE_TIMER,
+    PRUNE_TIMER_FILE,
     SYSCTL_FILE,
     engine_text,
     modules_text,
@@ -35,6 +40,8 @@ from .sysctl import Setting, at_least, dotted, effective, read_settings, same
 RP_FILTER = "net/ipv4/conf/{}/rp_filter"
 WITHOUT_RP_FILTER = ("lo", "veth", "docker", "br-", "ov-", "vx-")
 """Interfaces of Docker and the loopback interface. They get the value of `default`, and carry no traffic between nodes."""
+TIMER_ON = frozenset({"active", "enabled"})
+NO_SYSTEMD = Problem("prune_days", "the timer needs systemd, which does not run on this host", "set it to 0 for this host")
 
 
 @dataclass(frozen=True)
@@ -62,6 +69,8 @@ class Observed:
     - `stale`: VXLAN interfaces that an interrupted start of dockerd left
     - `docker_forwards`: whether dockerd turns on ip_forward when it starts
     - `with_docker`: what the installation of Docker will bring: "iptables", "modules" of the kernel
+    - `timer`: the states of the timer that prunes images, of "active" and "enabled". None without systemd
+    - `logs_unlimited`: whether container logs will have no size limit
     """
 
     release: str = ""
@@ -81,19 +90,23 @@ class Observed:
     stale: tuple[str, ...] = ()
     docker_forwards: bool = True
     with_docker: tuple[str, ...] = ()
+    timer: frozenset[str] | None = frozenset()
+    logs_unlimited: bool = False
 
 
 def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
     """The plan from the current to the requested state. It has a problem if the kernel lacks a required feature."""
     if not desired.present:
-        steps = tuple(_change_file(found, path, None) for path in FILES if path in found.files)
-        return Plan(found, replace(found, files={}), steps)
+        steps = (*_stop_timer(found), *(_change_file(found, path, None) for path in FILES if path in found.files))
+        return Plan(found, _after(found, steps), steps)
     parameters = requested_parameters(desired, found)
     steps = (
         *_load_modules(desired, found),
         *_set_sysctls(parameters, found),
         *_disable_offloads(desired, found),
+        *(_stop_timer(found) if desired.prune_days == 0 else ()),
         *_change_files(desired, found, parameters),
+        *_start_timer(desired, found),
         *_unmanage(desired, found),
         *_delete_stale(found),
     )
@@ -102,8 +115,10 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
         *_missing_parameters(parameters, found),
         *_overridden(_set_at_boot(parameters, found), found),
         *_missing_ethtool(desired, found),
+        *([NO_SYSTEMD] if desired.prune_days and found.timer is None else ()),
     )
-    return Plan(found, _after(found, steps), steps, problems, _warnings(parameters, found))
+    warnings = (*_warnings(parameters, found), *([UNLIMITED_LOGS] if found.logs_unlimited else ()))
+    return Plan(found, _after(found, steps), steps, problems, warnings)
 
 
 def requested_parameters(desired: Desired, found: Observed) -> tuple[Parameter, ...]:
@@ -188,8 +203,23 @@ def _change_files(desired: Desired, found: Observed, parameters: tuple[Parameter
         drivers = {card.driver: [name for name in OFFLOADS if name in card.offloads] for card in cards_without_offloads(desired, found)}
         drivers = {driver: names for driver, names in drivers.items() if names}
         requested[OFFLOAD_FILE] = offload_text(found.ethtool, drivers) if drivers else None
+    if desired.prune_days is not None:
+        requested.update(prune_files(desired.prune_days))
     requested[ENGINE_FILE] = engine_text() if found.processors == 1 else None
     return tuple(_change_file(found, path, text) for path, text in requested.items() if found.files.get(path) != text)
+
+
+def _start_timer(desired: Desired, found: Observed) -> tuple[Step, ...]:
+    """A new age is a step of its own, too, since it changes what is removed."""
+    days = desired.prune_days
+    if not days or (found.timer == TIMER_ON and found.files.get(PRUNE_SERVICE_FILE) == prune_files(days)[PRUNE_SERVICE_FILE]):
+        return ()
+    impact = f"removes unused images of registries and build cache daily, if older than {days} day{'' if days == 1 else 's'}"
+    return (Step("enable", PRUNE_TIMER, f"enable {PRUNE_TIMER}", SwitchTimer(True), impact),)
+
+
+def _stop_timer(found: Observed) -> tuple[Step, ...]:
+    return (Step("disable", PRUNE_TIMER, f"disable {PRUNE_TIMER}", SwitchTimer(False)),) if found.timer else ()
 
 
 def _unmanage(desired: Desired, found: Observed) -> tuple[Step, ...]:
@@ -229,8 +259,12 @@ DESCRIPTIONS = {
     NETWORKMANAGER_FILE: "exclude Docker's interfaces from NetworkManager",
     OFFLOAD_FILE: "turn off the offloads at boot",
     ENGINE_FILE: "start dockerd with GOMAXPROCS=2, from its next start, so that an unlocked manager has its networks",
+    PRUNE_SCRIPT: "keep the script that prunes images and build cache",
+    PRUNE_SERVICE_FILE: "keep the service that prunes images and build cache",
+    PRUNE_TIMER_FILE: "prune images and build cache daily",
 }
-RELOADED = {NETWORKMANAGER_FILE: NETWORKMANAGER, OFFLOAD_FILE: "udev", ENGINE_FILE: "systemd"}
+UNITS = (ENGINE_FILE, PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE)
+RELOADED = {NETWORKMANAGER_FILE: NETWORKMANAGER, OFFLOAD_FILE: "udev", **dict.fromkeys(UNITS, "systemd")}
 """Not systemd-networkd: it would also configure the interfaces of the host again whose files have a new time, and netplan writes them again
 at each `systemctl daemon-reload`. Addresses of other programs, such as keepalived, would be lost."""
 ALWAYS_RUNNING = ("udev", "systemd")
@@ -314,7 +348,7 @@ def _after(found: Observed, steps: tuple[Step, ...]) -> Observed:
     """The state after the steps."""
     loaded, parameters, files = set(found.loaded), dict(found.parameters), dict(found.files)
     off: dict[str, tuple[str, ...]] = {}
-    managed, stale = found.managed, found.stale
+    managed, stale, timer = found.managed, found.stale, found.timer
     for step in steps:
         call: Any = step.call
         if isinstance(call, LoadModules):
@@ -327,6 +361,8 @@ def _after(found: Observed, steps: tuple[Step, ...]) -> Observed:
             managed = ()
         elif isinstance(call, DeleteInterfaces):
             stale = ()
+        elif isinstance(call, SwitchTimer):
+            timer = TIMER_ON if call.on else frozenset()
         elif call.text is None:
             files.pop(call.path, None)
         else:
@@ -335,4 +371,6 @@ def _after(found: Observed, steps: tuple[Step, ...]) -> Observed:
         replace(card, offloads={name: on and name not in off.get(card.name, ()) for name, on in card.offloads.items()})
         for card in found.cards
     )
-    return replace(found, loaded=frozenset(loaded), parameters=parameters, files=files, managed=managed, cards=cards, stale=stale)
+    return replace(
+        found, loaded=frozenset(loaded), parameters=parameters, files=files, managed=managed, cards=cards, stale=stale, timer=timer
+    )

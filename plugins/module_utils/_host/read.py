@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 from glob import glob
 from pathlib import Path
+from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import SwarmError
@@ -19,14 +20,17 @@ from .._daemon.model import read_settings as daemon_settings
 from .._daemon.plan import DEFAULT_FILE
 from .._system.distribution import lacks_extra_modules
 from .._system.host import Host
-from .files import DOCKER_INTERFACES, FILES, NETWORKD, NETWORKMANAGER, SYSCTL_FILE
+from .disk import logs_unlimited
+from .files import DOCKER_INTERFACES, FILES, NETWORKD, NETWORKMANAGER, PRUNE_TIMER, PRUNE_TIMER_FILE, SYSCTL_FILE
 from .model import FAULTY_DRIVER, MODULES, OFFLOADS, Desired
-from .plan import RP_FILTER, Card, Observed
+from .plan import RP_FILTER, TIMER_ON, Card, Observed
 from .read_features import check_features
 from .sysctl import FOLDERS, Setting, in_boot_order, read_settings
 
 PROC_SYS = "/proc/sys/"
 SYSCTL_CONF = "/etc/sysctl.conf"
+SYSTEMD = "/run/systemd/system"
+DOCKER_PID = "/var/run/docker.pid"
 CARDS = "/sys/class/net"
 VXLAN = "DEVTYPE=vxlan"
 IFF_UP = 1
@@ -39,7 +43,7 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
     """The current state, as far as the requested state needs it. `supported` are features that were tested before. Raises SwarmError."""
     files = {path: text for path, text in ((path, host.read(path)) for path in FILES) if text is not None}
     if not desired.present:
-        return Observed(files=files, services=_services(host) if files else {})
+        return Observed(files=files, services=_services(host) if files else {}, timer=_timer(host, files))
     features = check_features(host, [each for each in desired.features if each.name not in supported])
     services = _services(host) if desired.unmanaged else {}
     release = os.uname().release
@@ -61,6 +65,8 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         processors=os.cpu_count() or 0,
         stale=stale_vxlans(CARDS),
         docker_forwards=_docker_forwards(host),
+        timer=_timer(host, files),
+        logs_unlimited=desired.daemon is not None and logs_unlimited(_daemon_settings(host), desired.daemon, _daemon_arguments(host)),
     )
 
 
@@ -73,11 +79,28 @@ def with_docker(host: Host) -> tuple[str, ...]:
 
 def _docker_forwards(host: Host) -> bool:
     """Whether dockerd turns on ip_forward when it starts. With its backend nftables, it only checks it (moby: checkIPv4Forwarding)."""
-    try:
-        settings = daemon_settings(host.read(DEFAULT_FILE), DEFAULT_FILE) or {}
-    except SwarmError:
-        return True
+    settings = _daemon_settings(host)
     return settings.get("firewall-backend") != "nftables" and settings.get("ip-forward") is not False
+
+
+def _daemon_settings(host: Host) -> Mapping[str, Any]:
+    """The settings in daemon.json. The role engine reports a file that is not valid."""
+    try:
+        return daemon_settings(host.read(DEFAULT_FILE), DEFAULT_FILE) or {}
+    except SwarmError:
+        return {}
+
+
+def _daemon_arguments(host: Host) -> list[str]:
+    process = (host.read(DOCKER_PID) or "").strip()
+    return (host.read(f"/proc/{process}/cmdline") or "").split("\0")[1:] if process.isdigit() else []
+
+
+def _timer(host: Host, files: Mapping[str, str]) -> frozenset[str] | None:
+    if not host.exists(SYSTEMD):
+        return None
+    command = Command(("systemctl", "show", "--property=ActiveState,UnitFileState", "--value", PRUNE_TIMER))
+    return TIMER_ON.intersection(host.output(command).split() if PRUNE_TIMER_FILE in files else ())
 
 
 def loadable(dependencies: str) -> frozenset[str]:
@@ -109,7 +132,7 @@ def _settings(host: Host, paths: Iterable[str]) -> tuple[Setting, ...]:
 def _services(host: Host) -> dict[str, str]:
     """The network services of this host: "active", or "enabled" if the service is not running now."""
     names = (NETWORKD, NETWORKMANAGER)
-    if not host.exists("/run/systemd/system"):
+    if not host.exists(SYSTEMD):
         return {}
     command = Command(("systemctl", "show", "--property=Id,ActiveState,UnitFileState", *names))
     found = {}

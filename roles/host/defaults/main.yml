@@ -7,5 +7,6 @@ host_state: present
 host_sysctls: {}
 host_interfaces_unmanaged: true
 host_offload_workaround: auto
+host_prune_days: 0
 host_gwbridge_replace: never
 host_wait_timeout: 300

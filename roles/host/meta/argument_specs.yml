@@ -41,23 +41,17 @@ argument_specs:
         type: str
         choices: [auto, always, never]
         default: auto
+      host_prune_days:
+        description:
+          - A daily timer removes unused images and build cache that are older than this number of days. V(0) removes the timer.
+          - It never removes volumes, or images with a tag that did not come from a registry.
+        type: int
+        default: 0
       host_gwbridge:
-        description: C(docker_gwbridge), as options of M(meshwork.swarm.gwbridge). From C(swarm_gwbridge). If empty, the bridge is not changed.
+        description:
+          - C(docker_gwbridge), with the options and short forms of C(swarm_gwbridge), which is the default.
+          - If empty, the bridge is not changed.
         type: dict
-        options:
-          subnets:
-            description: The IPv4 subnet, with C(subnet), and optionally C(gateway), C(ip_range) and C(aux_addresses).
-            type: list
-            elements: dict
-          mtu:
-            description: The MTU for traffic from tasks to external networks.
-            type: int
-          driver_opts:
-            description: Other options of the bridge driver.
-            type: dict
-          labels:
-            description: Labels of the network.
-            type: dict
       host_gwbridge_replace:
         description: V(drained) drains nodes of the swarm whose C(docker_gwbridge) differs, one after the other, and recreates the bridge.
         type: str
