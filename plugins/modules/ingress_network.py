@@ -17,7 +17,8 @@ description:
     requires O(replace=in_use).
   - In this case, the module saves the ports of each service in a label and unpublishes them. When no task uses the network any more, it
     replaces the network and publishes the ports again. All other settings of the services stay the same. Published ports do not answer in
-    the meantime. RV(downtime_seconds) shows for how long.
+    the meantime. RV(downtime_seconds) shows for how long. The role P(meshwork.swarm.ingress#role) avoids this gap with a
+    bypass on each node.
   - After an interruption, the next run completes the replacement, even if the requested options have changed.
   - Options that are not set are not managed. A new network has the default values of Docker for them, and the module warns about the
     current values that would be lost.
@@ -98,6 +99,16 @@ options:
     type: list
     elements: str
     default: []
+  _bypass:
+    description:
+      - Set by the role P(meshwork.swarm.ingress#role), not by tasks. Whether and on which nodes it can start a bypass.
+    type: dict
+  _stage:
+    description:
+      - Set by the role P(meshwork.swarm.ingress#role), not by tasks. The part of a replacement with a bypass that the module applies.
+    type: str
+    choices: [prepare, replace, finish]
+    default: prepare
 """
 
 EXAMPLES = r"""
@@ -123,7 +134,7 @@ ingress:
 downtime_seconds:
   description:
     - For how long published ports were suspended, from the first update of a service until all tasks of all these services ran on the new
-      network. Includes the time of an interrupted run.
+      network. Includes the time of an interrupted run. With the bypass of the role, the ports answer during this time.
   returned: when ports were published again
   type: float
 steps:

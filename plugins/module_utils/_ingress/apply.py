@@ -21,20 +21,13 @@ from .._membership.apply_manager import ManagerWork
 from .._networks.address_plan import HostAddresses, parse_host_addresses
 from .._networks.model import NETWORK, check_network, is_allocated
 from .._networks.subnets import SWARM_POOLS
+from .._secrets.use import IN_PROGRESS
 from .._services.convergence import Progress, unfinished
 from .._services.ports import show_ports
-from .plan import (
-    SET_UP_LABEL,
-    Ingress,
-    NodeRefresh,
-    PortUpdate,
-    RequestedIngress,
-    describe_wait,
-    is_settled,
-    plan_ingress,
-    seconds_suspended,
-)
-from .read import read_ingress, read_ingress_users
+from . import bypass
+from .model import Ingress, RequestedIngress
+from .plan import SET_UP_LABEL, NodeRefresh, PortUpdate, describe_wait, is_settled, plan_ingress, seconds_suspended
+from .read import read_bypass, read_ingress, read_ingress_users
 
 TABLE = tuple(
     replace(row, kind=SWARM_POOLS) if row.option == "subnets" else row
@@ -48,10 +41,8 @@ class IngressWork(ManagerWork[Ingress]):
     """The requested ingress network.
 
     `_updated` has the last change of each service that this run has updated, by its ID. `_suspended_at` and `_restored_at` are the times of
-    the first suspended and of the last restored port.
+    the first suspended and of the last restored port. Only the role sets `_bypass`, since the bypass needs a module on each node.
     """
-
-    uninterruptible = True
 
     def __init__(self, module: Any) -> None:
         params = module.params
@@ -63,6 +54,7 @@ class IngressWork(ManagerWork[Ingress]):
         addresses = parse_host_addresses(params["used_subnets"], params["underlay"])
         self._host_addresses = HostAddresses() if params["resume_only"] else addresses
         self._repair_nodes: list[str] = params["repair_nodes"]
+        self._bypass = bypass.parse_request(params["_bypass"], params["_stage"], bool(module.check_mode))
         self._refreshed: set[str] = set()
         self._found = Ingress(None)
         self._updated: dict[str, str] = {}
@@ -76,25 +68,28 @@ class IngressWork(ManagerWork[Ingress]):
         broken_nodes = tuple(node for node in self._repair_nodes if node not in self._refreshed)
         found = replace(read_ingress(self.engine), broken_nodes=broken_nodes)
         plan = plan_ingress(self.requested, found)
-        if plan.steps or plan.problems or self._updated or broken_nodes:
+        if plan.steps or plan.problems or self._updated or broken_nodes or found.bypass.networks:
             found = read_ingress_users(self.engine, found)
+            found = read_bypass(self.engine, found) if self._bypass else found
+        self.uninterruptible = not (self._bypass and bypass.can_pause(self._bypass, found))
         if found.suspended and self._suspended_at is None:
             self._suspended_at = time.monotonic() - seconds_suspended(found, self.clock)
         self._found = found
         return found
 
     def plan(self, found: Ingress) -> Plan[Ingress]:
-        return self.with_assumption(plan_ingress(self.requested, found, self._host_addresses))
+        plan = plan_ingress(self.requested, found, self._host_addresses)
+        return self.with_assumption(bypass.with_bypass(self._bypass, plan, self._host_addresses) if self._bypass else plan)
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, NodeRefresh):
             refresh_node(self.engine, step.call.node)
             self._refreshed.add(step.call.node)
             return
-        if not isinstance(step.call, PortUpdate):
+        if not isinstance(step.call, (PortUpdate, bypass.NetworkUpdate)):
             super().apply(step)
             return
-        service = next((each for each in self._found.services if each.id == step.call.service), None)
+        service = next((each for each in self._found.all_services if each.id == step.call.service), None)
         if service is None:
             raise OutOfSequence(str(step.call), 404, f"{step.item} no longer exists")
         if self._suspended_at is None and step.call.change == "suspend":
@@ -104,13 +99,15 @@ class IngressWork(ManagerWork[Ingress]):
 
     def settled(self, awaited: str, found: Ingress) -> bool:
         self._check_progress(found)
-        return is_settled(awaited, found)
+        return not bypass.waits_for(awaited, found) if awaited.startswith(bypass.AWAITED) else is_settled(awaited, found)
 
     def wait_status(self, awaited: str, found: Ingress) -> str:
-        return describe_wait(awaited, found)
+        return bypass.waits_for(awaited, found) if awaited.startswith(bypass.AWAITED) else describe_wait(awaited, found)
 
     def pending(self, found: Ingress) -> Sequence[str]:
         network = found.network
+        if self._bypass and self._bypass.stage != bypass.REPLACE and found.bypass.networks:
+            return self._check_progress(found)
         if network is None or not is_allocated(network):
             nothing_to_do = self.requested.resume_only and not found.suspended
             return () if nothing_to_do else ("the ingress network has no subnet yet",)
@@ -120,14 +117,18 @@ class IngressWork(ManagerWork[Ingress]):
         return remaining
 
     def _progress(self, found: Ingress) -> list[Progress]:
-        names = {service.name for service in found.services if service.id in self._updated}
-        return [each for each in found.progress if each.name in names]
+        """The services that this run has updated. With a bypass, also those whose update an interrupted run can have started."""
+        names = {service.name for service in found.all_services if service.id in self._updated}
+        return [each for each in found.progress if each.name in names or (found.bypass.networks and each.updating in IN_PROGRESS)]
 
     def _check_progress(self, found: Ingress) -> list[str]:
         """The updated services that are not ready yet. Raises NotReady if Docker has paused the update of one."""
         return unfinished(self._progress(found))
 
     def apply_results(self) -> Mapping[str, Any]:
+        if self._bypass and self._bypass.stage == bypass.PREPARE and self._found.bypass.networks:
+            plan = plan_ingress(self.requested, self._found, self._host_addresses)
+            return {"_bypass": bypass.for_nodes(self._bypass, plan, self._host_addresses)}
         if self._suspended_at is None or self._restored_at is None:
             return {}
         return {"downtime_seconds": round(self._restored_at - self._suspended_at, 1)}
@@ -153,6 +154,8 @@ def options() -> dict[str, Any]:
         "resume_only": {"type": "bool", "default": False},
         "repair_nodes": {"type": "list", "elements": "str", "default": []},
         "replace": {"type": "str", "choices": ["unused", "in_use"], "default": "unused"},
+        "_bypass": {"type": "dict"},
+        "_stage": {"type": "str", "choices": [bypass.PREPARE, bypass.REPLACE, bypass.FINISH], "default": bypass.PREPARE},
     }
 
 

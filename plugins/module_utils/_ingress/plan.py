@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import Any, Callable
 
 from .._core.item import Item
@@ -21,16 +21,17 @@ from .._core.table import Json, differences
 from .._membership.addresses import overlap
 from .._membership.model import instant
 from .._networks.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
-from .._networks.model import NETWORK, Networks, is_allocated, subnets_of
+from .._networks.model import NETWORK, is_allocated, subnets_of
 from .._networks.problems import name_problems
 from .._networks.steps import create_step, network_body, predicted_network, remove_step
 from .._networks.subnets import Pool
-from .._nodes.model import Nodes, hostname, ready
+from .._nodes.model import hostname, ready
 from .._nodes.plan import held_by_paused
-from .._services.convergence import Progress
+from .._services.impact import tasks_text
 from .._services.model import is_job, stopping_seconds, update_parts
 from .._services.ports import PUBLISH, Port, port_text
 from .._services.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports
+from .model import Ingress, RequestedIngress
 
 REMOVED, UNUSED, CREATED = "gone:", "unused", "created"
 """The conditions that steps wait for. The first one is followed by the ID of the network."""
@@ -41,48 +42,6 @@ SET_UP_LABEL = "io.meshwork.swarm.set-up"
 NOT_READ = HostAddresses()
 PORT_CHANGES: Mapping[str, Callable[[Mapping[str, Any]], Json]] = {"suspend": suspend_ports, "restore": restore_ports, "retry": dict}
 """How each kind of update changes the spec of a service. To retry a paused update, Docker needs the unchanged spec."""
-
-
-@dataclass(frozen=True)
-class RequestedIngress:
-    """The requested ingress network. With `in_use`, it is replaced even if services publish ports through it.
-
-    With `resume_only`, the current network stays, and only suspended ports are restored. If there is no network, it is created.
-    """
-
-    network: Item
-    in_use: bool = False
-    resume_only: bool = False
-
-
-@dataclass(frozen=True)
-class Ingress:
-    """The ingress network (None if the swarm has none), the other networks, and the services with published or suspended ports.
-
-    `old_ids` are the IDs of removed ingress networks that the Engine still lists. The rest is only read if something must change: the
-    nodes, the tasks that still use the network ("web on node2 (running)"), the tasks that no update replaces (hostname, service), and the
-    progress of the services. `broken_nodes` are the IDs of the nodes that have not set up the network.
-    """
-
-    network: Item | None
-    others: Networks = field(default_factory=Networks)
-    services: tuple[Item, ...] = ()
-    old_ids: tuple[str, ...] = ()
-    nodes: Nodes = ()
-    users: tuple[str, ...] = ()
-    stuck: tuple[tuple[str, str], ...] = ()
-    progress: tuple[Progress, ...] = ()
-    broken_nodes: tuple[str, ...] = ()
-
-    @property
-    def publishing(self) -> tuple[Item, ...]:
-        """The services that publish ports through the network."""
-        return tuple(service for service in self.services if service.values["publish"])
-
-    @property
-    def suspended(self) -> tuple[Item, ...]:
-        """The services whose ports are suspended."""
-        return tuple(service for service in self.services if service.values["suspended"] and not service.values["publish"])
 
 
 @dataclass(frozen=True)
@@ -160,7 +119,7 @@ def _replacement_steps(existing: Item, creation: Sequence[Step], current: Ingres
     """Suspend the ports, wait until no task uses the network, replace it, and restore the ports."""
     steps = [_suspend_step(service) for service in current.publishing]
     paused = {progress.name for progress in current.progress if progress.stopped}
-    steps += [_retry_step(service) for service in current.suspended if service.name in paused]
+    steps += [retry_step(service) for service in current.suspended if service.name in paused]
     if steps or current.users:
         # a node with a task on the network cannot remove it, and has no routing mesh until Docker is restarted there
         condition = "no task uses the ingress network on any node"
@@ -227,26 +186,27 @@ def _ports(ports: Sequence[Port]) -> str:
     return ", ".join(port_text(port) for port in ports)
 
 
-def _desired_tasks(service: Item) -> int:
+def desired_tasks(service: Item) -> int:
+    """How many tasks the service should have."""
     return int((service.document.get("ServiceStatus") or {}).get("DesiredTasks") or 0)
 
 
-def _impact(service: Item) -> str:
-    count = _desired_tasks(service)
-    return f"replaces {count} task{'' if count == 1 else 's'}"
+def update_impact(service: Item) -> str:
+    """What users notice of an update of the service."""
+    return f"replaces {tasks_text(desired_tasks(service))}"
 
 
 def _suspend_step(service: Item) -> Step:
     item, ports = f"service {service.name}", _ports(service.values["publish"])
     description = f"update {item}: unpublish {ports}, and save the ports in the label {SUSPENDED_PORTS_LABEL}"
-    impact = f"{_impact(service)}; the ports do not answer until they are published again"
+    impact = f"{update_impact(service)}; the ports do not answer until they are published again"
     return Step("unpublish", item, description, PortUpdate(service.id, "suspend"), impact)
 
 
-def _retry_step(service: Item) -> Step:
+def retry_step(service: Item) -> Step:
     """The old tasks use the network until their update is complete."""
     item = f"service {service.name}"
-    return Step("update", item, f"update {item}: retry the paused update", PortUpdate(service.id, "retry"), _impact(service))
+    return Step("update", item, f"update {item}: retry the paused update", PortUpdate(service.id, "retry"), update_impact(service))
 
 
 def _restore_step(service: Item) -> Step:
@@ -255,7 +215,7 @@ def _restore_step(service: Item) -> Step:
         description = f"update {item}: remove the label {label_name(service.document['Spec'])}, because its ports are published again"
         return Step("update", item, description, PortUpdate(service.id, "restore"))
     description = f"update {item}: publish {_ports(service.values['suspended'])} again"
-    return Step("publish", item, description, PortUpdate(service.id, "restore"), _impact(service))
+    return Step("publish", item, description, PortUpdate(service.id, "restore"), update_impact(service))
 
 
 def _suspended(service: Item) -> Item:
@@ -294,7 +254,10 @@ def _replacement_problems(requested: RequestedIngress, current: Ingress, changes
 def _consent_problems(where: str, current: Ingress, changes: str) -> list[Problem]:
     names = ", ".join(service.name for service in current.publishing)
     reason = f"{changes}. These services publish ports through the network: {names}"
-    fix = "To replace it anyway, set `replace: in_use`. Published ports do not answer in the meantime"
+    fix = (
+        "To replace it anyway, set `ingress_replace: in_use` (in the module: `replace: in_use`). Docker then replaces their tasks. "
+        "Check mode shows if published ports stop answering"
+    )
     if current.suspended:
         suspended = ", ".join(service.name for service in current.suspended)
         fix += (
@@ -382,7 +345,7 @@ def _size_problems(requested: Item, current: Ingress) -> list[Problem]:
     if not pools or any(ipaddress.ip_network(pool.subnet).version != 4 for pool in pools):
         return []
     free = sum(_usable_addresses(pool) for pool in pools)
-    nodes, services, tasks = len(current.nodes), len(current.services), sum(_desired_tasks(service) for service in current.services)
+    nodes, services, tasks = len(current.nodes), len(current.services), sum(desired_tasks(service) for service in current.services)
     needed = nodes + services + tasks
     if needed <= free:
         return []

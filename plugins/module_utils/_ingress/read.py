@@ -11,13 +11,17 @@ from dataclasses import replace
 from typing import Any
 
 from .._engine.client import Engine
-from .._networks.model import Networks, read_network
+from .._networks.model import Networks, networks_of, read_network
+from .._networks.pools import read_default_pools
+from .._networks.read_containers import ATTACHMENTS
 from .._networks.read_overlays import read_endpoints
 from .._nodes.model import hostname, paused, ready
 from .._nodes.read import HELD_STATES, list_nodes
 from .._services.convergence import ingress_networks, progress, tasks_by_service, tasks_on_paused_nodes
 from .._services.model import is_job
-from .plan import Ingress, read_publisher
+from .model import Bypass, Ingress
+from .names import LABEL
+from .plan import read_publisher
 
 Document = Mapping[str, Any]
 
@@ -33,7 +37,11 @@ def read_ingress(engine: Engine) -> Ingress:
     services = [read_publisher(document) for document in engine.get("/services", {"status": "true"}) or ()]
     publishers = [service for service in services if service.values["publish"] or service.values["suspended"]]
     publishers.sort(key=lambda service: service.name)
-    return Ingress(networks[-1] if networks else None, Networks(others), tuple(publishers), tuple(each.id for each in networks[:-1]))
+    temporary = {item.id: item for item in others if LABEL in (item.document.get("Labels") or {})}
+    connected = (each for each in services if any(network["Target"] in temporary for network in networks_of(each.document["Spec"])))
+    bypass = Bypass(tuple(temporary.values()), tuple(connected))
+    old_ids = tuple(each.id for each in networks[:-1])
+    return Ingress(networks[-1] if networks else None, Networks(others), tuple(publishers), old_ids, bypass=bypass)
 
 
 def read_ingress_users(engine: Engine, current: Ingress) -> Ingress:
@@ -58,11 +66,35 @@ def read_ingress_users(engine: Engine, current: Ingress) -> Ingress:
         if mesh in ingress_networks(task)
         and tasks_on_paused_nodes(documents.get(str(task["ServiceID"])) or _mode_of(task), [task], paused_nodes)
     }
-    services = [service for service in current.services if not is_job(service.document)]
+    services = [service for service in current.all_services if not is_job(service.document)]
     progresses = tuple(progress(each.document, by_service.get(each.id, []), hostnames, mesh, paused=paused_nodes) for each in services)
     return replace(
         current, nodes=listed, users=tuple(sorted(users) or _endpoints(engine, mesh)), stuck=tuple(sorted(stuck)), progress=progresses
     )
+
+
+def read_bypass(engine: Engine, current: Ingress) -> Ingress:
+    """Add what the plan of the bypass needs, to the result of `read_ingress_users`."""
+    info = engine.get("/info")
+    nftables = str((info.get("FirewallBackend") or {}).get("Driver") or "").startswith("nftables")
+    bypass = replace(current.bypass, pools=read_default_pools(info["Swarm"].get("Cluster") or {}), nftables=nftables)
+    if not bypass.networks:
+        return replace(current, bypass=bypass)
+    ids = {network.id for network in bypass.networks}
+    hostnames = {node.id: hostname(node) for node in current.nodes if ready(node)}
+    names = {service.id: service.name for service in current.all_services}
+
+    def held(query: Mapping[str, Any]) -> list[Document]:
+        return [
+            task
+            for task in engine.get("/tasks", query) or ()
+            if task["Status"]["State"] in HELD_STATES and task.get("NodeID") in hostnames
+            if any(each["Network"]["ID"] in ids for each in task.get("NetworksAttachments") or ())
+        ]
+
+    tasks = sorted((str(names.get(task["ServiceID"], task["ServiceID"])), hostnames[task["NodeID"]]) for task in held({}))
+    containers = frozenset(str(task["NodeID"]) for task in held({"filters": ATTACHMENTS}))
+    return replace(current, bypass=replace(bypass, containers=containers, tasks=tuple(tasks)))
 
 
 def _mode_of(task: Document) -> Document:

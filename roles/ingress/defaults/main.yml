@@ -5,4 +5,5 @@
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
 ingress_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 ingress_replace: unused
+ingress_bypass: true
 ingress_wait_timeout: 120

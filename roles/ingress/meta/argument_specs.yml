@@ -6,40 +6,23 @@ argument_specs:
   main:
     short_description: Configure the ingress network of the swarm
     description:
-      - If O(ingress_network) is empty, the role only publishes ports again that an interrupted replacement has suspended.
+      - If O(ingress_network) is empty, the role only completes an interrupted replacement.
     options:
       ingress_network:
-        description: The ingress network, as options of M(meshwork.swarm.ingress_network). From C(swarm_ingress).
+        description: The ingress network, with the options and short forms of C(swarm_ingress), which is the default.
         type: dict
         default: {}
-        options:
-          name:
-            description: The name of the network.
-            type: str
-          subnets:
-            description: The subnets, each with C(subnet), and optionally C(gateway) and C(ip_range).
-            type: list
-            elements: dict
-          encrypted:
-            description: Whether traffic between nodes is encrypted.
-            type: bool
-          mtu:
-            description: The MTU of the containers on the network.
-            type: int
-          driver_opts:
-            description: Other options of the driver.
-            type: dict
-          labels:
-            description: Labels of the network.
-            type: dict
-          attachable:
-            description: Only C(false) is valid, because standalone containers cannot connect to the ingress network.
-            type: bool
       ingress_replace:
-        description: V(in_use) allows the replacement of the network while services publish ports through it. These ports do not answer in the meantime.
+        description: V(in_use) allows the replacement of the network while services publish ports through it. Docker replaces the tasks of these services.
         type: str
         choices: [unused, in_use]
         default: unused
+      ingress_bypass:
+        description:
+          - Whether a temporary container on each node forwards the published ports during the replacement.
+          - With V(false), the replacement is faster, and the ports do not answer in the meantime.
+        type: bool
+        default: true
       ingress_manager:
         description: The manager that makes the changes. By default, a live manager among the hosts of the play.
         type: str

@@ -7,3 +7,9 @@
     _phase: ingress
   run_once: true
   delegate_to: "{{ ingress_manager }}"
+  register: ingress_result
+
+# Otherwise the first task has done everything.
+- name: Continue with a bypass for the published ports
+  ansible.builtin.include_tasks: bypass.yml
+  when: ingress_result._bypass is defined
