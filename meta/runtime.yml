@@ -5,6 +5,7 @@ action_groups:
   swarm:
     - _drain_impact
     - _engine_documents
+    - _ingress_bypass
     - _node_traffic
     - _rebalance
     - _wait_for_tasks
@@ -89,4 +90,6 @@ plugin_routing:
     _edge_servers:
       action_plugin: meshwork.swarm.run
     _upgrade:
+      action_plugin: meshwork.swarm.run
+    _ingress_bypass:
       action_plugin: meshwork.swarm.run
