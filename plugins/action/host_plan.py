@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.host_plans import explained, requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import compared_kinds
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run
@@ -27,11 +28,12 @@ class ActionModule(ActionBase):
         run = current_run(self, task_vars or {}, planning=True)
         requested = requested_plans(run)
         with without_log(self):
-            options = {"plans": requested.entries}
+            options = {"plans": requested.entries, "_unlisted": compared_kinds(run)}
             result = execute_module(self, "meshwork.swarm.host_plan", options, task_vars or {}) if requested.entries else {"plans": {}}
         self._remove_tmp_path(self._connection._shell.tmpdir)
         if result.get("failed"):
             return {"failed": True, "msg": result.get("msg", "")}
         plans = explained(run, requested, result["plans"])
         # the module site_plan shows the plan
-        return {"plans": plans, "mistakes": requested.problems, "notes": requested.warnings, "_ansible_verbose_override": True}
+        messages = {"mistakes": requested.problems, "notes": requested.warnings}
+        return {"plans": plans, **messages, "_unlisted": result.get("_unlisted", []), "_ansible_verbose_override": True}

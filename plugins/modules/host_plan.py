@@ -27,6 +27,12 @@ options:
     type: list
     elements: dict
     default: []
+  _unlisted:
+    description: Internal. The kinds of objects of which the module returns those that are in the swarm, but in no plan.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
 seealso:
   - module: meshwork.swarm.site_plan
 """
@@ -72,15 +78,16 @@ local_networks:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
 
 
 def main() -> None:
     """Run the module."""
     # The options of other modules can contain secrets, which must not be in the journal.
-    spec = {"plans": {"type": "list", "elements": "dict", "default": []}}
+    spec = {"plans": {"type": "list", "elements": "dict", "default": []}, "_unlisted": {"type": "list", "elements": "str", "default": []}}
     module = AnsibleModule(argument_spec=spec, supports_check_mode=True, no_log=True)
-    entries, module.params = module.params["plans"], {}
-    run_reading(module, lambda _module: {"plans": plan_modules(entries)})
+    entries, kinds, module.params = module.params["plans"], module.params["_unlisted"], {}
+    run_reading(module, lambda _module: with_unlisted(plan_modules(entries), entries, kinds))
 
 
 if __name__ == "__main__":

@@ -141,6 +141,7 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
         current = work.read()
         plan = work.plan(current)
         outcome.planned(work, plan)
+        shown.update(_digests(name, options, work, plan, engine))
         shown["pending"] = [] if plan.steps or plan.problems else _pending(work, current)
     except NoLeader:
         raise
@@ -155,6 +156,15 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
         "results": {} if name in LARGE_RESULTS else outcome.returned,
         "diff": outcome.diff[1:],
     }, plan.after
+
+
+def _digests(name: str, options: Mapping[str, Any], work: Reconciliation[Any], plan: Any, engine: Any) -> dict[str, Any]:
+    """What an approved plan is compared with."""
+    if not plan.steps:
+        return {}
+    from .read_digests import step_digests
+
+    return {"_digests": step_digests(name, options, work, plan, engine)}
 
 
 def _pending(work: Reconciliation[Any], current: Any) -> list[str]:

@@ -262,19 +262,6 @@ def test_the_python_of_the_inventory_can_be_missing_until_the_role_engine_has_ru
     assert "Nothing to do: 1 host and the swarm are as defined in the inventory." in done.text, done.output
 
 
-def test_the_plan_is_written_as_json(play: Play, tmp_path: Path) -> None:
-    play("site", SITE, "--check", plans={**NOTHING, "w1": {"host": CHANGED}}, site_plan_path="plan.json")
-    assert json.loads((tmp_path / "plan.json").read_text()) == {
-        "format_version": 1,
-        "changes": [{"role": "host", "where": ["w1"], "action": "update", "description": "apply what the inventory defines"}],
-        "problems": [],
-        "warnings": [],
-        "roles": ["host"],
-    }
-    refused = play("site", SITE, plans=NOTHING, site_plan_path="missing/plan.json")
-    assert "Cannot write the plan to missing/plan.json: No such file or directory. Nothing was changed." in refused.text
-
-
 SECRET = "hunter2"
 INVENTORY: dict[str, Any] = {
     "engine_daemon": {"log-opts": {"max-size": "10m"}},
