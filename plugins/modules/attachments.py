@@ -54,6 +54,10 @@ options:
           - Only root can read whether a user or Docker has chosen the current address. For other users, every address counts as chosen by
             a user.
         type: str
+      team:
+        description: The team of the container, for a network with C(allowed_teams). Only the roles use it.
+        type: str
+        version_added: 1.2.0
   exclusive:
     description:
       - Disconnect the listed containers from all other networks of the swarm. Their local networks stay.

@@ -28,6 +28,7 @@ options:
       - What to read in addition to the membership.
       - V(join_tokens) and V(unlock_key) are secrets. Read them only in a task with C(no_log).
       - Every host returns V(addresses), V(interfaces), V(local_networks) and V(overlays). Only live managers return the other values.
+      - V(_endpoints) is internal.
     type: list
     elements: str
     choices:
@@ -43,6 +44,7 @@ options:
       - interfaces
       - local_networks
       - overlays
+      - _endpoints
     default: []
   reference_clock:
     description:
@@ -218,7 +220,7 @@ swarm:
   returned: if gathered, on a live manager
   type: dict
 nodes:
-  description: The nodes of the swarm.
+  description: The nodes of the swarm. C(os) is V(linux) or V(windows).
   returned: if gathered, on a live manager
   type: list
   elements: dict
@@ -267,7 +269,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._engine import clie
 from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.host_network import interfaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses, name_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
-from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import LOCAL_NETWORKS, PARTS, read_cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
 
 try:
     from ansible.module_utils.secrets import register_secrets
@@ -316,7 +318,7 @@ def main() -> None:
         "gather": {
             "type": "list",
             "elements": "str",
-            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS],
+            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS],
             "default": [],
         },
         "reference_clock": {"type": "float"},

@@ -171,6 +171,19 @@ options:
           - With O(networks[].replace=rolling), the subnet of the parallel network, such as V(10.20.250.0/24). By default, the module uses
             a free subnet from the default address pools that does not overlap O(used_subnets).
         type: str
+      allowed_teams:
+        description:
+          - The teams whose services, stacks and containers may use the network. If this option or O(networks[].allowed_stacks) is set, the
+            roles refuse all others, and the role P(meshwork.swarm.doctor#role) reports them. An empty list allows no team.
+          - The roles read both lists from the inventory. This module checks only their form, and does not store them in the swarm.
+        type: list
+        elements: str
+        version_added: 1.2.0
+      allowed_stacks:
+        description: The stacks whose services may use the network. See O(networks[].allowed_teams).
+        type: list
+        elements: str
+        version_added: 1.2.0
   exclusive:
     description:
       - Remove all other networks of this O(scope) that this collection created.

@@ -220,6 +220,7 @@ def options() -> dict[str, Any]:
         "container": {"type": "str", "required": True},
         "network": {"type": "str", "required": True},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+        "team": {"type": "str"},
         **argument_spec(ATTACHMENT),
     }
     return {

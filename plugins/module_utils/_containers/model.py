@@ -16,6 +16,7 @@ from .._core.item import Item, check_labels, parse_items
 from .._core.stack import labels_row
 from .._core.table import Json, Kind, Row, Table, dig, nested
 from .._core.values import BOOLEAN, DURATION, HOSTS, choice
+from .._networks.access import team_row
 from .._services.container import PROFILE, SECOND, ULIMITS, health_rows
 from .._services.model import SERVICE
 from .mounts import DEVICES, MOUNTS
@@ -129,6 +130,7 @@ CONTAINER: Table = (
     _shared("args", "Config/Cmd"),
     _shared("env", "Config/Env"),
     labels_row("labels", "Config/Labels"),
+    team_row("Config/Labels"),
     _shared("hostname", "Config/Hostname"),
     _shared("user", "Config/User"),
     _shared("groups", "HostConfig/GroupAdd"),

@@ -15,6 +15,7 @@ from .._core.errors import InvalidOption, SwarmError
 from .._core.item import Item, check_labels, of_ours, of_users
 from .._core.table import Json, Kind, Row, Table, Unfit, read
 from .._core.values import BOOLEAN, INTEGER, LABELS, TEXT, WORDS, choice, labels, subnet
+from .access import ACCESS
 from .pools import DefaultPools
 from .subnets import POOLS
 
@@ -202,8 +203,9 @@ POLICY: Table = (
     Row("replace", "", choice("never", "unused", "rolling")),
     Row("replace_order", "", WORDS),
     Row("parallel_subnet", "", Kind("str", subnet)),
+    *ACCESS,
 )
-"""How to recreate a network that differs. The Engine does not have these options, so they are neither compared nor sent."""
+"""How to recreate a network, and who may use it. The Engine does not have these options, so they are neither compared nor sent."""
 
 
 @dataclass(frozen=True)

@@ -10,6 +10,7 @@ import base64
 import json
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from .._core.records import Entry, Records
@@ -163,8 +164,10 @@ ROWS: Table = (
     Row("working_dir", CONTAINER + "Dir", TEXT, absent=""),
     Row("tty", CONTAINER + "TTY", BOOLEAN, absent=False, quiet=True),
     Row("stdin", CONTAINER + "OpenStdin", BOOLEAN, absent=False, quiet=True),
-    # if missing, each node decides (daemon.json: init)
-    Row("init", CONTAINER + "Init", BOOLEAN),
+    # if missing, each node decides (daemon.json: init). `docker service create` sends false without --init
+    Row(
+        "init", CONTAINER + "Init", replace(BOOLEAN, same=lambda requested, found: requested == found or (requested is None and not found))
+    ),
     Row("read_only", CONTAINER + "ReadOnly", BOOLEAN, absent=False),
     Row("isolation", CONTAINER + "Isolation", choice("default", "process", "hyperv"), absent="default", quiet=True),
     Row("stop_signal", CONTAINER + "StopSignal", TEXT, absent=""),

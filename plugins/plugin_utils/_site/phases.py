@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from ...module_utils._core.table import Json
-from . import cluster, compare, hosts, networks, services
+from . import access, cluster, compare, hosts, networks, services
 from .run import Run
 
 
@@ -32,8 +32,16 @@ class Task:
     """A task that only reads continues with the valid variables. The plan reports the others later, all at once."""
 
 
-def _swarm(options: Callable[[Run], Json | None], *variables: str, encrypted: Callable[..., list[Json]] = lambda _own: []) -> Task:
-    return Task(options, lambda run: networks.encryption_problems(run, encrypted(run.own)), swarm=True, variables=variables)
+def _swarm(
+    options: Callable[[Run], Json | None],
+    *variables: str,
+    encrypted: Callable[..., list[Json]] = lambda _own: [],
+    refused: Callable[[Run], list[str]] = lambda _run: [],
+) -> Task:
+    def problems(run: Run) -> list[str]:
+        return [*networks.encryption_problems(run, encrypted(run.own)), *refused(run)]
+
+    return Task(options, problems, swarm=True, variables=variables)
 
 
 TASKS = {
@@ -64,13 +72,15 @@ TASKS = {
     "absent_local_networks": Task(networks.absent_local_networks),
     "absent_networks": _swarm(networks.absent_networks),
     **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
-    "services": _swarm(services.services, "services_list", "services_registries"),
+    "services": _swarm(services.services, "services_list", "services_registries", refused=access.service_problems),
     **{f"old_{kind}": _swarm(services.old_contents(kind)) for kind in services.USERS},
     **{f"absent_{kind}": _swarm(services.absent_contents(kind)) for kind in services.USERS},
-    "stacks": _swarm(services.stacks, "stacks_list", encrypted=networks.stack_networks),
-    "stack": Task(services.stacks, lambda run: networks.encryption_problems(run, networks.stack_networks(run.own))),
+    "stacks": _swarm(services.stacks, "stacks_list", encrypted=networks.stack_networks, refused=access.stack_problems),
+    "stack": Task(
+        services.stacks, lambda run: [*networks.encryption_problems(run, networks.stack_networks(run.own)), *access.stack_problems(run)]
+    ),
     "swarm_containers": Task(networks.swarm_containers, reads=True),
-    "attachments": Task(networks.attachments),
+    "attachments": Task(networks.attachments, access.attachment_problems),
 }
 
 

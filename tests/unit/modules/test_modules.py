@@ -123,6 +123,7 @@ def test_the_options_match_the_option_table(name: str, spec_of: Any) -> None:
     spec = spec_of(name)
     options = spec[option]["options"] if option else spec
     rows = argument_spec(table)
+    options = {key: value for key, value in options.items() if (name, key) != ("attachments", "team")}
     own = (
         {
             "name",
@@ -138,6 +139,8 @@ def test_the_options_match_the_option_table(name: str, spec_of: Any) -> None:
             "replace",
             "replace_order",
             "parallel_subnet",
+            "allowed_teams",
+            "allowed_stacks",
             "content",
             "content_base64",
             "src",
