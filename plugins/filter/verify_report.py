@@ -39,6 +39,7 @@ _value:
     - C(summary) has the lines of C(tests) as text with aligned columns.
     - C(failed) has one line for each failure, with its cause and fix. C(skipped) has one line for each test that was not possible.
     - C(results) has the single results of all hosts.
+    - C(untested_nodes) has the nodes on which the module did not run, each with C(node), C(os) and C(reason).
   type: dict
 """
 

@@ -58,6 +58,15 @@ options:
       - After how many seconds the module stops its tests. Unfinished tests count as failed.
     type: int
     default: 60
+  _attempts:
+    description: Internal. The requests for the tests of isolation, which the role P(meshwork.swarm.verify#role) plans and judges.
+    type: json
+    version_added: 1.2.0
+  _outside:
+    description: Internal. This host is not in the swarm, and sends only O(_attempts).
+    type: bool
+    default: false
+    version_added: 1.2.0
 extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.reading
@@ -67,6 +76,7 @@ notes:
     published ports. In larger clusters, the nodes share the tests.
   - On a published port, a successful TCP handshake is not enough, because the Engine itself listens on each port in ingress mode. So the
     module closes its side of the connection, and the service must answer or close the other side.
+  - Windows nodes get no pings and no connections to their ports. They are reported as skipped.
   - Ports of other protocols than TCP are reported as skipped.
 requirements:
   - pyroute2 on the host, to look up routes
@@ -154,7 +164,7 @@ results:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec, connect
-from ansible_collections.meshwork.swarm.plugins.module_utils._probe.send import probe_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._probe.send import probe_from_outside, probe_node
 
 
 def main() -> None:
@@ -167,10 +177,13 @@ def main() -> None:
             "limited_ports": {"type": "list", "elements": "int", "default": []},
             "retry_for": {"type": "int", "default": 10},
             "deadline": {"type": "int", "default": 60},
+            "_attempts": {"type": "json"},
+            "_outside": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
-    run_reading(module, lambda module: probe_node(connect(module.params), module.params))
+    params = module.params
+    run_reading(module, lambda _module: probe_from_outside(params) if params["_outside"] else probe_node(connect(params), params))
 
 
 if __name__ == "__main__":

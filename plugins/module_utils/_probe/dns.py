@@ -12,7 +12,11 @@ from dataclasses import dataclass
 
 TYPE_A = 1
 TYPE_OPT = 41
+TYPE_TSIG = 250
 CLASS_IN = 1
+CLASS_ANY = 255
+MAX_SIGNATURES = 2
+"""Docker's DNS server refuses a query with more additional records."""
 RECURSION_DESIRED = 0x0100
 RESPONSE = 0x8000
 TRUNCATED = 0x0200
@@ -31,12 +35,21 @@ class Response:
     error: str = ""
 
 
-def query(identifier: int, name: str) -> bytes:
-    """The query for the IPv4 addresses of a name."""
-    header = HEADER.pack(identifier, RECURSION_DESIRED, 1, 0, 0, 1)
-    labels = b"".join(bytes([len(label)]) + label for label in (part.encode() for part in name.rstrip(".").split(".")))
-    option = b"\0" + struct.pack("!HHIH", TYPE_OPT, RESPONSE_SIZE, 0, 0)
-    return header + labels + b"\0" + struct.pack("!HH", TYPE_A, CLASS_IN) + option
+def query(identifier: int, name: str, signatures: int = 0) -> bytes:
+    """The query for the IPv4 addresses of a name.
+
+    Docker forwards a name that it does not know to its upstream servers, also without the flag "recursion desired". With `signatures`
+    (TSIG, RFC 8945), it still answers its own names, but lacks the key to forward the others. Each server that it tries uses up one.
+    """
+    signature = _labels("hmac-sha256") + struct.pack("!6xHHHHH", 300, 0, identifier, 0, 0)
+    signed = _labels("verify") + struct.pack("!HHIH", TYPE_TSIG, CLASS_ANY, 0, len(signature)) + signature
+    additions = [signed] * signatures or [b"\0" + struct.pack("!HHIH", TYPE_OPT, RESPONSE_SIZE, 0, 0)]
+    header = HEADER.pack(identifier, RECURSION_DESIRED, 1, 0, 0, len(additions))
+    return header + _labels(name) + struct.pack("!HH", TYPE_A, CLASS_IN) + b"".join(additions)
+
+
+def _labels(name: str) -> bytes:
+    return b"".join(bytes([len(label)]) + label for label in (part.encode() for part in name.rstrip(".").split("."))) + b"\0"
 
 
 def parse_response(identifier: int, datagram: bytes) -> Response | None:

@@ -11,12 +11,13 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._core.errors import SwarmError
+from .._nodes.windows import WINDOWS
 
 REQUIRED = ("membership", "nodes", "networks", "services", "tasks")
 USED: Mapping[str, tuple[str, ...]] = {
     "membership": ("node_id",),
     "swarm": ("data_path_port",),
-    "nodes": ("id", "hostname", "address", "state", "role"),
+    "nodes": ("id", "hostname", "address", "state", "role", "os"),
     "networks": ("id", "name", "driver", "encrypted", "ingress", "vnis"),
     "services": ("name", "mode", "endpoint_mode", "networks", "vips", "ports", "running", "desired"),
     "tasks": ("id", "service", "node_id", "slot", "container_id", "state", "networks"),
@@ -33,6 +34,7 @@ class Node:
     address: str
     state: str
     role: str
+    windows: bool = False
 
 
 @dataclass(frozen=True)
@@ -177,7 +179,8 @@ def _without_prefix(address: Any) -> str:
 
 
 def _node(node: Mapping[str, Any]) -> Node:
-    return Node(node["id"], node["hostname"], _without_prefix(node.get("address") or ""), _text(node, "state"), _text(node, "role"))
+    address = _without_prefix(node.get("address") or "")
+    return Node(node["id"], node["hostname"], address, _text(node, "state"), _text(node, "role"), node.get("os") == WINDOWS)
 
 
 def _network(network: Mapping[str, Any]) -> Network:
@@ -233,7 +236,11 @@ ROUTING_MESH = "routing_mesh"
 HOST_MODE = "host_mode"
 PING = "ping"
 ENCRYPTION = "encryption"
-TESTS = (NODES, TASKS, DNS, VIP, ROUTING_MESH, HOST_MODE, PING, ENCRYPTION)
+CONTAINERS = "containers"
+ISOLATION = "isolation"
+INTERNAL = "internal"
+CLOSED_PORTS = "closed_ports"
+TESTS = (NODES, TASKS, DNS, CONTAINERS, VIP, ROUTING_MESH, HOST_MODE, PING, ENCRYPTION, ISOLATION, INTERNAL, CLOSED_PORTS)
 """The tests, in the order of the report."""
 INGRESS = "ingress sandbox"
 """The subject of a result about the ingress sandbox of a node. If it is broken, no port of the routing mesh answers there."""

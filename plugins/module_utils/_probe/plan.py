@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from typing import TypeVar, Union
 
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
+from .._nodes.windows import WINDOWS_REASON
 from .model import (
     ENCRYPTION,
     HOST_MODE,
@@ -166,8 +167,8 @@ def share(items: Sequence[T], limit: int, turn: int) -> Sequence[T]:
 
 
 def reachable(node: Node) -> bool:
-    """Whether other nodes can use the address of this node. A manager can be listed as 0.0.0.0."""
-    return node.state == "ready" and node.address not in ("", "0.0.0.0", "::") and not node.address.startswith("127.")
+    """Whether other nodes can use the address of this node. A manager can be listed as 0.0.0.0. Windows nodes are not tested."""
+    return node.state == "ready" and not node.windows and node.address not in ("", "0.0.0.0", "::") and not node.address.startswith("127.")
 
 
 def _sources(cluster: Cluster, here: Node) -> dict[str, tuple[Source, Task]]:
@@ -263,6 +264,7 @@ def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence
 def _pings(cluster: Cluster, here: Node, sources: Mapping[str, tuple[Source, Task]], turn: int) -> list[PingProbe]:
     """One probe for each network and each other node with a task on it."""
     probes = []
+    left_out = {here.id, *(node.id for node in cluster.nodes if node.windows)}
     for network in cluster.overlays:
         if network.ingress:
             source = Source(f"ingress sandbox on {here.hostname}", namespace=INGRESS_SANDBOX)
@@ -272,7 +274,7 @@ def _pings(cluster: Cluster, here: Node, sources: Mapping[str, tuple[Source, Tas
             continue
         by_node: dict[str, list[tuple[Task, str]]] = {}
         for task, address in cluster.addresses_on(network.name):
-            if task.node_id != here.id:
+            if task.node_id not in left_out:
                 by_node.setdefault(task.node_id, []).append((task, address))
         for node_id, tasks in sorted(by_node.items()):
             task, address = tasks[turn % len(tasks)]
@@ -292,6 +294,7 @@ def _encryption(cluster: Cluster, pings: Sequence[PingProbe]) -> list[Encryption
 def _known(cluster: Cluster, hostname: str, tcp_ports: Mapping[str, Sequence[int]]) -> list[Result]:
     """The results that need no traffic. Only the manager on which cluster_info ran reports them."""
     results = [_node_result(node, hostname) for node in cluster.nodes]
+    results += [skip(NODES, node.hostname, hostname, WINDOWS_REASON) for node in cluster.nodes if node.windows]
     for service in cluster.services:
         if not service.is_job:
             results.append(_tasks_result(service, hostname))
@@ -307,7 +310,7 @@ def _known(cluster: Cluster, hostname: str, tcp_ports: Mapping[str, Sequence[int
 def _skipped_encryption(cluster: Cluster, hostname: str) -> list[Result]:
     """The nodes that get no encrypted traffic, so that nothing shows if ESP reaches them."""
     encrypted = [network for network in cluster.overlays if network.encrypted]
-    ready = {node.id: node.hostname for node in cluster.nodes if node.state == "ready"}
+    ready = {node.id: node.hostname for node in cluster.nodes if node.state == "ready" and not node.windows}
     tested: set[str] = set()
     for network in encrypted:
         with_tasks = {task.node_id for task, _address in cluster.addresses_on(network.name)}

@@ -18,11 +18,13 @@ from .._kernel.links import egress_interfaces, mtu_by_address, vteps
 from .._kernel.namespaces import Namespace, docker_namespace
 from .._membership.ingress_sandbox import sandbox_problem
 from .._membership.model import read_membership
+from .attempts import parse_attempts
 from .encryption import CapturedPackets, Peer, encryption_results, loss
 from .model import INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
 from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, plan_probes
 from .read_capture import Capture, decrypts_before_captures
 from .read_ingress_sandbox import read_ingress_sandbox
+from .send_attempts import send_attempts
 from .send_loop import RequestLoop
 from .send_probes import DnsRun, KernelState, PingRun, PortRun, ProbeRun, Timeouts, VipRun
 
@@ -194,9 +196,20 @@ def probe_node(engine: Engine, params: Mapping[str, Any]) -> dict[str, Any]:
             "Run cluster_info again, on a manager of the same swarm."
         )
     plan = plan_probes(cluster, here, params["tcp_ports"], params["limited_ports"])
-    runner = ProbeRunner(engine, plan, cluster.data_path_port, params["retry_for"], params["deadline"], Timeouts())
+    began = time.monotonic()
+    # with half of the time at most, so that the other tests are not left without any
+    outcomes = send_attempts(engine, parse_attempts(params["_attempts"]), params["retry_for"], params["deadline"] / 2)
+    runner = ProbeRunner(
+        engine, plan, cluster.data_path_port, params["retry_for"], params["deadline"] - (time.monotonic() - began), Timeouts()
+    )
     firewall_backend = str((info.get("FirewallBackend") or {}).get("Driver") or "")
-    return {"node": shown, "results": [result.shown() for result in [*runner.run(), *_ingress_sandbox(plan, cluster, firewall_backend)]]}
+    results = [result.shown() for result in [*runner.run(), *_ingress_sandbox(plan, cluster, firewall_backend)]]
+    return {"node": shown, "results": results, "_outcomes": outcomes}
+
+
+def probe_from_outside(params: Mapping[str, Any]) -> dict[str, Any]:
+    """The return values on a host that is not in the swarm. It needs neither Docker nor root."""
+    return {"results": [], "_outcomes": send_attempts(None, parse_attempts(params["_attempts"]), 0, params["deadline"])}
 
 
 def _ingress_sandbox(plan: ProbePlan, cluster: Cluster, firewall_backend: str) -> list[Result]:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The requests of the probes: a TCP connection, a ping, and a DNS query."""
+"""The requests of the probes: a TCP connection, a ping, a UDP datagram, and a DNS query."""
 
 from __future__ import annotations
 
@@ -24,11 +24,19 @@ DEADLINE = "not finished before the deadline"
 # linux/in.h: the socket module has them only since Python 3.14
 IP_MTU_DISCOVER = 10
 IP_PMTUDISC_PROBE = 3
+IP_RECVERR = 11
 ICMP_ECHO = 8
 ICMP_ECHO_REPLY = 0
 IPV4_HEADER = 20
 ICMP_HEADER = struct.Struct("!BBHHH")
 SMALL_PAYLOAD = 56
+
+
+def _limit_hops(opened: socket.socket, hops: int) -> None:
+    """Sets the TTL, unless `hops` is 0. The error "time exceeded" then ends the request at once, as "No route to host"."""
+    if hops:
+        opened.setsockopt(socket.IPPROTO_IP, socket.IP_TTL, hops)
+        opened.setsockopt(socket.IPPROTO_IP, IP_RECVERR, 1)
 
 
 class TcpConnection(Request):
@@ -39,8 +47,11 @@ class TcpConnection(Request):
     waits for an answer: data, or the end of the connection. Only a program that has accepted the connection can send these.
     """
 
-    def __init__(self, namespace: Namespace, address: str, port: int, connect_seconds: float, answer_seconds: float = 0.0) -> None:
+    def __init__(
+        self, namespace: Namespace, address: str, port: int, connect_seconds: float, answer_seconds: float = 0.0, hops: int = 0
+    ) -> None:
         super().__init__()
+        self._hops = hops
         self.answer = ConnectAnswer(TIMED_OUT, detail=DEADLINE)
         self._namespace = namespace
         self._target = (address, port)
@@ -52,6 +63,7 @@ class TcpConnection(Request):
     def start(self, now: float) -> None:
         family = socket.AF_INET6 if ":" in self._target[0] else socket.AF_INET
         self.socket = self._namespace.socket(family, socket.SOCK_STREAM)
+        _limit_hops(self.socket, self._hops)
         self.event = selectors.EVENT_WRITE
         self.timeout_at = now + self._connect_seconds
         code = self.socket.connect_ex(self._target)
@@ -102,8 +114,9 @@ class Ping(Request):
     reply shows that packets of this size arrive.
     """
 
-    def __init__(self, namespace: Namespace, address: str, seconds: float, mtus: Mapping[str, int] | None = None) -> None:
+    def __init__(self, namespace: Namespace, address: str, seconds: float, mtus: Mapping[str, int] | None = None, hops: int = 0) -> None:
         super().__init__()
+        self._hops = hops
         self.answer = PingAnswer(answered=False, detail=DEADLINE)
         self._namespace = namespace
         self._address = address
@@ -116,6 +129,7 @@ class Ping(Request):
 
     def start(self, now: float) -> None:
         self.socket = self._namespace.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_ICMP)
+        _limit_hops(self.socket, self._hops)
         self._until = now + self._seconds
         self.socket.connect((self._address, 0))
         if self._mtus is not None:
@@ -163,11 +177,52 @@ class Ping(Request):
         self.done = True
 
 
+class Datagram(Request):
+    """An empty UDP datagram, sent each second, since hosts limit their ICMP errors. `answered` is false after such an error.
+
+    Without an answer it stays None: an open port is as silent as a firewall that drops the packet.
+    """
+
+    def __init__(self, namespace: Namespace, address: str, port: int, seconds: float) -> None:
+        super().__init__()
+        self.answered: bool | None = None
+        self.detail = "no ICMP error, so the port is open, or a firewall drops the packet"
+        self._namespace = namespace
+        self._target = (address, port)
+        self._seconds = seconds
+        self._until = 0.0
+
+    def start(self, now: float) -> None:
+        self.socket = self._namespace.socket(socket.AF_INET6 if ":" in self._target[0] else socket.AF_INET, socket.SOCK_DGRAM)
+        self.socket.connect(self._target)
+        self._until = now + self._seconds
+        self.on_timeout(now)
+
+    def on_event(self, now: float) -> None:
+        if self.socket is not None:
+            self.socket.recv(1)
+            self.answered, self.detail, self.done = True, "reply", True
+
+    def on_timeout(self, now: float) -> None:
+        self.done = now >= self._until
+        if self.socket is not None and not self.done:
+            self.socket.send(b"")
+            self.timeout_at = min(now + RESEND_SECONDS, self._until)
+
+    def on_error(self, error: OSError) -> None:
+        self.answered, self.detail = False, os.strerror(error.errno or 0)
+
+    def on_deadline(self) -> None:
+        self.detail = DEADLINE
+
+
 class DnsQuery(Request):
     """A query to the embedded DNS server of a container, sent each second until there is a response or the time is up."""
 
-    def __init__(self, namespace: Namespace, name: str, seconds: float) -> None:
+    def __init__(self, namespace: Namespace, name: str, seconds: float, signatures: int = 0) -> None:
         super().__init__()
+        self.responded = False
+        self._signatures = signatures
         self.response = dns.Response(frozenset(), DEADLINE)
         self._namespace = namespace
         self._name = name
@@ -184,7 +239,7 @@ class DnsQuery(Request):
     def _send(self, now: float) -> None:
         if self.socket is None:
             return
-        self.socket.send(dns.query(self._identifier, self._name))
+        self.socket.send(dns.query(self._identifier, self._name, self._signatures))
         self.timeout_at = min(now + RESEND_SECONDS, self._until)
 
     def on_event(self, now: float) -> None:
@@ -192,6 +247,7 @@ class DnsQuery(Request):
             return
         found = dns.parse_response(self._identifier, self.socket.recv(65535))
         if found is not None:
+            self.responded = True
             self._end(found)
 
     def on_timeout(self, now: float) -> None:

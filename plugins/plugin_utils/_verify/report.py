@@ -10,7 +10,24 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._core.formats import versioned
-from ...module_utils._probe.model import DNS, ENCRYPTION, HOST_MODE, INGRESS, NODES, OPEN, PING, ROUTING_MESH, TASKS, TESTS, VIP
+from ...module_utils._nodes.windows import WINDOWS, untested_nodes
+from ...module_utils._probe.model import (
+    CLOSED_PORTS,
+    CONTAINERS,
+    DNS,
+    ENCRYPTION,
+    HOST_MODE,
+    INGRESS,
+    INTERNAL,
+    ISOLATION,
+    NODES,
+    OPEN,
+    PING,
+    ROUTING_MESH,
+    TASKS,
+    TESTS,
+    VIP,
+)
 from ..text_table import text_table
 
 Result = Mapping[str, Any]
@@ -40,8 +57,9 @@ def report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: 
             *(f"{host}: not tested. The host is unreachable, or an earlier task failed on it." for host in untested),
             *dict.fromkeys(f"{result['test']}: {result['detail']}" for result in results if not result["ok"]),
         ],
-        "skipped": [f"{result['test']} {result['subject']}: {result['detail']}" for result in results if result["skipped"]],
+        "skipped": [*dict.fromkeys(f"{result['test']} {result['subject']}: {result['detail']}" for result in results if result["skipped"])],
         "results": results,
+        "untested_nodes": untested_nodes(facts["nodes"], (each["node"].get("id", "") for each in probed)),
     }
     return versioned("report", shown)
 
@@ -50,7 +68,10 @@ def message(shown: Mapping[str, Any], excluded: Sequence[str], findings: Sequenc
     """The last lines of a run, from its report. One finding of the doctor can make dozens of tests fail, so it replaces their lines."""
     if shown["failed"]:
         return list(shown["incomplete"] if findings and shown["incomplete"] and not details else shown["failed"])
+    # a Windows node has a skipped result
+    others = [each for each in shown.get("untested_nodes", ()) if each["os"] != WINDOWS and not excluded]
     untested = [*shown["skipped"], *(f"{name}: this node is excluded from the run" for name in excluded)]
+    untested += [f"{each['node']}: {each['reason']}" for each in others]
     return [*shown["summary"], *(f"not tested - {text}" for text in untested)]
 
 
@@ -150,6 +171,22 @@ def _encryption_details(results: Sequence[Result]) -> str:
     return f"encrypted: {esp} ESP packets, {vxlan} unencrypted" if esp else f"not encrypted: {vxlan} VXLAN packets"
 
 
+def _containers_details(results: Sequence[Result]) -> str:
+    return f"{len(_targets(results))} containers by name, from {_nodes(_sources(results))}"
+
+
+def _isolation_details(results: Sequence[Result]) -> str:
+    return f"blocked without a common network, from {_nodes(_sources(results))}"
+
+
+def _internal_details(results: Sequence[Result]) -> str:
+    return f"no connection to the outside, from {_nodes(_sources(results))}"
+
+
+def _closed_details(results: Sequence[Result]) -> str:
+    return f"closed on {_nodes(_targets(results))}, from {_nodes(_sources(results))}"
+
+
 DETAILS: Mapping[str, Callable[[Sequence[Result]], str]] = {
     NODES: _nodes_details,
     TASKS: _tasks_details,
@@ -159,6 +196,10 @@ DETAILS: Mapping[str, Callable[[Sequence[Result]], str]] = {
     HOST_MODE: _host_mode_details,
     PING: _ping_details,
     ENCRYPTION: _encryption_details,
+    CONTAINERS: _containers_details,
+    ISOLATION: _isolation_details,
+    INTERNAL: _internal_details,
+    CLOSED_PORTS: _closed_details,
 }
 
 

@@ -7,3 +7,4 @@ verify_tcp_ports: {}
 verify_retry_for: 10
 verify_deadline: 60
 verify_report_path: ""
+verify_junit_path: ""

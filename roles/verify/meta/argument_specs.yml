@@ -14,6 +14,14 @@ argument_specs:
         description: TCP ports of services that publish none, as lists by the name of the service.
         type: dict
         default: {}
+      verify_outside_hosts:
+        description:
+          - Hosts of the inventory that are not in the swarm. They test that the ports of the swarm and limited ports are closed.
+          - They need Python, but neither Docker nor root. An empty list turns these tests off.
+          - The default is the first such host that Ansible reaches with SSH, and none with C(--limit).
+        type: list
+        elements: str
+        version_added: 1.2.0
       verify_retry_for:
         description: For how many seconds failed tests are repeated.
         type: int
@@ -26,3 +34,8 @@ argument_specs:
         description: A file on the controller for the report, in JSON. Its directory must exist. If empty, the role writes no file.
         type: path
         default: ""
+      verify_junit_path:
+        description: A file on the controller for the results as JUnit XML. Its directory must exist. If empty, the role writes no file.
+        type: path
+        default: ""
+        version_added: 1.2.0

@@ -25,6 +25,13 @@
   check_mode: false
   when: verify_report_path | length > 0
 
+- name: Write the results as JUnit XML
+  meshwork.swarm._report:
+    what: verify
+    path: "{{ verify_junit_path }}"
+  run_once: true
+  when: verify_junit_path | length > 0
+
 - name: Find the cause of the failures
   ansible.builtin.include_role:
     name: meshwork.swarm.doctor

@@ -1,0 +1,131 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The hosts of a swarm and their containers, as the tests of isolation see them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from ...module_utils._networks.model import SHORT_ID
+from ...module_utils._probe.model import Cluster
+
+GATEWAY, DEFAULT_BRIDGE = "docker_gwbridge", "bridge"
+Document = Mapping[str, Any]
+
+
+class Address(NamedTuple):
+    """An address of a container. On an overlay network, `balancer` is the namespace of the node's load balancer on this network."""
+
+    network: str
+    address: str
+    balancer: str = ""
+
+
+@dataclass(frozen=True)
+class Member:
+    """A task or a standalone container.
+
+    `networks` are those that it should have, without the ingress network: a task that was connected manually has more. The name of a
+    local network has its host in it. `addresses` are those on overlay networks, then on bridges. `name` resolves to the `records`, and
+    is empty if the container has no network with DNS. `internal` is true if all its networks are.
+    """
+
+    host: str
+    id: str
+    label: str
+    networks: frozenset[str]
+    addresses: tuple[Address, ...]
+    name: str = ""
+    records: tuple[str, ...] = ()
+    ports: tuple[int, ...] = ()
+    internal: bool = False
+    task: bool = False
+    managed: bool = True
+
+    @property
+    def overlays(self) -> tuple[Address, ...]:
+        return tuple(each for each in self.addresses if each.balancer)
+
+
+@dataclass(frozen=True)
+class Host:
+    """A host of the run that is a node.
+
+    `ports` are the TCP ports that it opens or publishes. `limited` has the allowed sources of the ports in swarm_published, by protocol
+    and port. `peers` are those of its firewall, None if the ports of the swarm are open to all.
+    """
+
+    name: str
+    address: str
+    manager: bool = False
+    members: tuple[Member, ...] = ()
+    ports: frozenset[int] = frozenset()
+    limited: Mapping[tuple[str, int], tuple[str, ...]] = field(default_factory=dict)
+    peers: tuple[str, ...] | None = None
+    ssh_port: int = 22
+    shares_gateway: bool = False
+    """The inventory lets containers reach each other over docker_gwbridge."""
+
+
+class Members:
+    """Finds the members on each host of one cluster."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self._tasks = {task.container_id: task for task in cluster.tasks}
+        self._services = {service.name: service for service in cluster.services}
+        self._overlays = {network.name: network for network in cluster.overlays if not network.ingress}
+        self._ingress = {network.name for network in cluster.networks if network.ingress}
+        self._records = {service.name: {address for _network, address in service.vips} for service in cluster.services}
+        for task in cluster.tasks:
+            if task.service in self._services and self._services[task.service].endpoint_mode != "vip":
+                self._records[task.service].update(address for _network, address in task.addresses)
+
+    def of(self, host: str, endpoints: Document) -> tuple[Member, ...]:
+        """The containers with an address, from the part `_endpoints` of cluster_info. Tasks that start or stop are left out."""
+        known = [each for each in endpoints["containers"] if not each["service"] or self._is_running_task(each)]
+        return tuple(member for each in known for member in [self._member(host, each, endpoints["networks"])] if member.addresses)
+
+    def _is_running_task(self, container: Document) -> bool:
+        return container["id"] in self._tasks and self._tasks[container["id"]].service in self._services
+
+    def _member(self, host: str, container: Document, networks: Mapping[str, Document]) -> Member:
+        task, names = self._tasks.get(container["id"]), set(container["addresses"])
+        if task:
+            names &= {*task.networks, *self._services[task.service].networks} or {DEFAULT_BRIDGE}
+        own = sorted(names - self._ingress)
+        addresses = tuple(self._addresses(host, container, own, networks))
+        # a service has its name only on overlay networks
+        service = task.service if task and any(each.balancer for each in addresses) else ""
+        return Member(
+            host=host,
+            id=container["id"][:SHORT_ID],
+            label=task.label if task else container["name"],
+            networks=frozenset(name if name in self._overlays else _local(name, host) for name in own),
+            addresses=addresses,
+            name=service or (container["name"] if set(own) - {DEFAULT_BRIDGE} and _fits_dns(container["name"]) else ""),
+            records=tuple(sorted(self._records[service] if service else filter(None, map(container["addresses"].get, own)))),
+            ports=tuple(container["ports"]),
+            internal=bool(own) and all(networks.get(name, {}).get("internal") for name in names),
+            task=bool(task),
+            managed=bool(task or container["owned"]),
+        )
+
+    def _addresses(self, host: str, container: Document, names: list[str], networks: Mapping[str, Document]) -> Iterator[Address]:
+        found = [(name, container["addresses"][name]) for name in names if container["addresses"][name]]
+        yield from (Address(name, address, f"lb_{self._overlays[name].id[:9]}") for name, address in found if name in self._overlays)
+        bridges = {name for name, each in networks.items() if each["driver"] == "bridge" and not each["routed"]}
+        yield from (Address(_local(name, host), address) for name, address in found if name in bridges)
+        if container["gateway_address"]:
+            yield Address(GATEWAY, container["gateway_address"])
+
+
+def _local(network: str, host: str) -> str:
+    return f"{network} of {host}"
+
+
+def _fits_dns(name: str) -> bool:
+    return len(name) <= 253 and all(0 < len(label) <= 63 for label in name.split("."))

@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The decisions of the role verify: what each host sends for the proofs of isolation, and the report of all hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from itertools import islice
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Json
+from ...module_utils._firewall.model import is_address, parse_published
+from ...module_utils._probe.model import CLOSED_PORTS, parse, skip
+from .._site.hosts import firewall
+from .._site.run import Run
+from .across_the_border import SWARM, Border
+from .between_containers import container_names, isolation
+from .members import Host, Members
+from .proofs import Proof, attempts_by_host, judge
+from .report import report
+
+ENDPOINTS = "_endpoints"
+VARIABLE = "verify_outside_hosts"
+ICC_OPTION = "com.docker.network.bridge.enable_icc"
+SSH = ("", "ssh", "smart", "paramiko", "paramiko_ssh")
+CANDIDATES = 20
+"""Among how many hosts the role looks for one outside of the swarm. It must read the variables of each."""
+
+
+def plan(run: Run) -> Json:
+    """The attempts of each host. They are text, because Ansible would search lists for templates, once for each host."""
+    outsiders = _outsiders(run)
+    planned = attempts_by_host(_proofs(run, outsiders))
+    texts = {name: f"[{','.join(each.key for each in planned.get(name, ()))}]" for name in (*run.targeted, *outsiders)}
+    return {"attempts": texts, "outside": [name for name in outsiders if name in planned], "problems": run.own.problems_of(VARIABLE)}
+
+
+def combine(run: Run) -> Json:
+    """The report. The proofs follow from the same reports of the hosts as in `plan`."""
+    probed = {name: run.site[name].result("verify_probe") for name in run.active}
+    outside = {each["item"]: each for each in run.result("__verify_outside").get("results", ())}
+    outcomes = {name: result.get("_outcomes") or {} for name, result in {**outside, **probed}.items()}
+    lost = {name: str(result.get("msg") or "no answer").strip() for name, result in outside.items() if "_outcomes" not in result}
+    outsiders = _outsiders(run)
+    judged: dict[str, list[Json]] = {
+        name: [skip(CLOSED_PORTS, SWARM, name, f"the module did not run on {name}: {reason.splitlines()[0]}").shown()]
+        for name, reason in lost.items()
+    }
+    for proof in _proofs(run, outsiders):
+        if proof.host not in lost:
+            judged.setdefault(proof.host, []).append(judge(proof, outcomes))
+    nodes = [{"node": result["node"], "results": [*result["results"], *judged.pop(name, ())]} for name, result in probed.items()]
+    others = [{"node": {"hostname": name}, "results": results} for name, results in judged.items() if name in outsiders]
+    return {"report": report([*nodes, *others], [name for name in run.targeted if name not in run.active], run.info_of(run.live_manager))}
+
+
+def _outsiders(run: Run) -> list[str]:
+    """The hosts in the variable. Without it, the first host of the inventory that Ansible reaches with SSH and that is not in the swarm."""
+    everyone, inside = run.own.raw["groups"]["all"], set(run.names)
+    named = run.own.value(VARIABLE)
+    for name in named or ():
+        if name not in everyone or name in inside:
+            reason = "is a host of the swarm" if name in inside else "is not in the inventory"
+            raise SwarmError(f"{VARIABLE}: {name} {reason}. Use a host of the inventory that is not in the swarm.")
+    if named is not None or run.limited:
+        return list(dict.fromkeys(named or ()))
+    others = islice((name for name in everyone if name not in inside and name not in ("localhost", "127.0.0.1")), CANDIDATES)
+    return list(islice((name for name in others if run.site[name].text("ansible_connection").rpartition(".")[2] in SSH), 1))
+
+
+def _proofs(run: Run, outsiders: list[str]) -> Iterator[Proof]:
+    cluster = parse(run.info_of(run.live_manager))
+    members, ready = Members(cluster), {node.id for node in cluster.nodes if node.state == "ready"}
+    reports = {name: run.info_of(name) for name in run.targeted}
+    hosts = [
+        _host(run, name, info, members) for name, info in reports.items() if ENDPOINTS in info and info["membership"]["node_id"] in ready
+    ]
+    names = [name for service in cluster.services for name in (service.name, *(alias for _network, alias in service.aliases))]
+    yield from container_names(hosts, names)
+    yield from isolation(hosts)
+    # the managers come first, since they have more ports
+    yield from Border(cluster, sorted(hosts, key=lambda host: not host.manager), outsiders).proofs()
+
+
+def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Host:
+    own, rules, membership = run.site[name], firewall(replace(run, host=name)), info["membership"]
+    peers, active = tuple(filter(is_address, rules["peers"])), rules.get("state") != "absent"
+    published = parse_published(rules.get("published") or ()) if active else ()
+    return Host(
+        name=name,
+        address=membership["node_addr"],
+        manager=membership["role"] == "manager",
+        members=members.of(name, info[ENDPOINTS]),
+        ports=frozenset(info[ENDPOINTS]["ports"]),
+        limited={(each.protocol, each.port): (*each.sources[4], *each.sources[6], *(peers if each.peers else ())) for each in published},
+        peers=peers if active and rules.get("block_others", True) else None,
+        ssh_port=int(own.text("ansible_port") or 22),
+        shares_gateway=str(((own.host_gwbridge or {}).get("driver_opts") or {}).get(ICC_OPTION)).lower() in ("true", "1", "t"),
+    )
