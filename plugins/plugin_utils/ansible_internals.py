@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from ansible import constants
 from ansible._internal._datatag._tags import Origin as OriginTag
-from ansible.parsing.vault import VaultLib, VaultSecretsContext, is_encrypted
+from ansible.parsing.vault import VaultLib, VaultSecretsContext, is_encrypted, match_encrypt_secret
 
 
 class Origin(NamedTuple):
@@ -35,8 +36,23 @@ def decrypted(content: bytes) -> bytes:
 
     Only the DataLoader of a plugin has the passwords in public, and a Templar does not give its loader away.
     """
+    return bytes(VaultLib(_vault_secrets()).decrypt(content)) if is_encrypted(content) else content
+
+
+def has_vault_password() -> bool:
+    """Whether this run has a Vault password."""
+    return bool(_vault_secrets())
+
+
+def encrypted(content: bytes) -> bytes:
+    """The content as a Vault file, with the password of `vault_encrypt_identity`, else the first one. Raises AnsibleError."""
+    identity, secret = match_encrypt_secret(_vault_secrets(), constants.config.get_config_value("DEFAULT_VAULT_ENCRYPT_IDENTITY"))
+    return bytes(VaultLib().encrypt(content, secret, identity))
+
+
+def _vault_secrets() -> list[Any]:
     context = VaultSecretsContext.current(optional=True)
-    return bytes(VaultLib(context.secrets if context else []).decrypt(content)) if is_encrypted(content) else content
+    return list(context.secrets) if context else []
 
 
 def host_variables(task: Any, host: str, variables: Mapping[str, Any]) -> Mapping[str, Any]:

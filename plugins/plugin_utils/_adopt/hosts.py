@@ -1,0 +1,115 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The nodes of a swarm as the hosts of an inventory."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError, sentence
+from ...module_utils._core.table import Json
+from ...module_utils._membership.addresses import host_part
+from ...module_utils._networks.model import SHORT_ID
+from ...module_utils._nodes.windows import WINDOWS
+from .._site.groups import MANAGERS, SWARM, WORKERS
+from .model import Host, filled
+
+Node = Mapping[str, Any]
+"""A node as `cluster_info` returns it."""
+CONNECTION = (
+    *("ansible_user", "ansible_port", "ansible_private_key_file", "ansible_ssh_private_key_file", "ansible_ssh_common_args"),
+    *("ansible_ssh_extra_args", "ansible_become_method", "ansible_python_interpreter", "ansible_connection"),
+)
+"""The variables with which adopt has reached a host, and which the inventory keeps. Passwords are not among them."""
+GROUPS = {"manager": MANAGERS, "worker": WORKERS}
+
+
+def named_nodes(nodes: Sequence[Node]) -> dict[str, Node]:
+    """The nodes by the names of their hosts, which are also names of files. Hostnames are not unique: a ready node has the first choice."""
+    found: dict[str, Node] = {}
+    for node in sorted(nodes, key=lambda each: (each["state"] != "ready", each["id"])):
+        name = re.sub(r"[^\w.-]", "-", node["hostname"], flags=re.ASCII).strip(".-") or "node"
+        found[f"{name}-{node['id'][:SHORT_ID]}" if name in found else name] = node
+    return dict(sorted(found.items()))
+
+
+def live_manager(hosts: Sequence[Host]) -> Host:
+    """The host that has read the swarm. Raises SwarmError if there is none, or if there are several swarms."""
+    managers = {host.membership.cluster_id: host for host in reversed(hosts) if host.membership.live_manager}
+    if len(managers) > 1:
+        names = " and ".join(sorted(host.name for host in managers.values()))
+        raise SwarmError(f"{names} are managers of different swarms. Choose the hosts of one swarm with --limit.")
+    if not managers:
+        raise SwarmError(
+            "\n".join([*map(_state, hosts), "No host is a working manager of a swarm. Name one with -i, such as -i manager1,"])
+        )
+    return next(iter(managers.values()))
+
+
+def _state(host: Host) -> str:
+    own = host.membership
+    if host.error or own.error:
+        return f"{host.name}: {sentence(host.error or own.error)}"
+    if own.state == "inactive":
+        return f"{host.name}: this host is not in a swarm."
+    managers = ", ".join(host_part(address) for _id, address in own.managers)
+    return f"{host.name}: this host is a {own.role or 'node'} in the state {own.state}. Its managers: {managers or 'unknown'}."
+
+
+def members(nodes: Sequence[Node], hosts: Sequence[Host], notes: list[str]) -> dict[str, tuple[Node, Host | None]]:
+    """The node of each host of the new inventory, and the host of this run that has read its Engine."""
+    read = {host.membership.node_id: host for host in hosts}
+    known = {node["id"] for node in nodes}
+    notes += [f"{host.name} was not read: {sentence(host.error)}" for host in hosts if host.error]
+    notes += [f"{each.name} is not a node of this swarm." for each in hosts if not each.error and each.membership.node_id not in known]
+    ready = {(node["hostname"], node["address"]) for node in nodes if node["state"] == "ready"}
+    found = {}
+    for name, node in named_nodes(nodes).items():
+        if node["os"] == WINDOWS:
+            notes.append(f"node {name}: it runs Windows, which `site` does not configure. It has no host, and stays in the swarm.")
+            continue
+        if node["state"] != "ready" and (node["hostname"], node["address"]) in ready:
+            notes.append(f"node {name}: its host has joined again as another node. Remove it with `docker node rm {node['id']}`.")
+            continue
+        if node["state"] != "ready":
+            notes.append(f"node {name} is {node['state']}, and `site` must reach all hosts. Start it, or remove the node and its host.")
+        found[name] = (node, read.get(node["id"]))
+    unread = [name for name, (_node, host) in found.items() if host is None]
+    if unread:
+        what = "containers, volumes, local networks and the address for container traffic"
+        notes.append(f"{', '.join(unread)}: a manager does not know their {what}. To read them, add these hosts to -i.")
+    return found
+
+
+def host_tree(found: Mapping[str, tuple[Node, Host | None]]) -> Json:
+    """The content of hosts.yml. What all hosts of this run have in common also applies to the others."""
+    connections = [host.connection for _node, host in found.values() if host]
+    same = [name for name in CONNECTION if name != "ansible_connection" and all(name in each for each in connections)]
+    common = {name: connections[0][name] for name in same if all(each[name] == connections[0][name] for each in connections)}
+    groups: Json = {group: {"hosts": {}} for group in GROUPS.values()}
+    for name, (node, host) in found.items():
+        own = {option: value for option, value in host.connection.items() if option not in common} if host else {}
+        groups[GROUPS[node["role"]]]["hosts"][name] = {**own, **_addresses(name, node, host)} or None
+    return {SWARM: filled({"children": groups, "vars": common})}
+
+
+def _addresses(name: str, node: Node, host: Host | None) -> Json:
+    if host is None:
+        return {"ansible_host": node["address"]}
+    own, reached = host.membership, str(host.connection.get("ansible_host") or host.name)
+    found = {
+        "ansible_host": "" if reached == name else reached,
+        "swarm_address": "" if reached == own.node_addr else own.node_addr,
+        "swarm_listen_addr": "" if host_part(own.listen_addr) in ("0.0.0.0", "::") else own.listen_addr,
+        "swarm_data_path_addr": "" if own.data_path_addr == own.node_addr else own.data_path_addr,
+    }
+    return filled(found)
+
+
+def node_variables(node: Node) -> Json:
+    """The labels and the availability of a node."""
+    return filled({"swarm_labels": node["labels"], "swarm_availability": "" if node["availability"] == "active" else node["availability"]})

@@ -1,0 +1,147 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The files of the inventory of a swarm, from what its hosts have answered."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, cast
+
+from ...module_utils._core.table import Json
+from ...module_utils._engine.client import Engine
+from ...module_utils._secrets.model import CONFIG, SECRET
+from ...module_utils._services.read import ServiceList
+from ...module_utils._services.references import config_names
+from ...module_utils._swarm.model import SWARM, check_swarm, read_swarm
+from ...module_utils._swarm.read import READERS
+from .compose_service import own_labels
+from .containers import host_objects
+from .hosts import host_tree, live_manager, members, node_variables
+from .model import Host, accepted, filled, without_defaults
+from .networks import check_complete, ingress_network, local_networks, short_network, swarm_networks
+from .private import Private, add_variable, marked, private, with_texts
+from .services import config_content, contents, service_options, short_service
+from .stacks import ComposeFile, Objects, compose_file, stack_members
+from .yaml_text import Template, dump
+
+HOSTS, NOTES = "hosts.yml", "NOT-ADOPTED.md"
+MAIN, VAULT = "group_vars/swarm/main.yml", "group_vars/swarm/vault.yml"
+STACKS = "group_vars/swarm/stacks.d"
+"""With `-i FOLDER`, Ansible takes all files outside of group_vars for inventories. Inside, it ignores folders with an extension."""
+EXACT_NODES = {"swarm_availability": "active", "swarm_labels": {}, "nodes_merge_labels": False}
+COMMENTS = {
+    "swarm_availability": "For all nodes, unless host_vars has another value. So the plan shows each `docker node update`.",
+    "swarm_secrets": "Docker does not return the content of a secret. To create these in another swarm, add `content`.",
+    "swarm_services": "With `exact`, an option that is not set has its default. So the plan shows each `docker service update`.",
+}
+
+
+@dataclass
+class Adopted:
+    """The `files` of an inventory by their relative path, and `notes` about what is not in them. `vault` has the possible credentials."""
+
+    files: dict[str, bytes] = field(default_factory=dict, repr=False)
+    notes: list[str] = field(default_factory=list)
+    summary: str = ""
+    vault: dict[str, str] = field(default_factory=dict, repr=False)
+
+    def add(self, path: str, *parts: Mapping[str, Any]) -> None:
+        """Add a file of variables if it has any, with an empty line between its parts."""
+        comments = {name: f"# {comment}\n" for name, comment in COMMENTS.items() if path == MAIN}
+        texts = [comments.get(next(iter(part)), "") + dump(with_texts(part, self._reference)) for part in parts if part]
+        if texts:
+            self.files[path] = ("---\n" + "\n".join(texts)).encode()
+
+    def _reference(self, value: str) -> str:
+        if not isinstance(value, Private):
+            return value
+        return Template(f"{{{{ {add_variable(self.vault, f'vault_{value.name.lower()}', value)} }}}}")
+
+
+def adopt(hosts: Sequence[Host]) -> Adopted:
+    """The inventory of the swarm of these hosts. Raises SwarmError if none of them is a live manager."""
+    manager, result = live_manager(hosts), Adopted()
+    check_complete(manager)
+    found = members(READERS["nodes"](cast(Engine, manager)), hosts, result.notes)
+    result.add(HOSTS, host_tree(found))
+    variables = filled({"swarm_settings": _settings(manager, result.notes), "swarm_ingress": ingress_network(manager, result.notes)})
+    lists = _objects(manager, result)
+    result.add(MAIN, EXACT_NODES, *_parts({**variables, **lists}, ""))
+    for name, (node, host) in found.items():
+        own = {**local_networks(name, host, result.notes), **host_objects(name, host, result.notes)} if host else {}
+        result.add(f"host_vars/{name}.yml", node_variables(node), *_parts(own, name))
+    result.add(VAULT, result.vault)
+    counts = {"hosts": len(found), **{name.removeprefix("swarm_"): len(entries) for name, entries in lists.items()}}
+    result.summary = ", ".join(f"{count} {noun if count > 1 else noun[:-1]}" for noun, count in counts.items())
+    # names and errors come from the hosts, and must not control the terminal
+    result.notes = ["".join(each if each.isprintable() else " " for each in note) for note in result.notes]
+    if result.notes:
+        result.files[NOTES] = "".join(["# Not in this inventory\n\n", *(f"- {note}\n" for note in result.notes)]).encode()
+    return result
+
+
+def _parts(variables: Json, host: str) -> Iterator[Json]:
+    """Each variable alone, with its possible credentials marked. Their names begin with those of the host and of the object."""
+    prefix = f"{host}_" if host else ""
+    for variable, value in variables.items():
+        if isinstance(value, list):
+            yield {variable: [marked(entry, prefix + entry["name"]) for entry in value]}
+        else:
+            yield {variable: marked(value, prefix + variable)}
+
+
+def _settings(manager: Host, notes: list[str]) -> Json:
+    """The root certificate is no setting, since Docker has usually generated it, and does not return its key."""
+    swarm = read_swarm(manager.get("/swarm"))
+    if swarm.values["autolock_managers"]:
+        notes.append("The swarm has an unlock key. Show it with `docker swarm unlock-key`, and set swarm_unlock_key in Vault.")
+    options = without_defaults(SWARM, swarm.values, {"signing_ca_cert": swarm.values["signing_ca_cert"]})
+    return accepted(SWARM, swarm, options, lambda item: check_swarm(item.values), "swarm_settings", notes)
+
+
+def _objects(manager: Host, result: Adopted) -> Json:
+    """The lists of the objects of the swarm, by variable. Adds the files of the stacks to the result."""
+    notes, current = result.notes, ServiceList(cast(Engine, manager)).services()
+    options = {item.name: (item, service_options(item, current, notes)) for item in sorted(current.items, key=lambda item: item.name)}
+    services = {name: each for name, each in options.items() if each[1]}
+    networks, secrets, configs = swarm_networks(manager, notes), contents(SECRET, manager, notes), contents(CONFIG, manager, notes)
+    stacks = stack_members(services, notes)
+    alone = _without(services, {name for own in stacks.values() for name in own})
+    # `site` deploys the stacks last, so they cannot define what other services need
+    free_networks = _without(networks, {each["name"] for item, _own in alone.values() for each in item.values["networks"]})
+    free_configs = _without(configs, {name for item, _own in alone.values() for name in config_names(item.values)})
+    files = [compose_file(stack, own, free_networks, free_configs) for stack, own in sorted(stacks.items())]
+    defined = {each for file in files for each in file.defined}
+    if secrets:
+        notes.append(f"The contents of the secrets {', '.join(secrets)}: Docker does not return them. They stay as they are.")
+    lists = {
+        "swarm_networks": [
+            {"name": name, **short_network(own)} for name, (_item, own) in networks.items() if ("networks", name) not in defined
+        ],
+        "swarm_secrets": [
+            filled({"name": name, **own, "labels": own_labels(own.get("labels", {}))}) for name, (_item, own) in secrets.items()
+        ],
+        "swarm_configs": [
+            {"name": name, **own, **config_content(item)} for name, (item, own) in configs.items() if ("configs", name) not in defined
+        ],
+        "swarm_services": [{"name": name, **short_service(own)} for name, (_item, own) in alone.items()],
+    }
+    return filled({**lists, "swarm_stacks": [_stack(file, result) for file in files]})
+
+
+def _without(objects: Objects, names: Collection[str]) -> Objects:
+    return {name: each for name, each in objects.items() if name not in names}
+
+
+def _stack(file: ComposeFile, result: Adopted) -> Json:
+    """The entry of a stack. Adds its files to the result."""
+    text, variables = file.text()
+    result.files[f"{STACKS}/{file.stack}.yml"] = f"---\n{text}".encode()
+    result.files.update({f"{STACKS}/{path}": content for path, content in file.contents.items()})
+    env = {name: private(value, name) for name, value in variables.items()}
+    return filled(
+        {"name": file.stack, "files": [Template(f"{{{{ inventory_dir }}}}/{STACKS}/{file.stack}.yml")], "team": file.team, "env": env}
+    )

@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The entries of networks: those of the swarm, the ingress network, and those of one host."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.item import JOURNAL, Item
+from ...module_utils._core.table import Json, Table, dig
+from ...module_utils._gwbridge import plan as gwbridge
+from ...module_utils._ingress import apply as ingress
+from ...module_utils._networks.model import MTU_OPTION, NETWORK, VNI_OPTION, check_network, read_network
+from ...module_utils._networks.subnets import Pool
+from ...module_utils._recreation.plan import SUCCESSOR_LABEL
+from ...module_utils._swarm.read_documents import NETWORK_SPECS
+from .model import Host, accepted, filled, without_defaults
+
+FIRST_AUTOMATIC_VNI = 4096
+PREDEFINED = ("bridge", "host", "none", "nat", gwbridge.NAME)
+AUTOMATIC_BRIDGES = (("172.16.0.0/12", 16), ("192.168.0.0/16", 20))
+"""The pools from which an Engine takes the subnets of bridges, with their prefix lengths (moby libnetwork/ipamutils)."""
+
+
+def check_complete(manager: Host) -> None:
+    """Raises SwarmError while a run of this collection replaces a network, since services are on temporary networks then."""
+    for item in _networks(manager, "swarm"):
+        if any(name.startswith(JOURNAL) and name != SUCCESSOR_LABEL for name in item.document.get("Labels") or ()):
+            raise SwarmError(f"network {item.name}: the replacement of a network is not complete. Complete it with `site`, and run again.")
+
+
+def swarm_networks(manager: Host, notes: list[str]) -> dict[str, tuple[Item, Json]]:
+    """The networks of the swarm with their options in the long form, by name."""
+    items = [item for item in _networks(manager, "swarm") if not item.document.get("Ingress")]
+    specs = manager.get(NETWORK_SPECS)
+    return {item.name: (item, _options(NETWORK, item, specs.get(item.id), f"network {item.name}", notes)) for item in items}
+
+
+def ingress_network(manager: Host, notes: list[str]) -> Json:
+    """The value of swarm_ingress; empty if the swarm has no ingress network."""
+    for item in _networks(manager, "swarm"):
+        if item.document.get("Ingress"):
+            name = {} if item.name == "ingress" else {"name": item.name}
+            return {**name, **short_network(_options(ingress.TABLE, item, None, "ingress network", notes))}
+    return {}
+
+
+def local_networks(name: str, host: Host, notes: list[str]) -> Json:
+    """The variables for the networks of one host. Its docker_gwbridge is among them if it differs from the one that Docker creates."""
+    entries, bridge = [], {}
+    for item in _networks(host, "local"):
+        where = f"{name}: network {item.name}"
+        if item.name == gwbridge.NAME:
+            bridge = _gwbridge(item, where, notes)
+        elif item.name not in PREDEFINED:
+            entries.append({"name": item.name, **short_network(_options(NETWORK, item, None, where, notes))})
+    return filled({"swarm_gwbridge": bridge, "swarm_host_local_networks": entries})
+
+
+def _networks(host: Host, scope: str) -> list[Item]:
+    items = [read_network(each) for each in host.get("/networks") or ()]
+    return sorted((item for item in items if item.values["scope"] == scope), key=lambda item: item.name)
+
+
+def _gwbridge(item: Item, where: str, notes: list[str]) -> Json:
+    options = _options(gwbridge.TABLE, item, None, where, notes)
+    own = {name: value for name, value in options.get("driver_opts", {}).items() if gwbridge.DOCKER_OPTIONS.get(name) != value}
+    chosen = [pool for pool in options.get("subnets", ()) if not _automatic_bridge(pool["subnet"])]
+    return short_network(filled({**options, "driver_opts": own, "subnets": chosen}))
+
+
+def _automatic_bridge(subnet: str) -> bool:
+    network = ipaddress.ip_network(subnet)
+    return any(network.prefixlen == size and network.network_address in ipaddress.ip_network(pool) for pool, size in AUTOMATIC_BRIDGES)
+
+
+def _options(table: Table, item: Item, spec: Mapping[str, Any] | None, where: str, notes: list[str]) -> Json:
+    """The options without what Docker has chosen. `spec` is the request that created the network. Without it, the subnets stay."""
+    values, local = item.values, item.values["scope"] == "local"
+    defaults = {
+        "driver": "null" if values["config_only"] else "bridge" if local else "overlay",
+        "scope": values["scope"],
+        "encrypted": False,
+    }
+    if MTU_OPTION not in (item.document.get("Options") or {}):
+        defaults["mtu"] = values["mtu"]
+    chosen_vnis = VNI_OPTION in (dig(spec, ("DriverConfiguration", "Options")) or {})
+    if not chosen_vnis and all(vni >= FIRST_AUTOMATIC_VNI for vni in values["vnis"]):
+        defaults["vnis"] = values["vnis"]
+    automatic = spec is not None and not dig(spec, ("IPAMOptions", "Configs"))
+    pools = () if automatic else tuple(map(_without_gateway, values["subnets"]))
+    # the checks depend on the scope, which the variable defines, and on the driver, which docker_gwbridge has no option for
+    known = {"scope": values["scope"], "driver": values["driver"]}
+    options = without_defaults(table, {**values, "subnets": pools}, defaults)
+    return accepted(table, item, options, lambda each: check_network(replace(each, values={**known, **each.values})), where, notes)
+
+
+def _without_gateway(pool: Pool) -> Pool:
+    """Docker takes the first address of a subnet for its gateway."""
+    first = ipaddress.ip_network(pool.subnet).network_address + 1
+    return pool._replace(gateway="") if pool.gateway == str(first) and not pool.ip_range else pool
+
+
+def short_network(options: Json) -> Json:
+    """The options with `subnet`, `gateway` and `ip_range` in place of a list with one subnet."""
+    pools = options.get("subnets", [])
+    if len(pools) != 1 or "aux_addresses" in pools[0]:
+        return options
+    return {
+        name: each for option, value in options.items() for name, each in (pools[0] if option == "subnets" else {option: value}).items()
+    }

@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Values that can be credentials. They go to one file, and the other files refer to them as variables."""
+
+from __future__ import annotations
+
+import itertools
+import re
+from collections.abc import Mapping
+from typing import Any, Callable
+
+from ...module_utils._core.private import hide
+
+
+class Private(str):
+    """A value that can be a credential. `name` is the proposal for its variable."""
+
+    name = ""
+
+
+def private(value: str, name: str) -> Private:
+    """The value with the proposal for its variable."""
+    found = Private(value)
+    found.name = name
+    return found
+
+
+def marked(options: Any, name: str) -> Any:
+    """The options of the object `name`, in which each value is Private that the output of the modules would hide."""
+
+    def mark(value: Any, hidden: Any, key: str) -> Any:
+        if isinstance(value, Mapping):
+            return {option: mark(each, hidden[option], option) for option, each in value.items()}
+        if isinstance(value, list):
+            return [mark(each, other, key) for each, other in zip(value, hidden)]
+        hides = isinstance(value, str) and value not in ("", hidden) and not isinstance(value, Private)
+        return private(value, f"{name}_{key}") if hides else value
+
+    return mark(options, hide(options), "")
+
+
+def with_texts(value: Any, change: Callable[[str], Any]) -> Any:
+    """The value with `change` applied to all its strings, except for the keys of mappings."""
+    if isinstance(value, Mapping):
+        return {key: with_texts(each, change) for key, each in value.items()}
+    if isinstance(value, list):
+        return [with_texts(each, change) for each in value]
+    return change(value) if isinstance(value, str) else value
+
+
+def free_name(taken: Mapping[str, Any], name: str, value: Any) -> str:
+    """The name, with a number if another value has it already."""
+    candidates = itertools.chain([name], (f"{name}_{number}" for number in itertools.count(2)))
+    return next(each for each in candidates if taken.get(each, value) == value)
+
+
+def add_variable(variables: dict[str, str], proposal: str, value: str) -> str:
+    """Add a variable whose name is valid for Ansible and Compose, and return the name."""
+    name = free_name(variables, re.sub(r"\W|^(?=\d)", "_", proposal, flags=re.ASCII), value)
+    variables[name] = str(value)
+    return name

@@ -1,0 +1,173 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The Compose file of a stack. It has only what the module `stacks` reads back as it runs now. All else is in the variables."""
+
+from __future__ import annotations
+
+import errno
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.item import STACK_LABEL, Item
+from ...module_utils._core.stack import stack_of
+from ...module_utils._core.table import Json, differences, parse
+from ...module_utils._networks.model import ENCRYPTED_OPTION, MTU_OPTION, NETWORK, VNI_OPTION
+from ...module_utils._secrets.model import config_data
+from .._compose.convert import Stack, convert_project
+from .._compose.load import load_project
+from .compose_service import compose_service, own_labels
+from .model import filled
+from .private import Private, add_variable, free_name, marked, with_texts
+from .services import exact_differences
+from .yaml_text import dump
+
+Objects = Mapping[str, tuple[Item, Json]]
+"""Objects of one kind with their options in the long form, by name."""
+_FILE_NAME = re.compile(r"\w[\w.-]*", re.ASCII)
+
+
+@dataclass
+class ComposeFile:
+    """The file of a stack. `networks` and `configs` are those that it may define. It refers to all others as external."""
+
+    stack: str
+    networks: Objects = field(default_factory=dict)
+    configs: Objects = field(default_factory=dict)
+    team: str = ""
+    sections: dict[str, Json] = field(
+        default_factory=lambda: {name: {} for name in ("services", "networks", "volumes", "configs", "secrets")}
+    )
+    contents: dict[str, bytes] = field(default_factory=dict)
+    """The files of the configs, by their path from the folder of the Compose file."""
+    defined: set[tuple[str, str]] = field(default_factory=set)
+    """The sections and the names of the objects that are not external."""
+
+    def add_service(self, name: str, options: Json) -> None:
+        """Add a service, and all that it uses."""
+        key = name.removeprefix(f"{self.stack}_")
+        self.sections["services"][key] = compose_service(key, marked(options, name), self.define)
+        self.team = options.get("team", "")
+
+    def define(self, section: str, name: str, options: Json | None) -> str:
+        """Add an object, and return its key. Each service has its own options for a volume, so one name can need several keys."""
+        if section == "networks" and name in self.networks:
+            options = _network(*self.networks[name])
+        if section == "configs" and name in self.configs:
+            item, own = self.configs[name]
+            path = f"{self.stack}.configs/{name.removeprefix(f'{self.stack}_')}"
+            self.contents[path] = config_data(item)
+            options = filled({"file": path, "template_driver": own.get("template_driver"), "labels": own_labels(own["labels"])})
+        short = name.removeprefix(f"{self.stack}_") or name
+        definition = {"external": True} if options is None else options
+        key = free_name(self.sections[section], short, None)
+        for other, there in self.sections[section].items():
+            if there == {**definition, "name": name}:
+                return other
+        self.sections[section][key] = {**definition, "name": name}
+        self.defined.update([] if options is None else [(section, name)])
+        return key
+
+    def text(self) -> tuple[str, dict[str, str]]:
+        """The text of the file, and the values of its variables."""
+        variables: dict[str, str] = {}
+
+        def escaped(value: str) -> str:
+            return f"${{{add_variable(variables, value.name.upper(), value)}}}" if isinstance(value, Private) else value.replace("$", "$$")
+
+        parts = [
+            {section: {key: self._without_name(key, each) for key, each in own.items()}} for section, own in self.sections.items() if own
+        ]
+        return "\n".join(dump(with_texts(part, escaped), for_ansible=False) for part in [{"version": "3"}, *parts]), variables
+
+    def _without_name(self, key: str, options: Json) -> Json | None:
+        usual = key if options.get("external") else f"{self.stack}_{key}"
+        return {option: value for option, value in options.items() if (option, value) != ("name", usual)} or None
+
+    def read_back(self) -> Stack:
+        """The objects that the module `stacks` makes of the file. Raises SwarmError."""
+        text, variables = self.text()
+
+        def read(path: str) -> str:
+            if path != "/compose.yml":
+                raise FileNotFoundError(errno.ENOENT, "No such file")
+            return text
+
+        stack = convert_project(load_project(["/compose.yml"], read, variables, name=self.stack), lambda path: self.contents[path[1:]])
+        if stack.problems:
+            raise SwarmError(stack.problems[0])
+        return stack
+
+
+def _network(item: Item, options: Json) -> Json:
+    own, current = marked(options, item.name), item.document.get("Options") or {}
+    managed = {name: current[name] for option, name in (("mtu", MTU_OPTION), ("vnis", VNI_OPTION)) if option in options}
+    found = {
+        **{option: own.get(option) for option in ("driver", "attachable", "internal", "enable_ipv4", "enable_ipv6")},
+        "driver_opts": {**({ENCRYPTED_OPTION: ""} if own.get("encrypted") else {}), **managed, **own.get("driver_opts", {})},
+        "ipam": filled({"driver": own.get("ipam_driver"), "options": own.get("ipam_opts"), "config": own.get("subnets")}),
+        "labels": own_labels(own.get("labels", {})),
+    }
+    return filled(found)
+
+
+def stack_members(services: Objects, notes: list[str]) -> dict[str, dict[str, Json]]:
+    """The services that a Compose file can define, with their options, by stack."""
+    found: dict[str, dict[str, Json]] = {}
+    for name, (item, options) in services.items():
+        stack = stack_of(item.document)
+        missing = _not_in_compose(stack, item, options) if stack else ""
+        if any(each.get("team") != options.get("team") for each in found.get(stack, {}).values()):
+            missing = missing or "team"
+        if missing:
+            notes.append(f"service {name}: a Compose file of stack {stack} cannot define its {missing}. It is in swarm_services instead.")
+        elif stack:
+            found.setdefault(stack, {})[name] = options
+    return found
+
+
+def _not_in_compose(stack: str, item: Item, options: Json) -> str:
+    """What would differ if the service came from a Compose file; empty if nothing."""
+    if not _FILE_NAME.fullmatch(stack) or not item.name.startswith(f"{stack}_"):
+        return "name"
+    if not options.get("exact"):
+        return "options"
+    file = ComposeFile(stack)
+    file.add_service(item.name, options)
+    try:
+        (converted,) = file.read_back().services
+        return ", ".join(exact_differences({**converted, "team": file.team or None}, item))
+    except SwarmError:
+        return "options"
+
+
+def compose_file(stack: str, services: Mapping[str, Json], networks: Objects, configs: Objects) -> ComposeFile:
+    """The file with these services. It defines those of the networks and configs that belong to the stack."""
+    own_networks = {name: each for name, each in _of_stack(stack, networks).items() if _fits(stack, *each)}
+    own_configs = {name: each for name, each in _of_stack(stack, configs).items() if "version" not in each[1]}
+    file = ComposeFile(
+        stack, own_networks, {name: each for name, each in own_configs.items() if _FILE_NAME.fullmatch(name.removeprefix(f"{stack}_"))}
+    )
+    for name, options in services.items():
+        file.add_service(name, options)
+    for name in file.configs:
+        file.define("configs", name, None)
+    return file
+
+
+def _of_stack(stack: str, objects: Objects) -> Objects:
+    return {name: (item, options) for name, (item, options) in objects.items() if options.get("labels", {}).get(STACK_LABEL) == stack}
+
+
+def _fits(stack: str, item: Item, options: Json) -> bool:
+    """Whether a Compose file can define all options of a network."""
+    file = ComposeFile(stack, {item.name: (item, options)})
+    file.add_service("any", {"image": "any", "networks": [{"name": item.name}]})
+    try:
+        values = parse(NETWORK, file.read_back().networks[0], item.name)
+    except SwarmError:
+        return False
+    return set(options) <= set(values) and not differences(NETWORK, values, item.values)

@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Writes the files of an inventory: all of them or none, and never over another file."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from ansible.errors import AnsibleError
+
+from ...module_utils._core.errors import SwarmError
+from ..ansible_internals import decrypted, encrypted, has_vault_password
+
+
+def write_files(folder: Path, files: Mapping[str, bytes], vault: str, checking: bool) -> list[str]:
+    """The names of the new files. A file that already has its content stays, so an interrupted run can continue. Raises SwarmError.
+
+    The file `vault` has the mode 0600, and is encrypted if the run has a Vault password.
+    """
+    new = [name for name in files if not os.path.lexists(folder / name)]
+    other = [name for name in files if name not in new and not _has(folder / name, files[name])]
+    if other:
+        fix = "Set adopt_path to a new folder, and compare both. Nothing was written"
+        raise SwarmError(f"{folder}: adopt overwrites no file, and these have another content: {', '.join(other)}. {fix}.")
+    created: list[Path] = []
+    try:
+        for name in () if checking else new:
+            content = encrypted(files[name]) if name == vault and has_vault_password() else files[name]
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            descriptor = os.open(folder / name, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600 if name == vault else 0o666)
+            created.append(folder / name)
+            with open(descriptor, "wb") as file:
+                file.write(content)
+    except (OSError, AnsibleError) as error:
+        for path in created:
+            with suppress(OSError):
+                path.unlink()
+        raise SwarmError(f"{folder}: cannot write the inventory: {error}. Correct this, or set adopt_path to another folder.") from None
+    return new
+
+
+def _has(path: Path, content: bytes) -> bool:
+    try:
+        return path.is_file() and decrypted(path.read_bytes()) == content
+    except (OSError, AnsibleError):
+        return False
