@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from ...module_utils._core.table import Json
-from . import access, cluster, compare, hosts, networks, services
+from . import access, cluster, compare, hosts, ingress, networks, services
 from .run import Run
 
 
@@ -66,7 +66,9 @@ TASKS = {
     "join_workers": Task(cluster.join("worker")),
     "nodes": Task(cluster.nodes),
     "last_demotion": Task(cluster.last_demotion),
-    "ingress": _swarm(networks.ingress, "ingress_network", encrypted=networks.requested_ingress),
+    "ingress": _swarm(ingress.network, "ingress_network", encrypted=networks.requested_ingress),
+    "start_bypass": Task(ingress.start_bypass),
+    "remove_bypass": Task(ingress.remove_bypass),
     "local_networks": Task(networks.local_networks),
     "networks": _swarm(networks.networks, "networks_list", encrypted=lambda own: own.networks_list),
     "absent_local_networks": Task(networks.absent_local_networks),
