@@ -1,16 +1,18 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The ingress network is replaced while services publish ports, also after the module was killed."""
+"""The ingress network is replaced while services publish ports: by the role without a gap, and by the module alone. Also after a kill."""
 
 from __future__ import annotations
 
 import json
+import shlex
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
+from stories.datagrams import echoed
 from stories.machines import Machines, eventually
 from stories.playing import Ansible, Run
 from stories.watching import polled
@@ -47,6 +49,91 @@ for pid in filter(str.isdigit, os.listdir("/proc")):
         killed.append(pid)
 print("killed", len(killed))
 """
+
+
+# Answers each datagram, also for three seconds after SIGTERM. The image of the lab has no such program, so it runs the Python of the node
+ECHO = """
+import signal, socket
+signal.signal(signal.SIGTERM, lambda *_: signal.alarm(3))
+signal.signal(signal.SIGALRM, lambda *_: exit())
+server = socket.socket(type=socket.SOCK_DGRAM)
+server.bind(("", 7))
+open("/ready", "w")
+while True:
+    server.sendto(*server.recvfrom(100))
+"""
+WEB, UDP = 8080, 8007
+OF_INVENTORY = "10.20.0.0/24"
+# The last line finds addresses of the temporary networks, which are at the end of the default address pool
+LEFT = """
+iptables-save | grep -i -e bypass -e meshwork-ingress
+{ docker ps --all; docker image ls --all; docker network ls; systemctl list-units --all; } | grep -e bypass -e '<none>'
+links=$(ip -o link show master docker_gwbridge | wc -l)
+[ $links = $(docker network inspect docker_gwbridge --format '{{len .Containers}}') ] || echo "$links links on docker_gwbridge"
+for each in /var/run/docker/netns/*; do nsenter --net=$each ip -o address 2>/dev/null; done | grep ' 10.30.255.'
+"""
+
+
+@pytest.fixture(scope="module")
+def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
+    """Beside web, which is on an attachable network: a service that publishes a UDP port and has no network."""
+    mounts = " ".join(f"--mount type=bind,src={folder},dst={folder},ro" for folder in ("/usr", "/lib", "/lib64"))
+    cluster.shell(
+        cluster.manager,
+        f"docker service create --quiet --no-resolve-image --name story-echo --publish {UDP}:7/udp --update-order start-first {mounts}"
+        " --update-monitor 1s --health-cmd 'test -e /ready' --health-interval 3s --health-start-period 60s"
+        f" --entrypoint /usr/bin/python3 {IMAGE} -c {shlex.quote(ECHO)}",
+        timeout=120,
+    )
+    yield cluster
+    cluster.shell(cluster.manager, "docker service rm story-echo")
+    if ingress_subnet(cluster) != OF_INVENTORY:
+        replace_by_role(ansible, OF_INVENTORY, ingress_bypass=False).succeeded()
+
+
+def ingress_subnet(cluster: Machines) -> str:
+    shown = "{{range .IPAM.Config}}{{.Subnet}}{{end}}"
+    return cluster.shell(cluster.manager, f"docker network inspect ingress --format '{shown}'", check=False).strip()
+
+
+def replace_by_role(ansible: Ansible, subnet: str, kill_when: Any = None, **more: Any) -> Run:
+    variables = {"swarm_ingress": {"subnet": subnet}, "ingress_replace": "in_use", "ingress_wait_timeout": WAIT, **more}
+    return ansible.playbook("site.yml", "--tags", "ingress", "-e", json.dumps(variables), kill_when=kill_when, timeout=1200)
+
+
+@pytest.mark.parametrize("kill", [False, True], ids=["whole", "killed"])
+def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: Ansible, figures: list[str], kill: bool) -> None:
+    subnet = "10.20.9.0/24" if ingress_subnet(echo) == OF_INVENTORY else OF_INVENTORY
+    before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-echo")}
+    with polled(echo, [WEB]) as answers, echoed(echo, UDP) as datagrams:
+        if kill:
+            assert replace_by_role(ansible, subnet, lambda: ingress_subnet(echo) in ("", subnet)).returncode == -9
+            assert SUSPENDED_PORTS in echo.inspect("service", "web")["Spec"]["Labels"], "killed too late"
+            limits_apply(echo, ansible)
+        run = replace_by_role(ansible, subnet).succeeded()
+    figures.append(
+        f"ingress replaced by the role{' after kill -9' if kill else ''} in {run.seconds:.0f} s: {answers.failed} of {answers.total}"
+        f" requests failed, {datagrams.lost} of {datagrams.sent} datagrams lost, a lasting UDP flow paused for {datagrams.pause:.1f} s"
+    )
+    assert (answers.failed, datagrams.lost) == (0, 0), figures[-1]
+    # Docker's load balancer keeps such a flow on its task until that task has ended, as in any update
+    assert datagrams.pause < 10
+    assert ingress_subnet(echo) == subnet
+    assert {name: echo.inspect("service", name)["Spec"] for name in before} == before
+    eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 30, "nothing is left of the bypass")
+
+
+def limits_apply(cluster: Machines, ansible: Ansible) -> None:
+    """While only the bypass serves the port, a client in the second network of the lab reaches it only until it is limited."""
+    node, peers = cluster.workers[0], list(cluster.addresses.values())
+    url = f"http://{cluster.addresses[node].replace('.0.', '.1.')}:{WEB}/"
+    firewall = {"role": "worker", "peers": peers, "encrypted": True, "exclusive": False, "block_local_vxlan": True}
+    assert cluster.curl(url)
+    try:
+        ansible.module(node, "firewall", {**firewall, "published": [{"port": WEB, "sources": ["10.97.0.0/24"]}]}).succeeded()
+        assert cluster.curl(url) is None
+    finally:
+        ansible.module(node, "firewall", {**firewall, "published": []}).succeeded()
 
 
 @pytest.fixture
