@@ -15,7 +15,7 @@ from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._system.host import Host
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
-from .files import NETWORKMANAGER, ethtool_arguments
+from .files import NETWORKMANAGER, PRUNE_TIMER, ethtool_arguments
 from .model import OPTIONS, parse_host
 from .plan import Observed, plan_host
 from .read import CARDS, observe_host, with_docker
@@ -26,6 +26,7 @@ RELOAD = {
     "systemd": Command(("systemctl", "daemon-reload")),
     NETWORKMANAGER: Command(("systemctl", "reload", NETWORKMANAGER)),
 }
+TIMER_STAMP = f"/var/lib/systemd/timers/stamp-{PRUNE_TIMER}"
 NO_SUCH_DEVICE = 10
 """The exit status of nmcli(1) if the device does not exist."""
 
@@ -121,7 +122,7 @@ def actions(call: Any) -> tuple[Command | WriteFile | RemoveFile, ...]:
     if isinstance(call, DisableOffloads):
         return (Command(("ethtool", "-K", call.card, *ethtool_arguments(call.offloads).split())),)
     if isinstance(call, SwitchTimer):
-        return (Command(tuple(str(call).split())),)
+        return (Command(tuple(str(call).split())), *(() if call.on else (RemoveFile(TIMER_STAMP),)))
     return _file_actions(call)
 
 

@@ -119,11 +119,12 @@ class BypassWork(Reconciliation[Node]):
 
     def _reaches(self, route: Route, namespace: str) -> bool:
         """A node that joins a network learns its tasks from the gossip, and the other nodes learn its load balancer."""
-        services = read_endpoints(self._engine, route.network).get("Services") or {}
-        tasks = (services.get(route.service) or {}).get("Tasks") or ()
+        network = read_endpoints(self._engine, route.network)
+        listed = ((network.get("Services") or {}).get(route.service) or {}).get("Tasks") or ()
+        tasks = route.tasks if network.get("ServicesUnknown") else len(listed)
         with in_namespace(namespace):
             # the load balancer takes the tasks in turn
-            return bool(tasks) and all(_answers(route.vip, route.target) for _task in tasks)
+            return bool(tasks) and all(_answers(route.vip, route.target) for _task in range(tasks))
 
     def _guard(self, process: int) -> None:
         """If the container ends after an interrupted run, as in a restart of Docker, the ports must return to the routing mesh."""

@@ -19,7 +19,7 @@ from typing import Any
 
 from .._core.item import Item
 from .._core.plan import Call, Plan, Step, Wait
-from .._core.table import Json
+from .._core.table import Json, dig
 from .._networks.address_plan import HostAddresses, list_names
 from .._networks.model import is_allocated, networks_of, subnets_of
 from .._networks.steps import create_step, network_body
@@ -169,6 +169,13 @@ def _gaps(request: Request, current: Ingress) -> Iterator[str]:
                 f"service {service.name}: its ports do not answer for about {TASK_SECONDS} s in each of its updates, because Docker stops "
                 "all its tasks before it starts new ones. Set `update_config.order: start-first`, or update only some tasks at a time."
             )
+    unchecked = [service.name for service in current.services if not _has_health_check(service)]
+    if unchecked:
+        yield f"{list_names(unchecked)}: no healthcheck is set. If the image has none, new tasks get requests before they are ready."
+
+
+def _has_health_check(service: Item) -> bool:
+    return dig(service.document, ("Spec", "TaskTemplate", "ContainerSpec", "Healthcheck", "Test")) not in (None, [], ["NONE"])
 
 
 def _gap(current: Ingress) -> int:
