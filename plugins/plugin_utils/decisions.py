@@ -12,6 +12,7 @@ from ..module_utils._core.table import Json
 from ._operations import commands, readdress, recovery, removal
 from ._site import cluster, compare, engine, hosts, networks, services
 from ._site.run import Run
+from ._verify import role as verify
 
 DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "view": compare.compare_reports,
@@ -42,6 +43,8 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "reset_services": commands.all_services_absent,
     "rotate": commands.rotate,
     "scale": commands.scale,
+    "verify_plan": verify.plan,
+    "verify_report": verify.combine,
 }
-BEFORE_PLAN = ("view", "role", "images_source")
+BEFORE_PLAN = ("view", "role", "images_source", "verify_plan", "verify_report")
 """These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""

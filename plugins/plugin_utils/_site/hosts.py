@@ -33,7 +33,8 @@ def kernel(run: Run) -> Json:
         "encrypted": run.hosts.encrypted,
         "nodes": len(run.site.groups.hosts) or 1,
         **({"rp_filter": rp_filter} if rp_filter else {}),
-        **own.options("host", "state", "encrypted", "nodes", "sysctls", "interfaces_unmanaged", "offload_workaround"),
+        **own.options("host", "state", "encrypted", "nodes", "sysctls", "interfaces_unmanaged", "offload_workaround", "prune_days"),
+        **({"_daemon": own.engine_daemon} if run.planning else {}),
     }
 
 
