@@ -50,4 +50,4 @@
     # --list-tags shows the tags of this task
     - name: End the run
       ansible.builtin.meta: end_play
-      tags: [attachments, cluster, engine, firewall, host, images, ingress, networks, nodes, preflight, services, stacks]
+      tags: [attachments, cluster, containers, engine, firewall, host, images, ingress, networks, nodes, preflight, services, stacks, volumes]

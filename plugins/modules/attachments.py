@@ -23,6 +23,7 @@ author:
 extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.changing
+  - meshwork.swarm.container.networks
 options:
   attachments:
     description:
@@ -63,20 +64,11 @@ options:
       - Disconnect the listed containers from all other networks of the swarm. Their local networks stay.
     type: bool
     default: false
-  cluster_info:
+  _move:
     description:
-      - The result of M(meshwork.swarm.cluster_info) on a live manager, with O(meshwork.swarm.cluster_info#module:gather=networks) and
-        V(attachments). It is not needed on a manager.
-      - The Engine of a worker lists a network of the swarm only if a container uses it there. With this option, the module can refuse
-        missing networks, networks that are not attachable and addresses in use. It also repairs attachments that the swarm has not
-        registered.
+      - Set by the role C(networks), not by tasks. Moves all containers of one network to another one, in place of O(attachments).
     type: dict
-  planned_networks:
-    description:
-      - The names of attachable networks that an earlier task creates. In check mode, the module plans as if they existed.
-    type: list
-    elements: str
-    default: []
+    version_added: 1.2.0
 """
 
 EXAMPLES = r"""

@@ -184,6 +184,12 @@ options:
         type: list
         elements: str
         version_added: 1.2.0
+  _container_nodes:
+    description:
+      - Set by the role, not by tasks. The IDs of the nodes on which it moves standalone containers while a network is recreated.
+    type: list
+    elements: str
+    version_added: 1.2.0
   exclusive:
     description:
       - Remove all other networks of this O(scope) that this collection created.

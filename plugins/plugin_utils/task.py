@@ -22,7 +22,19 @@ from .ansible_internals import host_variables, without_origin
 
 COLLECTION = "meshwork.swarm."
 PHASE = "_phase"
-WITH_SERIAL = ("attachments", "drain", "edge", "firewall", "host", "ingress", "live_manager", "maintenance", "services", "stacks")
+WITH_SERIAL = (
+    "attachments",
+    "containers",
+    "drain",
+    "edge",
+    "firewall",
+    "host",
+    "ingress",
+    "live_manager",
+    "maintenance",
+    "services",
+    "stacks",
+)
 """These roles treat the hosts of other batches like those outside of --limit."""
 WITH_FREE = ("edge", "firewall", "host")
 """These roles need no other host, until they look for a live manager."""

@@ -8,22 +8,23 @@ from __future__ import annotations
 
 import contextlib
 import itertools
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
 from .._core.errors import EngineError, NoLeader, NotReady, SwarmError, sentence
 from .._core.plan import Call, Plan, Step
 from .._core.reconcile import look_until
-from .._core.table import argument_spec, show
+from .._core.table import argument_spec, dig, show
 from .._core.work import Reconciliation
 from .._engine import client
 from .._engine.client import connect
-from .._membership.read import own_membership
-from .._networks.model import read_network, subnets_of
-from .._networks.read_containers import TASK_LABEL, container_name, show_attachments, without_automatic_addresses
+from .._networks.model import TASK_LABEL
+from .._networks.read_containers import container_name, show_attachments, without_automatic_addresses
 from .model import ATTACHMENT, Container, attachment_name, parse_attachments, read_attachment, read_container
-from .plan import NEW, Attachments, Connect, NetworkInfo, plan_attachments
+from .move import moved_attachments
+from .plan import NEW, Attachments, Connect, plan_attachments
+from .read import NetworkReader, addresses, network_options, swarm_wide
 
 TIMED_OUT = "attaching to network failed"
 TEMPORARY = (TIMED_OUT, "CreateEndpoint", " not found")
@@ -40,63 +41,38 @@ class AttachmentsWork(Reconciliation[Attachments]):
     def __init__(self, module: Any) -> None:
         self.requested = parse_attachments(module.params["attachments"])
         self._exclusive = bool(module.params["exclusive"])
-        self._cluster_info: Mapping[str, Any] = module.params["cluster_info"] or {}
-        planned = module.params["planned_networks"] if module.check_mode else ()
-        self._planned = {name: NetworkInfo(attachable=True, swarm=True) for name in planned}
-        self._changed = self._on_manager = False
+        self._move: Mapping[str, Any] = module.params["_move"] or {}
         self._former: Mapping[str, Container] = {}
         self.engine = connect(module.params)
+        self._networks = NetworkReader(self.engine, module.params, module.check_mode)
         self.deadline = float(module.params["wait_timeout"])
 
     def read(self) -> Attachments:
-        networks, complete = self._networks()
+        networks, complete = self._networks.read()
         containers = self._containers()
+        if self._move:
+            self.requested = parse_attachments([*moved_attachments(self._move, containers.values())])
         self._former = {**containers, **self._former}
-        return Attachments(containers, {**self._planned, **networks}, complete, self._former)
+        return Attachments(containers, networks, complete, self._former)
 
     def _containers(self) -> dict[str, Container]:
         """The requested containers. Each needs its own call, because the list has neither aliases nor start errors."""
         requested = {attachment.container for attachment in self.requested}
         listed = self.engine.get("/containers/json", {"all": "true"}) or ()
+        if self._move:
+            requested = {container_name(each) for each in listed if _moves(each, self._move["source"])}
         ids = {container_name(each): str(each["Id"]) for each in listed}
         documents = [self.engine.get(f"/containers/{ids[name]}/json") for name in sorted(requested & set(ids))]
         if self.engine.on_this_host:
             documents = [without_automatic_addresses(each) for each in documents]
         return {each.name: each for each in (read_container(document, TASK_LABEL) for document in documents)}
 
-    def _networks(self) -> tuple[dict[str, NetworkInfo], bool]:
-        """The networks that this Engine lists, and those of a manager. True if these are all networks."""
-        items = [read_network(document) for document in self.engine.get("/networks") or ()]
-        local = {
-            item.name: NetworkInfo(_attachable(item.document), _swarm_wide(item.document), subnets_of(item), id=item.id) for item in items
-        }
-        self._on_manager = own_membership(self.engine).live_manager
-        if self._on_manager:
-            addresses = _addresses(show_attachments(self.engine))
-            return {name: replace(each, addresses=addresses.get(name, {})) if each.swarm else each for name, each in local.items()}, True
-        if "networks" not in self._cluster_info:
-            return local, False
-        # after a change by this run, the addresses in the option are out of date
-        attachments = self._cluster_info.get("attachments")
-        known = None if self._changed or attachments is None else _addresses(attachments)
-        swarm_wide = {
-            str(each["name"]): NetworkInfo(
-                bool(each.get("attachable")) and not each.get("ingress"),
-                True,
-                tuple(str(pool["subnet"]) for pool in each.get("subnets") or ()),
-                None if known is None else known.get(str(each["name"]), {}),
-                str(each.get("id") or ""),
-            )
-            for each in self._cluster_info["networks"]
-        }
-        return {**local, **swarm_wide}, True
-
     def plan(self, found: Attachments) -> Plan[Attachments]:
         return plan_attachments(self.requested, self._exclusive, found)
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError. If a container cannot be connected again, it gets its previous connection back."""
-        self._changed = True
+        self._networks.changed = True
         if step.action == "disconnect":
             self._disconnect(step)
             return
@@ -131,7 +107,7 @@ class AttachmentsWork(Reconciliation[Attachments]):
             self.engine.do(step.call)
         except EngineError as error:
             if not any(text in error.message for text in NOT_CONNECTED):
-                raise _named(step, error) from None
+                raise named_error(step, error) from None
 
     def _attempt(self, step: Step, repeated: bool) -> SwarmError | None:
         """Connect or start a container. Returns an error if another attempt can succeed, and raises it otherwise."""
@@ -140,12 +116,12 @@ class AttachmentsWork(Reconciliation[Attachments]):
             if connection and repeated:
                 self._clear_attempt(connection)
             self.engine.do(step.call)
-            if connection and self._on_manager and not self._is_registered(connection):
+            if connection and self._networks.on_manager and not self._is_registered(connection):
                 return NotReady(f'"{step.description}": the swarm has not registered the attachment')
         except EngineError as error:
-            if PERMANENT not in error.message and any(text in error.message for text in TEMPORARY):
-                return _named(step, error)
-            raise _named(step, error) from None
+            if is_temporary(error):
+                return named_error(step, error)
+            raise named_error(step, error) from None
         return None
 
     def _clear_attempt(self, connection: Connect) -> None:
@@ -165,11 +141,11 @@ class AttachmentsWork(Reconciliation[Attachments]):
     def _is_registered(self, connection: Connect) -> bool:
         """Whether the swarm knows the attachment. It does not know those of local networks and of stopped containers."""
         container = connection.body["Container"]
-        addresses = _addresses(show_attachments(self.engine))
+        registered = addresses(show_attachments(self.engine))
         networks = self.engine.get("/networks") or ()
         network: Mapping[str, Any] = next((each for each in networks if each["Name"] == connection.network), {})
         running = self.engine.get(f"/containers/{container}/json")["State"]["Running"]
-        return not _swarm_wide(network) or not running or container in addresses.get(connection.network, {})
+        return not swarm_wide(network) or not running or container in registered.get(connection.network, {})
 
     def show(self, state: Attachments) -> Mapping[str, Any]:
         shown: dict[str, Any] = {}
@@ -192,26 +168,20 @@ class AttachmentsWork(Reconciliation[Attachments]):
         return self.results(found)
 
 
-def _named(step: Step, error: EngineError) -> EngineError:
+def _moves(container: Mapping[str, Any], network: str) -> bool:
+    """Whether an entry of the list of containers is a standalone container on this network."""
+    return network in (dig(container, ("NetworkSettings", "Networks")) or ()) and TASK_LABEL not in (container.get("Labels") or ())
+
+
+def is_temporary(error: EngineError) -> bool:
+    """Whether another attempt to connect or start a container can succeed."""
+    return PERMANENT not in error.message and any(text in error.message for text in TEMPORARY)
+
+
+def named_error(step: Step, error: EngineError) -> EngineError:
     """The same error with the step, and with possible causes of a time-out."""
     causes = ". Possible causes: the network is full, the address is in use, or this node is busy or has no connection to a manager"
     return type(error)(f'"{step.description}" ({step.call})', error.status, error.message + (causes if TIMED_OUT in error.message else ""))
-
-
-def _attachable(document: Mapping[str, Any]) -> bool:
-    return not _swarm_wide(document) or (bool(document.get("Attachable")) and not document.get("Ingress"))
-
-
-def _swarm_wide(document: Mapping[str, Any]) -> bool:
-    return bool(document.get("Scope") == "swarm")
-
-
-def _addresses(attachments: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, str]]:
-    """The addresses of containers by the name of the network and the ID of the container."""
-    found: dict[str, dict[str, str]] = {}
-    for each in attachments:
-        found.setdefault(str(each["network"]), {})[str(each["container_id"])] = str(each["address"])
-    return found
 
 
 def options() -> dict[str, Any]:
@@ -228,6 +198,6 @@ def options() -> dict[str, Any]:
         **client.wait_option(),
         "attachments": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "exclusive": {"type": "bool", "default": False},
-        "cluster_info": {"type": "dict"},
-        "planned_networks": {"type": "list", "elements": "str", "default": []},
+        **network_options(),
+        "_move": {"type": "dict"},
     }

@@ -73,7 +73,7 @@ def plan_attachments(requested: Sequence[RequestedAttachment], exclusive: bool, 
         existing = read_attachment(container, network) if network in container.networks else None
         if item.state == "absent":
             if existing:
-                problems += _ambiguous_name(item, container, network, current)
+                problems += ambiguous_name(item, container, network, current)
                 disconnects.append(_disconnect_step(container, network))
             after[name] = _without(after[name], network)
             continue
@@ -84,7 +84,7 @@ def plan_attachments(requested: Sequence[RequestedAttachment], exclusive: bool, 
             needed = {other.values.get("ipv4_address") for _name, on, other in requested if on == network and other is not item}
             steps = disconnects if existing.document.get("IPAddress") in needed else connects
             steps.append(_disconnect_step(container, network, changes))
-        problems += _ambiguous_name(item, container, network, current)
+        problems += ambiguous_name(item, container, network, current)
         step = _connect_or_restore_step(container, current.former.get(name, container), network, item, current)
         connects.append(step)
         after[name] = _with(after[name], network, step.call.body["EndpointConfig"])
@@ -123,10 +123,11 @@ def _problems(name: str, network: str, item: Item, current: Attachments, release
     if container.mode in ("host", "none") or container.mode.startswith("container:"):
         reason = f"{name} has the network mode {container.mode}, and cannot connect to other networks"
         return [Problem(item.where, reason, "Create the container again without this mode")]
-    return _network_problems(container, network, item, current, released)
+    return network_problems(container, network, item, current, released)
 
 
-def _network_problems(container: Container, network: str, item: Item, current: Attachments, released: Set[str]) -> list[Problem]:
+def network_problems(container: Container, network: str, item: Item, current: Attachments, released: Set[str]) -> list[Problem]:
+    """Why a container cannot be on a network. The containers with the `released` IDs give up their addresses before."""
     info = current.networks.get(network)
     if info is None:
         usable = ", ".join(sorted(name for name, each in current.networks.items() if each.swarm and each.attachable))
@@ -158,7 +159,7 @@ def _network_with_similar_id(network: str, current: Attachments) -> str:
     return next((name for name, info in sorted(current.networks.items()) if name != network and info.id.startswith(network)), "")
 
 
-def _ambiguous_name(item: Item, container: Container, network: str, current: Attachments) -> list[Problem]:
+def ambiguous_name(item: Item, container: Container, network: str, current: Attachments) -> list[Problem]:
     """A network that must be given by its ID, but cannot: its ID is unknown, or a stopped container would keep the ID as the name."""
     other, info = _network_with_similar_id(network, current), current.networks.get(network)
     if not other or (container.running and info is not None and info.id):
@@ -176,7 +177,12 @@ def _describe_changes(item: Item, container: Container, existing: Item | None, i
     changes = differences(ATTACHMENT, item.values, existing.values)
     if changes:
         return "; ".join(map(str, changes))
-    address = str(existing.document.get("IPAddress") or "")
+    return address_fault(container, existing.document, info)
+
+
+def address_fault(container: Container, endpoint: Mapping[str, Any], info: NetworkInfo | None) -> str | None:
+    """What is wrong with the address of a running container on a network of the swarm, None if nothing."""
+    address = str(endpoint.get("IPAddress") or "")
     if not container.running or info is None or not info.swarm or address == NEW:
         return None
     if not address:

@@ -94,13 +94,18 @@ def _values(document: Mapping[str, Any], requested: Values) -> Json:
     return values
 
 
+def endpoint_settings(endpoint: Mapping[str, Any]) -> Json:
+    """What was requested for a container on a network, without what Docker has assigned."""
+    return {key: endpoint[key] for key in OF_ENDPOINT if endpoint.get(key)}
+
+
 def new_container(item: Item, old: Item | None) -> Item:
     """The container for an entry. It keeps all settings of the `old` one that the entry does not set, also those without an option."""
     values, base = dict(item.values), copy.deepcopy(NEW)
     if old:
         base = copy.deepcopy({key: old.document[key] for key in ("Config", "HostConfig")})
         endpoints = dig(old.document, ENDPOINTS).items()
-        nested(base, ENDPOINTS).update({name: {key: each[key] for key in OF_ENDPOINT if each.get(key)} for name, each in endpoints})
+        nested(base, ENDPOINTS).update({name: endpoint_settings(each) for name, each in endpoints})
         changed = {change.option for change in differences(CONTAINER, values, old.values)}
         if "mounts" not in changed:
             # Binds can have options that Mounts lacks, such as z

@@ -17,8 +17,8 @@ from .._engine.client import Engine
 from .._kernel.host_network import routes
 from .._membership.read import own_membership
 from .._networks.address_plan import DEFAULT_ROUTE_PREFIX
-from .._networks.model import read_network, subnets_of
-from .._networks.read_containers import TASK_LABEL, container_name
+from .._networks.model import TASK_LABEL, read_network, subnets_of
+from .._networks.read_containers import container_name
 from .._nodes.model import manager, reachable
 from .._nodes.read import list_nodes
 from .._system.host import Host

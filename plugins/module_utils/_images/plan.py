@@ -56,7 +56,7 @@ def plan_images(
     missing = [image for image in requested if listed_as(image.reference) not in found.ids]
     available = [image for image in missing if image.copied and image.id]
     loaded = missing_copies(requested, found)
-    steps = [_pull(image.reference, credentials or {}) for image in missing if not image.copied]
+    steps = [pull_step(image.reference, credentials or {}) for image in missing if not image.copied]
     if loaded:
         names = ", ".join(image.name for image in loaded)
         steps.append(Step("load", names, f"load {names}", Call("POST", "/images/load"), awaits="loaded"))
@@ -106,7 +106,8 @@ def listed_as(reference: str) -> str:
     return f"{repository(name)}@{digest}" if digest else familiar(name)
 
 
-def _pull(reference: str, credentials: Mapping[str, str]) -> Step:
+def pull_step(reference: str, credentials: Mapping[str, str]) -> Step:
+    """The step that pulls an image. `credentials` has the header for each registry."""
     name, _at, digest = reference.partition("@")
     query = {"fromImage": repository(name), "tag": digest or familiar(name).rpartition(":")[2]}
     call = Call("POST", "/images/create", query, auth=credentials.get(registry_of(name), ""))

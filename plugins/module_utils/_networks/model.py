@@ -42,6 +42,7 @@ ESP_OVERHEAD = 26
 LAST_VNI = 2**24 - 1
 
 SHORT_ID = 12
+TASK_LABEL = "com.docker.swarm.task.id"
 TRUE = ("true", "yes", "on", "y", "t", "1", "1.0")
 """What Ansible converts to true for an option of the type bool."""
 

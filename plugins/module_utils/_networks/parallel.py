@@ -18,6 +18,9 @@ from .model import Networks
 
 PARALLEL_LABEL = JOURNAL + "parallel-to"
 """The label of a parallel network with the name of the network that it replaces for a while."""
+BYPASS_LABEL = JOURNAL + "ingress-bypass"
+"""The label of the networks that carry published ports while the ingress network is replaced."""
+INGRESS = "ingress"
 
 
 def without_moving_options(
@@ -38,7 +41,7 @@ def without_moving_options(
             shown = " and ".join(dict.fromkeys(option.partition(".")[0] for option in protected))
             warnings.append(
                 f"{item.where}: {shown} stay unchanged, because a replacement of network {replaced} was interrupted. "
-                "Run the playbook site with `--tags networks` to complete it, then run this again."
+                f"Run the playbook site with `--tags {INGRESS if replaced == INGRESS else 'networks'}` to complete it, then run this again."
             )
         result.append(item)
     return tuple(result), warnings
@@ -48,3 +51,9 @@ def parallel_networks(current: Networks) -> dict[str, Item]:
     """The parallel networks, by the name of the network that each one replaces."""
     labels = [((item.document.get("Labels") or {}).get(PARALLEL_LABEL), item) for item in current.items]
     return {str(name): item for name, item in labels if name}
+
+
+def temporary_networks(current: Networks) -> dict[str, str]:
+    """The name of the replaced network by the name of each network that services use in the meantime."""
+    bypass = {item.name: INGRESS for item in current.items if BYPASS_LABEL in (item.document.get("Labels") or {})}
+    return {**bypass, **{item.name: name for name, item in parallel_networks(current).items()}}

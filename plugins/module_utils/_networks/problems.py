@@ -52,7 +52,7 @@ def change_problems(requested: Item, existing: Item, current: Networks) -> list[
         disconnect = f"disconnect {users}, " if users else ""
         fix = f"Restore the old value. Or {disconnect}remove the network (`state: absent`) and run again"
     elif current.users.get(existing.id):
-        fix = f"Restore the old value, or set `replace: rolling` to recreate it without downtime for {users}"
+        fix = f"Restore the old value, or set `replace: rolling` to recreate it with rolling updates of {users}"
     else:
         fix = "Restore the old value, or set `replace: unused` to recreate it"
     return [Problem(requested.where, f"{shown}. Docker cannot change an existing network", fix)]

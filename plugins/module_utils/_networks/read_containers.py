@@ -12,12 +12,11 @@ from pathlib import Path
 from typing import Any
 
 from .._engine.client import Engine
-from .model import SHORT_ID
+from .model import SHORT_ID, TASK_LABEL
 
 Document = Mapping[str, Any]
 ATTACHMENTS = {"runtime": ["attachment"]}
 """The filter of GET /tasks for the attachments of containers. Without it, the list omits them (moby daemon/cluster/tasks.go)."""
-TASK_LABEL = "com.docker.swarm.task.id"
 
 
 def attachments(engine: Engine) -> Sequence[Document]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import takewhile
 from typing import Any
 
 from .._core.errors import InvalidOption, OutOfSequence
@@ -24,6 +25,7 @@ from .._networks.allocation import describe_missing_subnet
 from .._networks.model import NETWORK, POLICY, Networks, RequestedNetworks, check_network, is_allocated
 from .._networks.problems import MIN_WINDOWS_VNI
 from .._networks.read import list_local_networks, list_networks
+from .containers import ContainerMove
 from .model import UsedNetworks
 from .plan import UPDATED, describe_wait, find_replacements, is_settled, plan_networks
 from .read import read_network_service, read_used_networks
@@ -44,6 +46,9 @@ class NetworksWork(ManagerWork[Networks]):
         self.used = UsedNetworks()
         self._former: dict[str, Item] = {}
         self._updated_earlier = frozenset(module.params["services_updated_earlier"] if module.check_mode else ())
+        nodes = module.params["_container_nodes"]
+        self._container_nodes = None if nodes is None else frozenset(nodes)
+        self._move: ContainerMove | None = None
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
         self._host_addresses = parse_host_addresses(module.params["used_subnets"], module.params["underlay"])
         super().__init__(module, "networks")
@@ -63,7 +68,7 @@ class NetworksWork(ManagerWork[Networks]):
         replacements = find_replacements(self.requested, found)
         self._former.update({each.requested.name: each.existing for each in replacements if each.existing})
         if replacements:
-            self.used = read_used_networks(self.engine, found, replacements)
+            self.used = replace(read_used_networks(self.engine, found, replacements), container_nodes=self._container_nodes)
         return self.used if replacements else found
 
     def swarm_locks(self, holder: Holder) -> Sequence[Lock]:
@@ -71,8 +76,13 @@ class NetworksWork(ManagerWork[Networks]):
 
     def plan(self, found: Networks) -> Plan[Networks]:
         plan = plan_networks(self.requested, found, self._host_addresses)
-        # only a replacement that moves services leaves enough in the swarm for the next run to continue
-        self.uninterruptible = not any(isinstance(step.call, ServiceMove) for step in plan.steps)
+        # only a replacement with a parallel network leaves enough in the swarm for the next run to continue
+        self.uninterruptible = not any(isinstance(step.call, (ServiceMove, ContainerMove)) for step in plan.steps)
+        if not self._checking:
+            # only their hosts can move containers, so the module ends there, and the role runs it again
+            own = tuple(takewhile(lambda step: not isinstance(step.call, ContainerMove), plan.steps))
+            self._move = next((step.call for step in plan.steps[len(own) :]), None)
+            plan = replace(plan, steps=own)
         return self.with_assumption(plan)
 
     def apply(self, step: Step) -> None:
@@ -113,6 +123,9 @@ class NetworksWork(ManagerWork[Networks]):
     def final_results(self, found: Networks) -> Mapping[str, Any]:
         return self.results(found)
 
+    def apply_results(self) -> Mapping[str, Any]:
+        return {"_move": self._move.shown(self.used)} if self._move else {}
+
     def _in_scope(self, state: Networks) -> list[Item]:
         return [item for item in state.items if item.values["scope"] == self.requested.scope]
 
@@ -136,6 +149,7 @@ def options() -> dict[str, Any]:
         "exclusive": {"type": "bool", "default": False},
         "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
         "planned_services": {"type": "dict", "default": {}},
+        "_container_nodes": {"type": "list", "elements": "str"},
     }
 
 

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import Any
 
@@ -58,10 +58,16 @@ class NetworkService:
 
 @dataclass(frozen=True)
 class UsedNetworks(Networks):
-    """Networks with the services on those that are recreated, by name, and the number of nodes that accept tasks."""
+    """Networks with the services on those that are recreated, by name, and the number of nodes that accept tasks.
+
+    `attachments` are the standalone containers on all networks, as `cluster_info` returns them. The caller of the module moves those on
+    the `container_nodes`; None if it moves none.
+    """
 
     services: Mapping[str, NetworkService] = field(default_factory=dict)
     nodes: int = 1
+    attachments: Sequence[Mapping[str, str]] = ()
+    container_nodes: frozenset[str] | None = None
 
 
 @dataclass(frozen=True)

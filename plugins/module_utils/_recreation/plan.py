@@ -23,12 +23,15 @@ from .._networks.pools import DefaultPools
 from .._networks.steps import create_step, describe_network, remove_step
 from .._networks.subnets import complete_pools
 from .._services.model import stopping_seconds
+from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 from .problems import capacity_problems, lost_request_warnings, option_problems, replacement_problems, subnet_problems
 from .service import ServiceMove, has_saved_settings, names_in_hosts, publishes_host_port, update_settings_for_move
 from .stages import (
+    CONNECT,
     CREATE,
     CREATE_PARALLEL,
+    DISCONNECT,
     JOIN,
     LEAVE,
     MISSING,
@@ -112,10 +115,10 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
     users = tuple(sorted({name for each in replacement.ids for name in current.users.get(each, ())}))
     after = replace(current, items=(*others, new_network), users={**current.users, new_network.id: users})
     stage = find_stage(replacement, current)
-    problems = replacement_problems(replacement, stage, current)
+    problems = [*container_problems(replacement, stage, current, new_network), *replacement_problems(replacement, stage, current)]
     problems += subnet_problems(replacement, others, hosts) or option_problems(replacement, stage, current, new_network, others)
     parallel = replacement.parallel
-    if parallel is None and stage.services:
+    if parallel is None and (stage.services or stage.on_network):
         parallel = _parallel_network(replacement, current, new_network, hosts)
         if parallel is None:
             reason = "the default address pools have no free subnet for the parallel network"
@@ -126,7 +129,8 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
         steps = _resume_steps(replacement, current)
         actions = remaining_actions(stage)
         steps += [_step(before, action, replacement, parallel or new_network, new_network, current) for before, action in actions]
-    return Plan(current, after, tuple(steps), tuple(problems), lost_request_warnings(stage, current))
+    warnings = (*lost_request_warnings(stage, current), *container_warnings(replacement, stage, current))
+    return Plan(current, after, tuple(steps), tuple(problems), warnings)
 
 
 def find_stage(replacement: Replacement, current: UsedNetworks) -> Stage:
@@ -141,7 +145,8 @@ def find_stage(replacement: Replacement, current: UsedNetworks) -> Stage:
         return (order.index(service.name) if service.name in order else len(order), not ports, service.name)
 
     affected = [service for service in services if service.on_network or service.on_parallel]
-    return Stage(network, replacement.parallel is not None, tuple(sorted(affected, key=rank)))
+    containers = (containers_on(each, current) for each in (replacement.existing, replacement.parallel))
+    return Stage(network, replacement.parallel is not None, tuple(sorted(affected, key=rank)), *containers)
 
 
 def _service_networks(service: NetworkService, replacement: Replacement) -> ServiceNetworks:
@@ -220,6 +225,7 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
         "CheckDuplicate": True,
         "Driver": "overlay",
         "Internal": bool(existing.document.get("Internal")),
+        **({"Attachable": True} if containers_on(existing, current) else {}),
         "Options": _options_without_vnis(new_network.document),
         "IPAM": {"Config": [{"Subnet": subnet}]},
         "Labels": {
@@ -233,7 +239,7 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
 
 def _prefix_length(current: UsedNetworks, pools: DefaultPools) -> int:
     """A subnet with enough addresses for the gateway, for each node and service, and for the old and new tasks."""
-    needed = 3 + current.nodes + sum(1 + 2 * service.progress.requested for service in current.services.values())
+    needed = 3 + current.nodes + len(current.attachments) + sum(1 + 2 * service.progress.requested for service in current.services.values())
     return min(pools.size, 32 - needed.bit_length())
 
 
@@ -275,6 +281,8 @@ def _step(stage: Stage, action: Action, replacement: Replacement, parallel: Item
     if action.kind == REMOVE_PARALLEL:
         call = Call("DELETE", f"/networks/{parallel.id}" if replacement.parallel else f"/networks/{parallel.name}")
         return Step("remove", f"network {parallel.name}", f"remove {describe_network(parallel)}", call, awaits=REMOVED + parallel.name)
+    if action.kind in (CONNECT, DISCONNECT):
+        return container_step(stage, action.kind, new_network, parallel)
     return _update_step(stage, action, current.services[action.service], new_network.name, parallel.name)
 
 
@@ -307,7 +315,7 @@ def _impact(service: NetworkService) -> str:
 
 def _total_impact(stage: Stage, current: UsedNetworks) -> str:
     services = ", ".join(f"{service.name} ({_tasks(current.services[service.name])})" for service in stage.services)
-    return f"{UPDATES * len(stage.services)} rolling updates follow, {UPDATES} for each service: {services}"
+    return f"{UPDATES * len(stage.services)} rolling updates follow, {UPDATES} for each service: {services}" if services else ""
 
 
 def _tasks(service: NetworkService) -> str:

@@ -37,17 +37,9 @@ def replacement_problems(replacement: Replacement, stage: Stage, current: UsedNe
     if existing.values["driver"] != "overlay" or requested_driver(replacement.requested) != "overlay" or existing.values["config_from"]:
         return [Problem(where, f"{changes}. Only overlay networks can be replaced", "Remove the network (`state: absent`) and run again")]
     problems: list[Problem] = []
-    containers = current.containers.get(existing.id)
-    if containers:
-        reason = f"standalone containers are connected, and only services can move to another network: {', '.join(containers)}"
-        fix = (
-            "Set `state: absent` for them in swarm_attachments, or note their aliases and addresses and run "
-            f"`docker network disconnect {existing.name} CONTAINER`. Connect them again after the replacement"
-        )
-        problems.append(Problem(where, reason, fix))
     if names and replacement.policy != "rolling":
         reason = f"{changes}. The network is in use by {', '.join(names)}"
-        problems.append(Problem(where, reason, "Set `replace: rolling` to recreate it without downtime"))
+        problems.append(Problem(where, reason, "Set `replace: rolling` to recreate it with rolling updates of these services"))
     unknown = [name for name in replacement.requested.values.get("replace_order") or () if name not in names]
     if unknown and replacement.policy == "rolling" and not replacement.parallel:
         fix = f"Use only services on this network: {', '.join(names)}" if names else "Remove this option: no service uses the network"
@@ -122,7 +114,7 @@ def capacity_problems(
     services = [current.services[service.name] for service in stage.services]
     demand = Demand(
         vips=sum(service.vip for service in stage.services),
-        tasks=sum(service.progress.requested for service in services),
+        tasks=sum(service.progress.requested for service in services) + len(stage.on_network | stage.on_parallel),
         extra=max(0 if publishes_host_port(service.spec) else service.parallelism for service in services),
         constrained=any((service.spec["TaskTemplate"].get("Placement") or {}).get("Constraints") for service in services),
     )

@@ -13,6 +13,7 @@ from .._core.item import Item
 from .._engine.client import Engine
 from .._networks.model import Networks, networks_of
 from .._networks.read import Document
+from .._networks.read_containers import show_attachments
 from .._nodes.model import hostname, paused, takes_tasks
 from .._nodes.read import HELD_STATES, is_up, list_nodes
 from .._services.convergence import progress, tasks_on_paused_nodes
@@ -20,14 +21,15 @@ from .model import NetworkService, Replacement, UsedNetworks, with_services
 
 
 def read_used_networks(engine: Engine, current: Networks, replacements: Sequence[Replacement]) -> UsedNetworks:
-    """The networks with the services on those that are recreated. Makes three more calls, whatever the number of networks."""
+    """The networks with the services on those that are recreated. Makes four more calls, whatever the number of networks."""
     ids = {identity for replacement in replacements for identity in replacement.ids}
     listed = engine.get("/services", {"status": "true"}) or ()
     documents = [document for document in listed if any(each["Target"] in ids for each in networks_of(document["Spec"]))]
     tasks = engine.get("/tasks", {"filters": {"service": [str(each["ID"]) for each in documents]}}) if documents else ()
     nodes = {node.id: node for node in list_nodes(engine)}
     services = {str(each["Spec"]["Name"]): _network_service(each, tasks or (), nodes, ids) for each in documents}
-    return with_services(current, services=services, nodes=sum(takes_tasks(node) for node in nodes.values()))
+    active = sum(takes_tasks(node) for node in nodes.values())
+    return with_services(current, services=services, nodes=active, attachments=show_attachments(engine))
 
 
 def read_network_service(engine: Engine, current: UsedNetworks, name: str) -> UsedNetworks:

@@ -17,6 +17,9 @@ stopping gets no new connections. So a service can leave a network only if no cl
   services leave the parallel network in the same order. So a client that could still resolve a name there has the new address already.
 - All four passes have the same order. So a client that resolves a name only when it starts never has an address that disappears before the
   client is replaced.
+
+Standalone containers move, too. They leave a network only when all services and containers are on the other one. They join the new network
+before the services, whose tasks could take their fixed addresses.
 """
 
 from __future__ import annotations
@@ -27,6 +30,7 @@ from dataclasses import dataclass, field, replace
 OLD, MISSING, NEW = "old", "missing", "new"
 CREATE_PARALLEL, JOIN, LEAVE, REMOVE, CREATE = "create parallel", "join", "leave", "remove", "create"
 RESTORE_SETTINGS, REMOVE_PARALLEL = "restore settings", "remove parallel"
+CONNECT, DISCONNECT = "connect", "disconnect"
 
 
 @dataclass(frozen=True)
@@ -48,11 +52,16 @@ class ServiceNetworks:
 
 @dataclass(frozen=True)
 class Stage:
-    """The progress of a replacement: the network (old, missing or new), whether the parallel one exists, and the services in order."""
+    """The progress of a replacement: the network (old, missing or new), whether the parallel one exists, and the services in order.
+
+    `on_network` and `on_parallel` have the IDs of the standalone containers on the two networks.
+    """
 
     network: str
     parallel: bool
     services: tuple[ServiceNetworks, ...] = ()
+    on_network: frozenset[str] = frozenset()
+    on_parallel: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True)
@@ -74,19 +83,27 @@ def next_action(stage: Stage) -> Action | None:
 
 def _move_away(stage: Stage) -> Action:
     remaining = [service for service in stage.services if service.on_network]
-    if not remaining:
+    if not remaining and not stage.on_network:
         return Action(REMOVE)
     if not stage.parallel:
         return Action(CREATE_PARALLEL)
     joining = [service for service in remaining if not service.on_parallel]
-    return Action(JOIN, joining[0].name) if joining else Action(LEAVE, remaining[0].name)
+    if joining:
+        return Action(JOIN, joining[0].name)
+    if stage.on_network:
+        return Action(CONNECT if stage.on_network - stage.on_parallel else DISCONNECT)
+    return Action(LEAVE, remaining[0].name)
 
 
 def _move_back(stage: Stage) -> Action | None:
     remaining = [service for service in stage.services if service.on_parallel]
     joining = [service for service in remaining if not service.on_network]
+    if stage.on_parallel - stage.on_network:
+        return Action(CONNECT)
     if joining:
         return Action(JOIN, joining[0].name)
+    if stage.on_parallel:
+        return Action(DISCONNECT)
     if remaining:
         return Action(LEAVE, _first_to_leave(remaining).name)
     changed = [service for service in stage.services if service.settings_saved]
@@ -108,6 +125,10 @@ def after_action(stage: Stage, action: Action) -> Stage:
     if action.kind in (JOIN, LEAVE, RESTORE_SETTINGS):
         services = tuple(_changed(each, action.kind, stage) if each.name == action.service else each for each in stage.services)
         return replace(stage, services=services)
+    if action.kind == CONNECT:
+        return replace(stage, on_network=stage.on_network | stage.on_parallel, on_parallel=stage.on_network | stage.on_parallel)
+    if action.kind == DISCONNECT:
+        return replace(stage, on_network=frozenset()) if stage.network == OLD else replace(stage, on_parallel=frozenset())
     if action.kind in (CREATE_PARALLEL, REMOVE_PARALLEL):
         return replace(stage, parallel=action.kind == CREATE_PARALLEL)
     return replace(stage, network=NEW if action.kind == CREATE else MISSING)

@@ -24,7 +24,7 @@ from .._nodes.model import NODE
 Module = tuple[Mapping[str, Any], Callable[[Any], Reconciliation[Any]]]
 """The argument spec of a module, and the function that builds its work."""
 NEWEST = ("secrets", "configs")
-LARGE_RESULTS = ("services", "networks", "nodes", "ingress_network", "images")
+LARGE_RESULTS = ("services", "networks", "nodes", "ingress_network", "images", "containers")
 """Modules that return all their objects, which the plan of the site does not need."""
 
 
@@ -207,6 +207,14 @@ def _module(name: str) -> Module:
         from .._attachments import apply as attachments
 
         return attachments.options(), attachments.AttachmentsWork
+    if name == "containers":
+        from .._containers import apply as containers
+
+        return containers.options(), containers.ContainersWork
+    if name == "volumes":
+        from .._volumes import apply as volumes
+
+        return volumes.options(), volumes.VolumesWork
     return _swarm_module(name)
 
 

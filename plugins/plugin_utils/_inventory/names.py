@@ -75,6 +75,13 @@ OURS = {
 }
 """Our names for those of other tools. A row applies where our option exists."""
 ADVICE = {
+    "privileged": {
+        "replicas mode placement deploy update_config endpoint_mode": "Only services have it. Remove it, or use swarm_services.",
+        "secrets configs": "Docker gives them only to services. Use a bind mount of a file, or swarm_services.",
+        "restart_policy": "Use restart.",
+        "container_labels": "Use labels.",
+        "build depends_on expose links": "Remove it. The containers of a host start in the order of the list.",
+    },
     "image": {
         "deploy": "Write its options, such as replicas and placement, directly in the entry of the service.",
         "resources": "Write limits and reservations directly in the entry of the service.",

@@ -211,7 +211,7 @@ class Reader:
 
     def _list(self, at: At, spec: Spec, option: str) -> Any:
         element = {"type": spec.get("elements", "raw"), "options": spec.get("options"), "choices": spec.get("choices")}
-        expand = short_forms.ENTRIES.get(option) if spec.get("options") else None
+        expand = short_forms.entries(option, spec["options"]) if spec.get("options") else None
         if isinstance(at.value, dict) or (not isinstance(at.value, LISTS) and element["type"] == "dict" and not expand):
             return self._problem(at, f"must be a list, not {_kind(at.value)}.")
         entries = self._inner(at) if isinstance(at.value, LISTS) else [at] if expand else self._words(at, option)

@@ -31,8 +31,14 @@ def _compose(kind: Kind, text: str) -> Any:
     return found
 
 
+def container_ports(text: str) -> list[Json]:
+    """The entries of `publish` of a standalone container for "127.0.0.1:8080:80/udp"."""
+    names = {"target": "target_port", "published": "published_port", "protocol": "protocol", "host_ip": "host_ip"}
+    return [{ours: str(port[name]) for name, ours in names.items() if name in port} for port in _compose(PORTS, text)]
+
+
 def ports(text: str) -> list[Json]:
-    """The entries of `publish` for "8080:80/udp"."""
+    """The entries of `publish` of a service for "8080:80/udp"."""
     found = _compose(PORTS, text)
     if found[0].get("host_ip", "0.0.0.0") != "0.0.0.0":
         raise ValueError("a swarm publishes a port on all addresses. Remove the address, and limit the clients with swarm_published.")
@@ -46,7 +52,7 @@ def mount(text: str) -> list[Json]:
         raise ValueError("the source is a relative path. Use the absolute path on the nodes, or the name of a volume.")
     (found,) = _compose(VOLUMES, text)
     if "selinux" in found.get("bind", {}):
-        raise ValueError("a swarm does not support the mount options z and Z. Remove the option, and label the directory on the nodes.")
+        raise ValueError("the mount options z and Z are not supported. Remove the option, and label the directory on the nodes.")
     # unset would mean unmanaged: a mount would stay read-only when the user deletes ":ro"
     entry = {"read_only": False, **{name: found[name] for name in ("type", "source", "target", "read_only") if name in found}}
     entry.update({"bind_options": found["bind"]} if "bind" in found else {})
@@ -60,12 +66,18 @@ def _only(option: str) -> Callable[[str], list[Json]]:
 ENTRIES: Mapping[str, Callable[[str], list[Json]]] = {
     "publish": ports,
     "mounts": mount,
+    "devices": lambda text: [dict(zip(("source", "target", "permissions"), text.split(":", 2)))],
     "networks": _only("name"),
     "secrets": _only("source"),
     "configs": _only("source"),
     "subnets": _only("subnet"),
 }
 """The lists whose entries can be strings, by the name of their option."""
+
+
+def entries(option: str, suboptions: Mapping[str, Any]) -> Callable[[str], list[Json]] | None:
+    """The function for the strings in a list with these suboptions, if it can have strings."""
+    return container_ports if "host_ip" in suboptions else ENTRIES.get(option)
 
 
 def command(text: str) -> list[str]:

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from typing import Any, Callable
 
 from ...module_utils._attachments import apply as attachments
+from ...module_utils._containers import apply as containers
 from ...module_utils._core import renames
 from ...module_utils._core.table import argument_spec
 from ...module_utils._firewall import apply as firewall
@@ -22,6 +23,7 @@ from ...module_utils._rotation.apply import contents_options
 from ...module_utils._secrets.model import CONFIG, SECRET
 from ...module_utils._services import apply as services
 from ...module_utils._swarm.model import SWARM
+from ...module_utils._volumes import apply as volumes
 from .._compose.options import stack_options
 from .names import meant_variable
 from .reader import TEXT, Reader, Spec
@@ -55,6 +57,8 @@ VARIABLES: Mapping[str, Spec] = {
     },
     "swarm_services": services.options()["services"],
     "swarm_stacks": {"type": "list", "elements": "dict", "options": stack_options()},
+    "swarm_containers": containers.options()["containers"],
+    "swarm_volumes": volumes.options()["volumes"],
     "swarm_attachments": attachments.options()["attachments"],
     "swarm_published": firewall.options()["published"],
     "swarm_progress": {"type": "bool"},
@@ -107,5 +111,10 @@ def locate(problem: str, lists: Sequence[Any]) -> str:
     if not found or not entries:
         return problem
     first = min(int(found[1]), len(entries) - 1)
-    named = (entry for entry in (*entries[first:], *entries[:first]) if isinstance(entry, Mapping) and entry.get("name") == found[2])
+    named = (entry for entry in (*entries[first:], *entries[:first]) if isinstance(entry, Mapping) and _name(entry) == found[2])
     return located(where(next(named, entries[first]) if found[2] else entries[first], *found[3].split(".")[1:]), problem)
+
+
+def _name(entry: Mapping[str, Any]) -> Any:
+    """A folder has a path in place of a name."""
+    return entry.get("name") or entry.get("path")

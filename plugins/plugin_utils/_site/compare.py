@@ -19,14 +19,16 @@ from ...module_utils._membership.ports import DATA_PATH_PORT
 from ...module_utils._networks.model import is_encrypted
 from ...module_utils._preflight.peers import list_peers
 from .._hosts.visibility import read_view, show_view
-from .networks import present, requested_ingress, swarm_networks
+from .networks import has_containers, names, present, recreated_networks, requested_ingress, stack_networks, swarm_networks
 from .run import Hosts, Run
+from .volumes import mounting_services
 
 WORK: Mapping[str, tuple[str, ...]] = {
     "networks": ("networks_list", "networks_exclusive"),
     "services": ("services_list", "services_secrets", "services_configs", "services_exclusive"),
     "stacks": ("stacks_list",),
     "attachments": ("attachments_list",),
+    "containers": ("containers_list",),
     "engine": (),
     "host": (),
     "firewall": (),
@@ -63,6 +65,7 @@ def compare_reports(run: Run) -> Json:
     view = read_view(documents, run.active, run.targeted, groups.managers)
     hosts = _hosts(run, next(iter(view.live), ""))
     acting = run.site[hosts.manager or run.host]
+    hosts = replace(hosts, mounts=not run.in_site and bool(mounting_services(acting)))
     shown = show_view(replace(view, networks=(*acting.networks_list, *requested_ingress(acting))))
     problems = groups.problems or [message for need in run.own.live_manager_needs for message in shown["missing"][need]]
     found = {"view": shown, "live_manager": next(iter(view.live), ""), "hosts": asdict(hosts)}
@@ -98,6 +101,8 @@ def _hosts(run: Run, live: str) -> Hosts:
         encrypted=bool(nodes.encrypted) or any(map(is_encrypted, networks)),
         data_path_port=next(filter(None, ports), 0) or int(acting.cluster_settings.get("data_path_port") or DATA_PATH_PORT),
         attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
+        recreated=recreated_networks(acting),
+        of_stacks=names(stack_networks(acting)),
     )
     if problems:
         return hosts
@@ -109,7 +114,7 @@ def _hosts(run: Run, live: str) -> Hosts:
 
 def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
     """The tasks of roles that read more for the plan of the site."""
-    attachments = run.selects("attachments") and any(run.site[name].source("attachments_list") for name in run.active)
+    attachments = (run.selects("attachments") or run.selects("containers")) and has_containers(run)
     # also with --skip-tags images: without the references, services would get other images
     images = replace(run, skipped_tags=()).selects("images", "services", "stacks")
     at_once = int(run.own.raw.get("ansible_forks", 0)) >= len(run.active)

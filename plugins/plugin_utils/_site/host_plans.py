@@ -25,6 +25,9 @@ LISTS = {
     "networks": ("networks_list",),
     "absent_networks": ("networks_list",),
     "services": ("services_list",),
+    "volumes": ("volumes_list",),
+    "containers": ("containers_list",),
+    "stack_containers": ("containers_list",),
     "attachments": ("attachments_list",),
     **{f"{state}{kind}": (f"services_{kind}",) for state in ("", "absent_") for kind in ("secrets", "configs")},
 }

@@ -11,11 +11,11 @@ from typing import Any
 
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
+from ...module_utils._core.values import subnet
 from ...module_utils._firewall.peers import with_separate_data_path
 from ...module_utils._networks.address_plan import collect_host_addresses, list_names, parse_host_addresses
 from ...module_utils._networks.model import is_encrypted
 from .._hosts.local_networks import local_network_problems, parse_host
-from ..stacks import load_stacks
 from .run import Run
 from .variables import Variables
 
@@ -42,8 +42,7 @@ def requested_ingress(own: Variables) -> list[Json]:
 
 def stack_networks(own: Variables) -> list[Json]:
     """The networks in the Compose files."""
-    stacks = load_stacks({"stacks": own.stacks_list}).stacks if own.stacks_list else ()
-    return [dict(network) for stack in stacks for network in stack.networks]
+    return [dict(network) for stack in own.stacks for network in stack.networks]
 
 
 def swarm_networks(own: Variables) -> list[Json]:
@@ -96,7 +95,8 @@ def networks(run: Run) -> Json | None:
         return None
     later = _networks_of_services(own) if _services_follow(run) and absent(own.networks_list) else {}
     options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "exclusive", "wait_timeout")}
-    return {**options, **host_addresses(run)}
+    nodes = [run.info_of(name).get("membership", {}).get("node_id") for name in run.active]
+    return {**options, **host_addresses(run), "_container_nodes": [*filter(None, nodes)]}
 
 
 def absent_networks(run: Run) -> Json | None:
@@ -157,21 +157,67 @@ def compare_local_networks(run: Run, variable: str) -> list[str]:
         return [] if run.planning else [str(error)]
 
 
+def has_containers(run: Run) -> bool:
+    """Whether a host of the run has standalone containers or attachments."""
+    return any(run.site[name].source("attachments_list") or run.site[name].containers_list for name in run.active)
+
+
 def swarm_containers(run: Run) -> Json | None:
-    """What a manager reads for the attachments of all hosts."""
-    used = run.live_manager and any(run.site[name].source("attachments_list") for name in run.active)
-    return {"gather": ["networks", "attachments"]} if used else None
+    """What a manager reads for the containers of all hosts."""
+    return {"gather": ["networks", "attachments"]} if run.live_manager and has_containers(run) else None
+
+
+def usable_networks(run: Run) -> Json:
+    """The networks for the containers of this host. A worker does not know those of the swarm, so it gets them from a manager."""
+    info = run.result("attachments_info")
+    if run.planning and run.info_of(run.hosts.manager).get("membership", {}).get("state") == "inactive":
+        info = {"networks": [], "attachments": []}
+    return {
+        "planned_networks": [*run.hosts.attachable, *names(present(requested_local(run.own)))],
+        "_recreated_networks": dict(run.hosts.recreated) if run.selects("networks") else {},
+        **({"cluster_info": {name: info[name] for name in ("networks", "attachments")}} if "networks" in info else {}),
+    }
 
 
 def attachments(run: Run) -> Json | None:
-    """The containers of this host on networks. A worker does not know the networks of the swarm, so it gets them from a manager."""
-    own, info = run.own, run.result("attachments_info")
+    """The existing containers of this host on networks."""
+    own = run.own
     if not own.attachments_list:
         return None
-    planned = own.attachments_networks
+    planned = {} if own.attachments_networks is None else {"planned_networks": own.attachments_networks}
     return {
         "attachments": own.attachments_list,
-        "planned_networks": [*run.hosts.attachable, *names(requested_local(own))] if planned is None else planned,
-        **({"cluster_info": {name: info[name] for name in ("networks", "attachments")}} if "networks" in info else {}),
+        **usable_networks(run),
+        **planned,
         **own.options("attachments", "exclusive", "wait_timeout"),
     }
+
+
+def recreated_networks(own: Variables) -> dict[str, list[str]]:
+    """The attachable networks that are recreated if they differ, with their requested subnets."""
+    networks = [each for each in present(own.networks_list) if each.get("attachable") and each.get("replace", "never") != "never"]
+    return {str(each["name"]): [pool["subnet"] for pool in each.get("subnets") or () if _is_subnet(pool["subnet"])] for each in networks}
+
+
+def _is_subnet(text: str) -> bool:
+    """The plan of the networks reports the others."""
+    try:
+        return bool(subnet(text))
+    except ValueError:
+        return False
+
+
+def after_networks(run: Run, result: Json) -> Json:
+    """The module ends whenever the hosts must move their containers. The task fails if they have not done the last move."""
+    move = result.get("_move")
+    if move and move == run.result("networks_result").get("_move"):
+        network = move["target" if move["action"] == "connect" else "source"]
+        message = f"network {network}: the hosts did not {move['action']} these containers: {', '.join(move['containers'])}."
+        return {**result, "failed": True, "msg": f"{message} Check them with `docker ps --all`, restart them, and run again."}
+    return result
+
+
+def move_containers(run: Run) -> Json:
+    """The move of the containers of this host for which the module `networks` has ended."""
+    move = run.result("networks_result")["_move"]
+    return {"attachments": [], "_move": move, "cluster_info": move["cluster_info"], **run.own.options("networks", "wait_timeout")}

@@ -7,11 +7,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
 
 from ...module_utils._core.table import Json
-from . import access, cluster, compare, hosts, ingress, networks, services
+from . import access, cluster, compare, containers, hosts, ingress, networks, services, volumes
 from .run import Run
 
 
@@ -70,7 +70,8 @@ TASKS = {
     "start_bypass": Task(ingress.start_bypass),
     "remove_bypass": Task(ingress.remove_bypass),
     "local_networks": Task(networks.local_networks),
-    "networks": _swarm(networks.networks, "networks_list", encrypted=lambda own: own.networks_list),
+    "networks": replace(_swarm(networks.networks, "networks_list", encrypted=lambda own: own.networks_list), after=networks.after_networks),
+    "move_containers": Task(networks.move_containers),
     "absent_local_networks": Task(networks.absent_local_networks),
     "absent_networks": _swarm(networks.absent_networks),
     **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
@@ -82,6 +83,10 @@ TASKS = {
         services.stacks, lambda run: [*networks.encryption_problems(run, networks.stack_networks(run.own)), *access.stack_problems(run)]
     ),
     "swarm_containers": Task(networks.swarm_containers, reads=True),
+    "volumes": Task(volumes.volumes),
+    "absent_volumes": Task(volumes.absent_volumes),
+    "containers": Task(containers.before_services, containers.problems),
+    "stack_containers": Task(containers.after_stacks),
     "attachments": Task(networks.attachments, access.attachment_problems),
 }
 
@@ -91,7 +96,8 @@ class Phase:
     """One row of the table. `module` plans it with the options of the task of the same name; without one, the controller does, or none.
 
     The run includes the file `tasks` of the `role` if the phase has steps. It also does so if a phase that it `follows` has steps, unless
-    the plan has left it out. The changes of a phase on the `manager` belong to the whole swarm.
+    the plan has left it out. The changes of a phase on the `manager` belong to the whole swarm. A phase is also selected with the roles
+    that it is `needed_by`.
     """
 
     name: str
@@ -101,6 +107,7 @@ class Phase:
     manager: bool = False
     follows: tuple[str, ...] = ()
     tags: tuple[str, ...] = ()
+    needed_by: tuple[str, ...] = ()
 
 
 DEMOTE = "demote"
@@ -131,6 +138,10 @@ PHASES = (
     Phase("local_networks", "networks", "local", "networks"),
     Phase("networks", "networks", "networks", "networks", manager=True),
     Phase("absent_local_networks", "networks", "absent_local", follows=("local_networks",)),
+    # Docker would create a missing volume without its options
+    Phase("volumes", "volumes", "volumes", "volumes", needed_by=("containers", "services", "stacks")),
+    # services can need a container to become healthy, and their tasks could take its fixed address
+    Phase("containers", "containers", "containers", "containers"),
     Phase("secrets", "services", "contents", "secrets", manager=True, follows=("services",)),
     Phase("configs", "services", "contents", "configs", manager=True, follows=("services",)),
     Phase("services", "services", "update", "services", manager=True, follows=("secrets", "configs")),
@@ -138,15 +149,18 @@ PHASES = (
     Phase("absent_secrets", "services", "absent_contents", "secrets", manager=True),
     Phase("absent_configs", "services", "absent_contents", "configs", manager=True),
     Phase("stacks", "stacks", "stacks", "stacks", manager=True),
+    Phase("stack_containers", "containers", "after_stacks", "containers"),
     Phase("absent_networks", "networks", "removed", "networks", manager=True),
     Phase("attachments", "attachments", "attachments", "attachments"),
+    Phase("absent_volumes", "volumes", "absent", follows=("volumes",)),
 )
 BY_NAME = {phase.name: phase for phase in PHASES}
 
 
 def selected(run: Run, phase: Phase) -> bool:
     """Whether `--tags` and `--skip-tags` select a phase. The hosts are read again whatever the tags are."""
-    return phase.role == "live_manager" or (run.selects(*(phase.tags or (phase.role,))) and phase.role not in run.skipped_tags)
+    chosen = run.selects(*(phase.tags or (phase.role,))) or any(map(run.selects, phase.needed_by))
+    return phase.role == "live_manager" or (chosen and phase.role not in run.skipped_tags)
 
 
 def includes(planned: Collection[str], changing: Collection[str]) -> list[Json]:

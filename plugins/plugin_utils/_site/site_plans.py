@@ -21,7 +21,7 @@ from ...module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
 from .._hosts.rolling_restart import plan_restarts, read_hosts
 from .._preflight.checks import site_messages
 from .._preflight.hosts import REGISTERED, check_hosts
-from . import cluster, hosts, networks
+from . import cluster, hosts, networks, volumes
 from .groups import CHOICE_VARIABLE
 from .phases import PHASES, selected
 from .plan import SitePlan, plan_site
@@ -41,6 +41,7 @@ def whole_plan(run: Run) -> SitePlan:
     problems = [*_failures(run), *mistakes, *(run.site.differences(manager, run.active) if manager else ()), *_unseen(run)]
     problems += _other_hosts(run)
     warnings = [text for result in results.values() for text in result["notes"]]
+    warnings += volumes.move_warnings(plans)
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
     if manager and manager not in run.active:
@@ -66,6 +67,7 @@ def _other_phases(run: Run) -> list[str]:
         "moved_images": images,
         "compare_local_networks": networks.uses_local_networks(run),
         "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
+        "absent_volumes": any(networks.absent(run.site[name].volumes_list) for name in run.active),
         "old_contents": bool(acting.source("services_secrets") or acting.source("services_configs")),
     }
     return [phase.name for phase in PHASES if not phase.module and selected(run, phase) and needed.get(phase.name, True)]

@@ -15,8 +15,10 @@ from ansible.module_utils.common.yaml import yaml_load
 
 from ...module_utils._core import renames
 from ...module_utils._core.table import Json
+from .._compose.convert import Stack
 from .._inventory.source import located
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
+from ..stacks import load_stacks
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 OF_INVENTORY = {
@@ -28,6 +30,8 @@ OF_INVENTORY = {
     "cluster_settings": "swarm_settings",
     "cluster_signing_ca_key": "swarm_signing_ca_key",
     "cluster_unlock_key": "swarm_unlock_key",
+    "containers_list": "swarm_containers",
+    "containers_registries": "swarm_registries",
     "firewall_published": "swarm_published",
     "host_gwbridge": "swarm_gwbridge",
     "images_registries": "swarm_registries",
@@ -44,6 +48,7 @@ OF_INVENTORY = {
     "services_secrets": "swarm_secrets",
     "stacks_list": "swarm_stacks",
     "stacks_registries": "swarm_registries",
+    "volumes_list": "swarm_volumes",
 }
 """The variables of roles that take their value from a variable of the inventory, unless they are set."""
 OLD_NAMES = {new: old for old, new in renames.VARIABLES.items()}
@@ -118,6 +123,9 @@ class Variables:
     services_exclusive: bool
     services_networks: list[str] | None
     stacks_list: list[Json]
+    containers_list: list[Json]
+    containers_registries: list[Json]
+    volumes_list: list[Json]
     attachments_list: list[Json]
     attachments_networks: list[str] | None
 
@@ -144,6 +152,11 @@ class Variables:
     def warnings(self) -> list[str]:
         """The warnings about the variables that were used so far."""
         return [warning for parsed in self._parsed.values() for warning in parsed.warnings]
+
+    @functools.cached_property
+    def stacks(self) -> tuple[Stack, ...]:
+        """The stacks whose Compose files are valid."""
+        return load_stacks({"stacks": self.stacks_list}).stacks if self.stacks_list else ()
 
     def problems_of(self, *names: str) -> list[str]:
         """The mistakes in these variables."""

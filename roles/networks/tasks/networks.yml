@@ -7,3 +7,8 @@
     _phase: networks
   run_once: true
   delegate_to: "{{ networks_manager }}"
+  register: networks_result
+
+- name: Continue the replacement of a network with standalone containers
+  ansible.builtin.include_tasks: move.yml
+  when: networks_result._move is defined

@@ -38,7 +38,7 @@ PACKAGE = "ansible_collections.meshwork.swarm.plugins.modules."
 UTILITIES = "ansible_collections.meshwork.swarm.plugins.module_utils."
 ALL = sorted(path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py"))
 EACH = pytest.mark.parametrize("name", ALL)
-ON_CONTROLLER = ("_decide", "_report", "diagnosis", "preflight", "site_plan", "stacks", "trace")
+ON_CONTROLLER = ("_adopt", "_decide", "_report", "diagnosis", "preflight", "site_plan", "stacks", "trace")
 """Modules whose action plugin does all the work."""
 EACH_ON_HOSTS = pytest.mark.parametrize("name", [name for name in ALL if name not in ON_CONTROLLER])
 TABLES: dict[str, tuple[Table, str]] = {
@@ -203,13 +203,15 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
     modules = [name for name in ALL if "docker_host" in documented(name)]
     assert sorted(runtime["action_groups"]["swarm"]) == modules
     # restore reads its archive before it connects to an Engine, stacks runs other modules, and for evidence a stopped Engine is no error
-    assert {*ENGINE_MODULES, "_wait_for_tasks", "evidence", "restore", "stacks"} == set(modules)
+    assert {*ENGINE_MODULES, "_engine_documents", "_wait_for_tasks", "evidence", "restore", "stacks"} == set(modules)
 
 
 # --- invalid input
 
 ENGINE_MODULES = {
     "attachments": {"attachments": []},
+    "containers": {"containers": []},
+    "volumes": {"volumes": []},
     "backup": {"path": "/nonesuch/swarm.tar.gz"},
     "cluster": {},
     "cluster_info": {},

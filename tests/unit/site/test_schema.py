@@ -43,6 +43,8 @@ DOCUMENTED = {
     "swarm_registries": "services.registries",
     "swarm_services": "services.services",
     "swarm_stacks": "stacks.stacks",
+    "swarm_containers": "containers.containers",
+    "swarm_volumes": "volumes.volumes",
     "swarm_attachments": "attachments.attachments",
     "swarm_published": "firewall.published",
 }

@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the containers of this host."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from .._core.errors import EngineError
+from .._core.item import Item, owned
+from .._engine.client import Engine
+from .._images.read import read_images
+from .._networks.read import NOT_FOUND
+from .._networks.read_containers import container_name, without_automatic_addresses
+from .._system.host import Host
+from . import boot
+from .plan import Containers, entry_name
+from .ports import Binding
+from .spec import read_container
+
+
+class ContainerReader:
+    """Each requested container needs its own call, since the list has few of their options. Each image is read once."""
+
+    def __init__(self, engine: Engine) -> None:
+        self._engine = engine
+        self._host = str(engine.get("/info").get("Name") or "")
+        self._images: dict[str, Mapping[str, Any]] = {}
+
+    def all(self, entries: Sequence[Item]) -> Containers:
+        """The containers of these entries, and what they depend on, except for networks."""
+        by_name, items, others = {entry.name: entry for entry in entries}, {}, []
+        for listed in self._engine.get("/containers/json", {"all": "true"}) or ():
+            entry = by_name.get(entry_name(container_name(listed), listed["Id"]))
+            if entry:
+                items[container_name(listed)] = self.one(listed["Id"], entry)
+            else:
+                others.append(listed)
+        return Containers(
+            items,
+            images=frozenset(read_images(self._engine, False).ids),
+            ports={container_name(each): _ports(each) for each in others},
+            others_owned=any(owned(each.get("Labels") or {}) for each in others),
+            unit=_unit() if self._engine.on_this_host else None,
+        )
+
+    def one(self, identity: str, entry: Item) -> Item:
+        """A container, for the comparison with its entry."""
+        document = self._engine.get(f"/containers/{identity}/json")
+        if self._engine.on_this_host:
+            document = without_automatic_addresses(document)
+        return read_container(document, self._image(str(document["Image"])), entry.values, self._host)
+
+    def _image(self, identity: str) -> Mapping[str, Any]:
+        if identity not in self._images:
+            try:
+                self._images[identity] = self._engine.get(f"/images/{identity}/json")
+            except EngineError as error:
+                if error.status != NOT_FOUND:
+                    raise
+                self._images[identity] = {}
+        return self._images[identity]
+
+
+def _ports(listed: Mapping[str, Any]) -> list[Binding]:
+    ports = [each for each in listed.get("Ports") or () if each.get("PublicPort")]
+    return [Binding(each["PrivatePort"], each["Type"], str(each["PublicPort"]), each.get("IP") or "") for each in ports]
+
+
+def _unit() -> str | None:
+    host = Host()
+    if not host.exists("/run/systemd/system"):
+        return None
+    return (host.exists(boot.LINK) and host.read(boot.PATH)) or ""

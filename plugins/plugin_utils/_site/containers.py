@@ -1,0 +1,46 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the module for standalone containers."""
+
+from __future__ import annotations
+
+from ...module_utils._core.table import Json
+from .._inventory.variables import locate
+from . import access
+from .networks import names, present, usable_networks
+from .run import Run
+
+
+def before_services(run: Run) -> Json | None:
+    """The containers of this host, except for those that wait for a stack."""
+    return _options(run, late=False)
+
+
+def after_stacks(run: Run) -> Json | None:
+    """The containers on a network that a stack creates."""
+    return _options(run, late=True)
+
+
+def _options(run: Run, late: bool) -> Json | None:
+    own = run.own
+    waiting = names(each for each in present(own.containers_list) if set(names(each.get("networks") or ())) & set(run.hosts.of_stacks))
+    entries = [each for each in own.containers_list if (each["name"] in waiting) == late]
+    if not entries:
+        return None
+    registries = own.containers_registries or run.site[run.hosts.manager or run.host].containers_registries
+    return {"containers": entries, "registries": registries, **usable_networks(run), **own.options("containers", "wait_timeout")}
+
+
+def problems(run: Run) -> list[str]:
+    """The networks that a container may not use, and attachments that would undo its list of networks in each run."""
+    own = run.own
+    listed = set(names(each for each in own.containers_list if each.get("networks") is not None or each.get("state") == "absent"))
+    twice = [
+        f"attachments[{index}]: container {each['container']} is in swarm_containers. Set its networks there, and remove this entry."
+        for index, each in enumerate(own.attachments_list if listed else ())
+        if each["container"] in listed
+    ]
+    lists = [own.raw.get(own.source("attachments_list"))]
+    return [*(locate(each, lists) for each in twice), *access.container_problems(run, own.containers_list, "containers_list")]

@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the module for volumes and folders, with the mounts that it compares with its host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from ...module_utils._core.table import Json
+from ...module_utils._core.values import labels
+from ...module_utils._networks.address_plan import list_names
+from .._inventory.variables import parse_variable
+from .networks import absent, names, present
+from .run import Run
+from .variables import Variables
+
+OF_USER = ("name", "state", "mode", "replicas", "mounts", "placement")
+
+
+def mounting_services(own: Variables) -> list[Json]:
+    """The services with mounts, also those of stacks. Each host needs them, so only their few options are parsed.
+
+    The manager reports the mistakes in them.
+    """
+    raw = own.raw.get(own.source("services_list")) or []
+    if isinstance(raw, list):
+        raw = [_reduced(each) if isinstance(each, Mapping) else each for each in raw if not isinstance(each, Mapping) or "mounts" in each]
+    services = parse_variable("swarm_services", raw, own.template).value or ()
+    return [each for each in present([*services, *(each for stack in own.stacks for each in stack.services)]) if each.get("mounts")]
+
+
+def _reduced(entry: Mapping[str, object]) -> Json:
+    return {option: entry[option] for option in OF_USER if option in entry}
+
+
+def volumes(run: Run) -> Json | None:
+    """The volumes and folders that are created. The plan also has those that are removed, and all mounts."""
+    own = run.own
+    if not run.planning:
+        return _options(run, present(own.volumes_list), {})
+    entries = own.volumes_list if run.selects("volumes") else present(own.volumes_list)
+    node, acting = _node(run), run.site[run.hosts.manager or run.host]
+    deploys = any(map(run.selects, ("services", "stacks", "volumes"))) and node["availability"] != "drain"
+    users = _users("service", mounting_services(acting)) if run.hosts.mounts and deploys else []
+    users += _users("container", present(own.containers_list))
+    return _options(run, entries, {"users": users, "node": node} if users else {})
+
+
+def absent_volumes(run: Run) -> Json | None:
+    """The volumes that are removed, after their services and containers have changed."""
+    return _options(run, absent(run.own.volumes_list), {})
+
+
+def _options(run: Run, entries: list[Json], site: Json) -> Json | None:
+    earlier = {"changed_earlier": _changed_earlier(run)} if absent(entries) and (run.planning or run.in_site) else {}
+    return {"volumes": entries, "_site": {**site, **earlier}, **run.own.options("volumes", "wait_timeout")} if entries or site else None
+
+
+def _users(kind: str, entries: Iterable[Json]) -> list[Json]:
+    return [{**_reduced(each), "name": f"{kind} {each['name']}"} for each in entries if each.get("mounts")]
+
+
+def _node(run: Run) -> Json:
+    """The node of this host, as the role `nodes` will leave it."""
+    own, identity = run.own, run.info["membership"]["node_id"]
+    listed = run.info_of(run.live_manager).get("nodes") or () if run.live_manager else ()
+    current: Json = next((each for each in listed if each["id"] == identity), {})
+    kept = current.get("labels", {}) if own.value("nodes_merge_labels") or not own.source("nodes_labels") else {}
+    return {
+        "role": own.nodes_role or ("manager" if run.host in run.site.groups.managers else "worker"),
+        "labels": labels({**kept, **own.nodes_labels}),
+        "availability": own.nodes_availability or current.get("availability"),
+    }
+
+
+def _changed_earlier(run: Run) -> list[str]:
+    """The services, stacks and containers that the run removes, or whose mounts it sets."""
+    acting = run.site[run.hosts.manager or run.host]
+
+    def decided(entries: list[Json]) -> list[str]:
+        return names(each for each in entries if each.get("state") == "absent" or each.get("mounts") is not None)
+
+    found = [f"container {name}" for name in decided(run.own.containers_list)] if run.selects("containers") else []
+    if run.changes_swarm and run.selects("services"):
+        found += [f"service {name}" for name in decided(acting.services_list)]
+    if run.changes_swarm and run.selects("stacks"):
+        found += [f"service {name}" for stack in acting.stacks for name in names(stack.services)]
+        found += [f"stack {each['name']}" for each in acting.stacks_list if each.get("prune") or each.get("state") == "absent"]
+    return found
+
+
+def move_warnings(plans: Mapping[str, Mapping[str, Json]]) -> list[str]:
+    """A warning for each service whose local volume is on more than one of the hosts that can run it."""
+    hosts: dict[tuple[str, str], dict[str, None]] = {}
+    for host, own in plans.items():
+        for service, volume in own.get("volumes", {}).get("results", {}).get("_local_volumes", ()):
+            hosts.setdefault((service, volume), {})[host] = None
+    return [
+        f"{service}: its tasks can move between {list_names([*found])}, but the data of the local volume {volume} stays behind. "
+        "Keep the service on one node with placement.constraints, or use a volume on shared storage, such as NFS."
+        for (service, volume), found in hosts.items()
+        if len(found) > 1
+    ]

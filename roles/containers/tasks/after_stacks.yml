@@ -1,0 +1,13 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Read the networks of the swarm
+  ansible.builtin.import_role:
+    name: meshwork.swarm.attachments
+    tasks_from: read
+    rolespec_validate: false
+
+- name: Create or update containers on the networks of stacks
+  meshwork.swarm.containers:
+    _phase: stack_containers
