@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The containers of one host in the fake Engine, and their networks."""
+"""The containers of one host in the fake Engine, with their networks, images and volumes."""
 
 from __future__ import annotations
 
@@ -34,7 +34,11 @@ def add(engine: FakeEngine, name: str, running: bool = True, restart: str = "", 
 
 
 def read(engine: FakeEngine, path: str) -> Any:
-    """GET /containers/json and GET /containers/{id}/json."""
+    """The lists of containers, images and volumes, and one container or image."""
+    if path == "/volumes":
+        return {"Volumes": list(engine.volumes.values())}
+    if path.startswith("/images/"):
+        return [*engine.images.values()] if path == "/images/json" else next(each for each in engine.images.values() if each["Id"] in path)
     if path == "/containers/json":
         return [_listed(each) for each in engine.containers.values()]
     return _find(engine, path.split("/")[2])
@@ -48,8 +52,9 @@ def _listed(container: Json) -> Json:
         "Names": [container["Name"]],
         "Labels": container["Config"]["Labels"],
         "State": container["State"]["Status"],
-        "HostConfig": {"NetworkMode": container["HostConfig"]["NetworkMode"]},
+        "HostConfig": {"NetworkMode": container["HostConfig"].get("NetworkMode")},
         "NetworkSettings": {"Networks": networks},
+        "Mounts": container.get("Mounts", []),
     }
 
 
@@ -148,10 +153,103 @@ def disconnect(engine: FakeEngine, name: str, body: Json) -> None:
 
 
 def start(engine: FakeEngine, name: str) -> None:
-    """POST /containers/{name}/start: the container gets its addresses."""
+    """POST /containers/{name}/start: the container gets its addresses. With the command `false`, it exits at once."""
     container = _find(engine, name)
+    if container["Config"].get("Cmd") == ["false"]:
+        stop(engine, name, 1)
+        return
     container["State"].update(Status="running", Running=True, Error="")
     for network, endpoint in container["NetworkSettings"]["Networks"].items():
         found = _network(engine, network)
         if found["Scope"] == "swarm":
             endpoint["IPAddress"] = _attach(engine, found, container, (endpoint.get("IPAMConfig") or {}).get("IPv4Address") or "")
+
+
+IMAGE = {"Env": ["PATH=/bin", "PORT=8080"], "Cmd": ["/serve"], "Labels": {"vendor": "shop"}, "Volumes": {"/cache": {}}}
+"""What each image sets."""
+
+
+def pull(engine: FakeEngine, name: str) -> None:
+    """POST /images/create."""
+    engine.images.setdefault(name, {"Id": f"sha256:{secrets.token_hex(32)}", "RepoTags": [name], "Config": IMAGE})
+
+
+def create(engine: FakeEngine, name: str, body: Json) -> Json:
+    """POST /containers/create: the Engine fills in the defaults of the image and its own."""
+    if any(each["Name"] == f"/{name}" for each in engine.containers.values()):
+        raise Refusal(409, f'Conflict. The container name "/{name}" is already in use')
+    image, host = engine.images[body["Image"]], body.pop("HostConfig", {})
+    endpoints, defaults = (body.pop("NetworkingConfig", {}).get("EndpointsConfig") or {"bridge": {}}), image["Config"]
+    assert len(endpoints) == 1 or engine.api >= (1, 44)
+    container = add(engine, name)
+    named = [each.partition("=")[0] for each in body.get("Env") or ()]
+    env = [*(body.get("Env") or ()), *(each for each in defaults["Env"] if each.partition("=")[0] not in named)]
+    config = {
+        "Hostname": container["Id"][:12],
+        **body,
+        "Env": env,
+        "Cmd": body.get("Cmd") or (None if body.get("Entrypoint") else defaults["Cmd"]),
+    }
+    config.update({key: {**defaults[key], **(body.get(key) or {})} for key in ("Labels", "Volumes")})
+    log = host.get("LogConfig") or {}
+    host["LogConfig"] = {"Type": log.get("Type") or "json-file", "Config": {"max-file": "3", **(log.get("Config") or {})}}
+    host["MemorySwap"] = host.get("MemorySwap") or 2 * host.get("Memory", 0)
+    container.update(Image=image["Id"], Config=config, HostConfig=host, State={"Status": "created", "Running": False, "Error": ""})
+    container["Mounts"] = _volumes(engine, config, host)
+    for network, endpoint in endpoints.items():
+        connect(engine, network, {"Container": name, "EndpointConfig": endpoint})
+    return {"Id": container["Id"], "Warnings": []}
+
+
+def _volumes(engine: FakeEngine, config: Json, host: Json) -> list[Json]:
+    """The volumes of a new container. Missing ones are created."""
+    names = dict.fromkeys(config["Volumes"], "")
+    names.update({each.split(":")[1]: each.split(":")[0] for each in host.get("Binds") or () if not each.startswith("/")})
+    names.update({each["Target"]: each.get("Source") for each in host.get("Mounts") or () if each["Type"] == "volume"})
+    created = {target: create_volume(engine, {"Name": name or secrets.token_hex(32)}) for target, name in names.items()}
+    return [{"Type": "volume", "Name": volume["Name"], "Destination": target} for target, volume in created.items()]
+
+
+def stop(engine: FakeEngine, name: str, code: int = 0) -> None:
+    """POST /containers/{name}/stop: the swarm releases its addresses."""
+    container = _find(engine, name)
+    container["State"].update(Status="exited", Running=False, ExitCode=code)
+    if engine.swarm is not None:
+        tasks = engine.swarm.attachments
+        engine.swarm.attachments = [each for each in tasks if each["Spec"]["NetworkAttachmentSpec"]["ContainerID"] != container["Id"]]
+
+
+def rename(engine: FakeEngine, name: str, new: str) -> None:
+    """POST /containers/{name}/rename."""
+    _find(engine, name)["Name"] = f"/{new}"
+
+
+def update(engine: FakeEngine, name: str, body: Json) -> None:
+    """POST /containers/{name}/update."""
+    _find(engine, name)["HostConfig"].update(body)
+
+
+def remove(engine: FakeEngine, name: str) -> None:
+    """DELETE /containers/{name}."""
+    container = _find(engine, name)
+    if container["State"]["Running"]:
+        raise Refusal(409, "You cannot remove a running container")
+    del engine.containers[container["Id"]]
+
+
+def create_volume(engine: FakeEngine, body: Json) -> Json:
+    """POST /volumes/create, which returns an existing volume as it is."""
+    volume = {
+        "Name": body["Name"],
+        "Driver": body.get("Driver") or "local",
+        "Options": body.get("DriverOpts"),
+        "Labels": body.get("Labels"),
+    }
+    return engine.volumes.setdefault(body["Name"], volume)
+
+
+def remove_volume(engine: FakeEngine, name: str) -> None:
+    """DELETE /volumes/{name}."""
+    if any(mount["Name"] == name for each in engine.containers.values() for mount in each.get("Mounts", ())):
+        raise Refusal(409, f"remove {name}: volume is in use")
+    del engine.volumes[name]

@@ -166,6 +166,8 @@ class FakeEngine:
     pending: int = 0
     local: dict[str, Json] = field(default_factory=documents.local_networks)
     containers: dict[str, Json] = field(default_factory=dict)
+    images: dict[str, Json] = field(default_factory=dict)
+    volumes: dict[str, Json] = field(default_factory=dict)
     log: list[bytes] = field(default_factory=list)
 
     def __post_init__(self) -> None:
@@ -181,9 +183,18 @@ class FakeEngine:
         return self.do(Call("GET", path, query or {}))
 
     def raw(self, call: Call, timeout: float) -> bytes:
-        """As Engine.raw, for the log of a task."""
+        """As Engine.raw, for the log of a task and for a call that takes long."""
+        if call.method == "POST":
+            self.do(call)
+            return b""
         assert timeout > 0 and call.path.split("/")[2] in [task["ID"] for task in self.managed().tasks]
         return b"".join(b"\2\0\0\0" + len(line).to_bytes(4, "big") + line for line in self.log[-call.query["tail"] :])
+
+    def transfer(self, call: Call, timeout: float) -> None:
+        """As Engine.transfer, for a pull."""
+        assert timeout > 0
+        self.done.append(call)
+        containers.pull(self, f"{call.query['fromImage']}:{call.query['tag']}")
 
     def do(self, call: Call) -> Any:
         """As Engine.do."""
@@ -228,7 +239,7 @@ class FakeEngine:
             return documents.info(self)
         if path == "/networks":
             return [each for each in self._networks() if all(each[_FIELDS[name]] in requested for name, requested in filters.items())]
-        if path.startswith("/containers/"):
+        if path.startswith(("/containers/", "/images/", "/volumes")):
             return containers.read(self, path)
         if path.startswith("/networks/"):
             identity = path.rpartition("/")[2]
@@ -274,6 +285,14 @@ class FakeEngine:
             ("POST", "networks", "*", "connect"): lambda: containers.connect(self, identity, body),
             ("POST", "networks", "*", "disconnect"): lambda: containers.disconnect(self, identity, body),
             ("POST", "containers", "*", "start"): lambda: containers.start(self, identity),
+            ("POST", "containers", "create"): lambda: containers.create(self, call.query["name"], body),
+            ("POST", "containers", "*", "stop"): lambda: containers.stop(self, identity),
+            ("POST", "containers", "*", "restart"): lambda: (containers.stop(self, identity), containers.start(self, identity)),
+            ("POST", "containers", "*", "rename"): lambda: containers.rename(self, identity, call.query["name"]),
+            ("POST", "containers", "*", "update"): lambda: containers.update(self, identity, body),
+            ("DELETE", "containers", "*"): lambda: containers.remove(self, identity),
+            ("POST", "volumes", "create"): lambda: containers.create_volume(self, body),
+            ("DELETE", "volumes", "*"): lambda: containers.remove_volume(self, identity),
             ("POST", "networks", "create"): lambda: self._create_network(body),
             ("DELETE", "networks", "*"): lambda: self._remove_network(identity),
             ("POST", "services", "create"): lambda: self._create_service(body),
@@ -531,7 +550,9 @@ class FakeEngine:
 
 _FIELDS = {"scope": "Scope", "driver": "Driver"}
 _KINDS = ("swarm", "nodes", "networks", "services", "secrets", "configs", "containers")
-_WORDS = frozenset({*_KINDS, "init", "join", "leave", "update", "create", "connect", "disconnect", "start"})
+_WORDS = frozenset(
+    {*_KINDS, "init", "join", "leave", "update", "create", "connect", "disconnect", "start", "stop", "restart", "rename", "volumes"}
+)
 
 
 def _passes(task: Json, filters: Mapping[str, Any]) -> bool:

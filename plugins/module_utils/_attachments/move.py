@@ -35,8 +35,8 @@ def moved_attachments(move: Mapping[str, Any], containers: Iterable[Container]) 
 def _options(values: Mapping[str, Any], move: Mapping[str, Any]) -> Json:
     """The aliases stay. A fixed address stays if the new network has it."""
     aliases = [alias for alias in values["aliases"] if not alias.startswith(SAVED_ADDRESS)]
-    if values["ipv4_address"]:
-        return {"aliases": [*aliases, SAVED_ADDRESS + values["ipv4_address"].replace(".", "-")]}
+    if move["to_parallel"]:
+        return {"aliases": [*aliases, *([SAVED_ADDRESS + values["ipv4_address"].replace(".", "-")] if values["ipv4_address"] else [])]}
     saved = [alias.removeprefix(SAVED_ADDRESS).replace("-", ".") for alias in values["aliases"] if alias not in aliases]
     fitting = [each for each in saved for subnet in move["subnets"] if ipaddress.ip_address(each) in ipaddress.ip_network(subnet)]
     return {"aliases": aliases, **({"ipv4_address": fitting[0]} if fitting else {})}

@@ -54,7 +54,7 @@ def _parse(value: Any) -> tuple[Binding, ...]:
 
 def _show(bindings: Sequence[Binding]) -> list[Json]:
     names = ("target_port", "protocol", "published_port", "host_ip")
-    return [{name: int(each) if str(each).isdigit() else each for name, each in zip(names, binding) if each} for binding in bindings]
+    return [{name: int(str(each)) if str(each).isdigit() else each for name, each in zip(names, binding) if each} for binding in bindings]
 
 
 def _read(value: Mapping[str, Any]) -> tuple[Binding, ...]:

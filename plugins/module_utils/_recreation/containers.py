@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 
 from .._core.item import Item
 from .._core.plan import Problem, Step
@@ -25,6 +25,7 @@ class ContainerMove:
     source: str
     target: str
     containers: tuple[str, ...]
+    to_parallel: bool
 
     def __str__(self) -> str:
         return f"POST /networks/{self.target if self.action == CONNECT else self.source}/{self.action}, on the hosts of the containers"
@@ -35,7 +36,7 @@ class ContainerMove:
         subnets = [subnet for item in found for subnet in subnets_of(item)]
         networks = [{"name": item.name, "id": item.id, "attachable": True} for item in found]
         attachments = [dict(each) for each in current.attachments if each["network"] == self.target]
-        move = {"action": self.action, "source": self.source, "target": self.target, "containers": [*self.containers]}
+        move = {**asdict(self), "containers": [*self.containers]}
         return {**move, "subnets": subnets, "cluster_info": {"networks": networks, "attachments": attachments}}
 
 
@@ -54,7 +55,7 @@ def container_step(stage: Stage, action: str, network: Item, parallel: Item) -> 
     on_source, on_target = (stage.on_network, stage.on_parallel) if stage.network == OLD else (stage.on_parallel, stage.on_network)
     moved = on_source - on_target if action == CONNECT else on_source
     what = f"{len(moved)} standalone container{'' if len(moved) == 1 else 's'}"
-    move = ContainerMove(action, source, target, _short(moved))
+    move = ContainerMove(action, source, target, _short(moved), stage.network == OLD)
     if action == CONNECT:
         return Step(action, f"network {target}", f"connect {what} to network {target}", move)
     return Step(action, f"network {source}", f"disconnect {what} from network {source}", move, "open connections over this network end")

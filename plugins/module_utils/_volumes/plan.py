@@ -113,7 +113,7 @@ def plan_volumes(requested: RequestedVolumes, found: Volumes) -> Plan[Volumes]:
             problems += _difference(item.where, item.name, item.values, existing)
         else:
             steps.append(_create(item))
-            after[item.name] = replace(read_volume(steps[-1].call.body), where=item.where)
+            after[item.name] = replace(read_volume(write(VOLUME, item.values, {"Name": item.name})), where=item.where)
     problems += [*_mount_problems(requested, after), *_source_problems(requested, found)]
     return Plan(found, replace(found, items=after, paths=paths), tuple(steps), tuple(dict.fromkeys(problems)))
 
@@ -152,7 +152,8 @@ def _create(item: Item) -> Step:
         f"driver {item.values.get('driver', 'local')}",
         *(f"{name} {options[name]}" for name in ("type", "device") if name in options),
     ]
-    call = Call("POST", "/volumes/create", body=body)
+    # the Engine takes DriverOpts, and returns them as Options
+    call = Call("POST", "/volumes/create", body={**{key: each for key, each in body.items() if key != "Options"}, "DriverOpts": options})
     return Step("create", f"volume {item.name}", f"create volume {item.name}, {', '.join(details)}", call, name=item.name)
 
 

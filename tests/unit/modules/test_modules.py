@@ -203,7 +203,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
     modules = [name for name in ALL if "docker_host" in documented(name)]
     assert sorted(runtime["action_groups"]["swarm"]) == modules
     # restore reads its archive before it connects to an Engine, stacks runs other modules, and for evidence a stopped Engine is no error
-    assert {*ENGINE_MODULES, "_engine_documents", "_wait_for_tasks", "evidence", "restore", "stacks"} == set(modules)
+    assert {*ENGINE_MODULES, "_drain_impact", "_engine_documents", "_wait_for_tasks", "evidence", "restore", "stacks"} == set(modules)
 
 
 # --- invalid input
