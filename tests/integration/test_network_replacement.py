@@ -289,7 +289,7 @@ def test_a_refusal_lists_the_services_on_the_network(plain: Machines, ansible: A
     quick(plain, "left")
     before = objects(plain)
     for policy, fix in (
-        ("never", "`replace: rolling` to recreate it without downtime for service left"),
+        ("never", "`replace: rolling` to recreate it with rolling updates of service left"),
         ("unused", "Set `replace: rolling`"),
     ):
         message = ansible.module(

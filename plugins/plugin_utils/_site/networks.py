@@ -170,7 +170,7 @@ def swarm_containers(run: Run) -> Json | None:
 def usable_networks(run: Run) -> Json:
     """The networks for the containers of this host. A worker does not know those of the swarm, so it gets them from a manager."""
     info = run.result("attachments_info")
-    if run.planning and run.info_of(run.hosts.manager).get("membership", {}).get("state") == "inactive":
+    if run.check_mode and run.info_of(run.hosts.manager).get("membership", {}).get("state") == "inactive":
         info = {"networks": [], "attachments": []}
     return {
         "planned_networks": [*run.hosts.attachable, *names(present(requested_local(run.own)))],

@@ -15,4 +15,4 @@
       Runtime: attachment
     Status: {State: running}
     DesiredState: running
-    NetworksAttachments: [{Network: {ID: z6auarm5eehl553ud3i6wk4gv}, Addresses: [10.20.1.9/24]}]
+    NetworksAttachments: [{Network: {ID: z6auarm5eehl553ud3i6wk4gv, Spec: {Name: back}}, Addresses: [10.20.1.9/24]}]
