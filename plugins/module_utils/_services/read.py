@@ -20,7 +20,7 @@ from .._core.table import read
 from .._engine.client import Engine
 from .._networks.capacity import NetworkSpace
 from .._networks.model import ENCRYPTED_OPTION, Networks, read_network
-from .._networks.parallel import parallel_networks
+from .._networks.parallel import temporary_networks
 from .._networks.read import network_names
 from .._networks.read_containers import attachments
 from .._nodes.model import Nodes, hostname, paused
@@ -83,7 +83,7 @@ class ServiceList:
         self._usable = [each for each in engine.get("/networks") or () if each.get("Scope") == "swarm"]
         self.network_names = network_names(engine, self._usable, self.documents)
         self._mesh = next((str(each["Id"]) for each in self._usable if each.get("Ingress")), None)
-        self._parallel = {item.name: name for name, item in parallel_networks(Networks(tuple(map(read_network, self._usable)))).items()}
+        self._parallel = temporary_networks(Networks(tuple(map(read_network, self._usable))))
         # The Engine refuses services that name the ingress network.
         self._attachable = PREDEFINED | {str(each["Name"]) for each in self._usable if not each.get("Ingress")}
 
