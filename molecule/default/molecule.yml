@@ -13,11 +13,13 @@ ansible:
     args:
       ansible_playbook:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/lab
+        - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/containers/inventory.yml
   env:
     LAB_NAME: "${LAB_NAME:-main}"
   playbooks:
     create: create.yml
     converge: ../../playbooks/site.yml
+    cleanup: containers/cleanup.yml
     destroy: destroy.yml
 verifier:
   name: testinfra
@@ -28,5 +30,6 @@ scenario:
     - create
     - converge
     - idempotence
-    - verify
+    - verify tests containers
+    - cleanup
     - destroy

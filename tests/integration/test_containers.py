@@ -42,6 +42,15 @@ TUNED = {
     "stop_grace_period": "5s",
 }
 ON_HOST = {**QUICK, "name": "story-host", "networks": ["host"], "args": ["/serve", "8602"], "privileged": True}
+LAN = {"name": "story-lan", "driver": "macvlan", "config_from": "story-lan-config", "attachable": True}
+LAN_CONFIG = {
+    "name": "story-lan-config",
+    "config_only": True,
+    "subnet": "10.98.61.0/24",
+    "ip_range": "10.98.61.{{ 32 * (inventory_hostname[-1] | int) }}/27",
+    "driver_opts": {"parent": "eth1"},
+}
+ON_LAN = {**QUICK, "name": "story-sensor", "networks": ["story-lan"]}
 VOLUMES = [
     {"name": "story-data"},
     {"name": "story-bound", "driver_opts": BOUND},
@@ -50,14 +59,17 @@ VOLUMES = [
 ]
 
 
-def play(ansible: Ansible, *arguments: str, db: Any = DB, others: Any = (CLIENT, ON_HOST), volumes: Any = VOLUMES, **more: Any) -> Run:
+def play(
+    ansible: Ansible, *arguments: str, db: Any = DB, others: Any = (CLIENT, ON_HOST, ON_LAN), volumes: Any = VOLUMES, **more: Any
+) -> Run:
     """Run site.yml with the database and the volumes on node2, and the other containers on the manager and on node3."""
-    per_host = {"containers": {"node1": [TUNED], "node2": [db], "node3": others}, "volumes": {"node2": volumes}}
+    fixed = {**ON_LAN, "networks": [{"name": "story-lan", "ipv4_address": "10.98.61.40"}]}
+    per_host = {"containers": {"node1": [TUNED, fixed], "node2": [db], "node3": others}, "volumes": {"node2": volumes}}
     variables = {
         **{f"story_{name}": hosts for name, hosts in per_host.items()},
         **{f"swarm_{name}": f"{{{{ story_{name}[inventory_hostname] | default([]) }}}}" for name in per_host},
-        "swarm_networks": [NETWORK],
-        "swarm_local_networks": [{"name": "story-bridge"}],
+        "swarm_networks": [NETWORK, LAN],
+        "swarm_local_networks": [{"name": "story-bridge"}, LAN_CONFIG],
         "swarm_services": [],
         **more,
     }
@@ -83,8 +95,9 @@ def deployed(cluster: Machines, ansible: Ansible) -> Iterator[Run]:
             " /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service",
             check=False,
         )
-        remove = "docker network rm story-net 0-parallel-to-story-net >/dev/null; docker network ls --format '{{.Name}}'"
+        remove = "docker network rm story-lan story-net 0-parallel-to-story-net >/dev/null; docker network ls --format '{{.Name}}'"
         eventually(lambda: cluster.shell(cluster.manager, remove), lambda names: "story-net" not in names, 60, "the network is gone")
+        cluster.everywhere("docker network rm story-lan-config", check=False)
 
 
 def test_containers_run_as_defined(cluster: Machines, ansible: Ansible, deployed: Run) -> None:
@@ -93,6 +106,7 @@ def test_containers_run_as_defined(cluster: Machines, ansible: Ansible, deployed
     assert cluster.lookup("node3", "story-client", "story-db") == {FIXED}
     assert cluster.curl("http://127.0.0.1:8601/", "node2") and not cluster.curl(f"http://{cluster.addresses['node2']}:8601/")
     assert cluster.curl(f"http://{cluster.addresses['node3']}:8602/") == "node3"
+    assert cluster.shell("node3", "docker exec story-sensor timeout 5 wget -q -O - http://10.98.61.40:8080/")
     assert cluster.shell("node2", f"stat -c '%U %g %a' {FOLDER}/www").split() == ["www-data", "1000", "750"]
     inside = "ls /sys/class/net; ls /dev/sink; ulimit -n; grep legacy /etc/hosts; grep NoNewPrivs /proc/self/status"
     seen = cluster.shell("node1", f"docker exec story-tuned sh -c '{inside}'").split()

@@ -58,10 +58,17 @@ def database(cluster: Machines, url: str) -> str:
     return cluster.shell(node, f"docker exec {container} sh -c 'timeout 6 wget -q -O - {url}'").strip()
 
 
-def test_bridge_on_one_host(cluster: Machines, deployed: Any) -> None:
-    deployed("bridge", "pets")
-    assert answers(cluster) == {node: node == cluster.nodes[0] for node in cluster.nodes}
-    assert database(cluster, "http://db:8080/") == "db"
+def test_bridge_on_one_host(cluster: Machines, ansible: Ansible, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name, value in IMAGES.items():
+        monkeypatch.setitem(ansible.environment, name, value)
+    first, arguments = cluster.nodes[0], ["-e", "@inventories/models/bridge.yml", "--tags", "networks,containers"]
+    try:
+        assert ansible.playbook("site.yml", *arguments).succeeded().planned("containers")
+        assert ansible.playbook("site.yml", *arguments).succeeded().plan["changes"] == []
+        assert answers(cluster) == {node: node == first for node in cluster.nodes}
+        assert cluster.shell(first, "docker exec pets_web sh -c 'timeout 6 wget -q -O - http://$DB:8080/'").strip() == "db"
+    finally:
+        cluster.shell(first, "docker rm --force pets_web pets_db; docker network rm pets", check=False)
 
 
 def test_two_hosts_with_external_service_discovery(cluster: Machines, deployed: Any) -> None:

@@ -2,6 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# This driver limits the size of container logs.
+engine_daemon: {log-driver: local}
+
 swarm_settings:
   default_addr_pool: [10.30.0.0/16]
   subnet_size: 24
