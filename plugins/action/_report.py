@@ -6,11 +6,15 @@
 
 from __future__ import annotations
 
+import time
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import verify_junit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.page import render_page
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.sources import read_sources
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.files import write_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run, refusal
 
@@ -26,10 +30,15 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Write the file, also in check mode."""
         super().run(tmp, task_vars)
-        run = current_run(self, task_vars or {})
+        run, path = current_run(self, task_vars or {}), self._task.args["path"]
         try:
-            untested = [host for host in run.targeted if host not in run.active]
-            write_file(self._task.args["path"], verify_junit(run.result("verify_report"), untested), "the results")
+            if self._task.args["what"] == "verify":
+                untested = [host for host in run.targeted if host not in run.active]
+                write_file(path, verify_junit(run.result("verify_report"), untested), "the results")
+                return {"changed": False}
+            page, summary = render_page(read_sources(run, time.time()))
+            write_file(path, page, "the report")
         except SwarmError as error:
             return refusal(self, [str(error)])
-        return {"changed": False}
+        Display().display(f"{summary}. The report is in {path}.")
+        return {"changed": False, "summary": summary}

@@ -4,8 +4,8 @@
 """Creates a swarm on three virtual machines: ``make demo``.
 
 Installs missing packages, starts the lab ``LAB_NAME`` (demo) and runs ``site.yml`` twice. The second run must not change anything. Then
-it tests the swarm with ``verify.yml``, and prints the results and the durations. The lab keeps running. Uses the Python of this machine,
-since the virtual environment does not exist at the start.
+``report.yml`` tests the swarm with traffic and draws it as a page. Prints the results and the durations. The lab keeps running. Uses the
+Python of this machine, since the virtual environment does not exist at the start.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from phases import CHECKOUT, Phase, PhaseFailed, Track, run
 
 LOGS = CHECKOUT / ".build" / "demo"
 REPORT = LOGS / "report.json"
+PAGE = LOGS / "swarm.html"
 LAB_NAME = os.environ.get("LAB_NAME") or "demo"
 NODES = 3
 LAB = f"tests/lab/lab --name {LAB_NAME}"
@@ -43,6 +44,13 @@ def require_no_change(phase: Phase) -> None:
     changed = [f"{host} changed={count}" for host, count in counts.items() if count]
     if changed:
         raise phase.failure(f"the second run changed hosts: {', '.join(changed)}")
+
+
+def require_passed_tests(phase: Phase, path: Path) -> None:
+    """The playbook shows failed tests on its page, and does not fail."""
+    failed = json.loads(path.read_text(encoding="utf-8"))["failed"] if path.exists() else [f"it did not write {path}"]
+    if failed:
+        raise phase.failure("\n".join(failed))
 
 
 def print_report(path: Path) -> None:
@@ -99,13 +107,13 @@ def prepare(out: IO[str], env: Mapping[str, str]) -> list[Phase]:
 def provision(out: IO[str], env: Mapping[str, str]) -> list[Phase]:
     site = Phase("site.yml on new machines", [*PLAYBOOK, "playbooks/site.yml"], LOGS / "site.log")
     again = Phase("site.yml, second run", [*PLAYBOOK, "playbooks/site.yml"], LOGS / "site-again.log")
-    test = [*PLAYBOOK, "playbooks/verify.yml", "--extra-vars", f"verify_report_path={REPORT}"]
-    verify = Phase("verify.yml", test, LOGS / "verify.log")
+    # the report runs the tests of verify.yml, so they run only once
+    files = json.dumps({"verify_report_path": str(REPORT), "report_path": str(PAGE)})
+    report = Phase("report.yml, with doctor and verify", [*PLAYBOOK, "playbooks/report.yml", "--extra-vars", files], LOGS / "report.log")
     done = list(run(out, Track([site, again], env)))
     require_no_change(again)
-    done += run(out, Track([verify], env))
-    if not REPORT.exists():
-        raise verify.failure(f"it did not write {REPORT.relative_to(CHECKOUT)}")
+    done += run(out, Track([report], env))
+    require_passed_tests(report, REPORT)
     return done
 
 
@@ -116,13 +124,17 @@ The lab "{LAB_NAME}" is running. Try:
   {LAB} exec node1 -- docker service ls
   {LAB} status
 The logs are in {LOGS.relative_to(CHECKOUT)}/. To remove the lab:
-  make lab-down LAB_NAME={LAB_NAME}"""
+  make lab-down LAB_NAME={LAB_NAME}
+
+Open the picture of the swarm in a browser:
+  {PAGE.as_uri()}"""
 
 
 def main() -> int:
     out = sys.stdout
     LOGS.mkdir(parents=True, exist_ok=True)
-    REPORT.unlink(missing_ok=True)
+    for path in (REPORT, PAGE):
+        path.unlink(missing_ok=True)
     env = environment()
     started = time.monotonic()
     try:

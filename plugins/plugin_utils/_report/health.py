@@ -1,0 +1,154 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the page says about the state of the swarm: the majority, the certificates, the free addresses and the tests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timezone
+
+from ...module_utils._membership.quorum import arithmetic, majority, spread
+from ...module_utils._networks.capacity import NEARLY_FULL
+from .picture import Network, Picture, natural
+from .sources import BAD, GOOD, UNKNOWN, WARNING, Document, Sources, count
+
+DAY = 86_400
+RENEWED_BEFORE = 0.15
+"""A node renews its certificate while 50 to 20 % of its lifetime are left (swarmkit ca/config.go). With less, the renewal fails."""
+ROOT_WARNING_DAYS = 180
+"""Docker never renews the root certificate."""
+
+
+@dataclass(frozen=True)
+class Figure:
+    """A tile at the top of the page, or a row with a bar that is filled to `percent`."""
+
+    name: str
+    value: str
+    detail: str
+    state: str
+    percent: float = 0
+
+
+def quorum(sources: Sources) -> tuple[Figure, tuple[str, ...]]:
+    """How many more managers can fail, and the warnings about their number and their zones."""
+    name, managers = "Managers that can fail", [node for node in sources.listed("nodes") if node["reachability"]]
+    if not managers:
+        return Figure(name, "none", "no manager has a majority", BAD), ()
+    reachable = sum(node["reachability"] == "reachable" for node in managers)
+    spare = max(reachable - majority(len(managers)), 0)
+    detail = arithmetic(len(managers), reachable) if len(managers) > 1 else "the swarm has one manager"
+    warnings = spread([node["labels"].get(sources.zone_label, "") for node in managers])
+    state = WARNING if reachable < len(managers) or warnings else GOOD if spare else UNKNOWN
+    return Figure(name, str(spare), detail, state), warnings
+
+
+def certificates(sources: Sources) -> list[Figure]:
+    """The root certificate and those of the hosts. Those that need attention are first, then those that expire next."""
+    found = []
+    for host, evidence in sources.evidence.items():
+        own = (evidence.get("host") or {}).get("certificate")
+        if own:
+            found.append((own["not_after"], host, own["not_before"], (own["not_after"] - own["not_before"]) * RENEWED_BEFORE))
+    found += [(end, "root CA", begin, ROOT_WARNING_DAYS * DAY) for begin, end in _root_validity(sources)]
+    figures = [_certificate(name, begin, end, warning, sources.now) for end, name, begin, warning in sorted(found)]
+    return sorted(figures, key=lambda each: each.state == GOOD)
+
+
+def _root_validity(sources: Sources) -> Iterator[tuple[float, float]]:
+    # ansible-core requires it, but ansible-test imports plugins without it
+    from cryptography import x509
+
+    try:
+        root = x509.load_pem_x509_certificate(str((sources.info.get("swarm") or {}).get("signing_ca_cert")).encode())
+    except ValueError:
+        return
+    # cryptography 42 has deprecated the times without a zone
+    suffix = "_utc" if hasattr(root, "not_valid_after_utc") else ""
+    begin, end = (getattr(root, f"not_valid_{each}{suffix}").replace(tzinfo=timezone.utc).timestamp() for each in ("before", "after"))
+    yield begin, end
+
+
+def _certificate(name: str, begin: float, end: float, warning: float, now: float) -> Figure:
+    left = end - now
+    units = ((2 * 365 * DAY, 365.25 * DAY, "year"), (2 * DAY, DAY, "day"), (7200, 3600, "hour"), (0, 60, "minute"))
+    value = next((count(round(left / size), unit) for least, size, unit in units if left > least), "expired")
+    date = datetime.fromtimestamp(end, timezone.utc).strftime("%Y-%m-%d")
+    return Figure(name, value, date, BAD if left <= 0 else WARNING if left < warning else GOOD, _percent(left, end - begin))
+
+
+def addresses(networks: Sequence[Network]) -> list[Figure]:
+    """The fullest network is the first. Networks whose subnets belong to the nodes have no figures."""
+    found = []
+    for network in (each for each in networks if each.capacity.get("size")):
+        size, used, free = (network.capacity[key] for key in ("size", "used", "free"))
+        state = BAD if not free else WARNING if used >= size * NEARLY_FULL else GOOD
+        found.append(Figure(network.name, f"{_short(free)} free", f"of {_short(size)}", state, _percent(used, size)))
+    return sorted(found, key=lambda each: (-each.percent, natural(each.name)))
+
+
+def _short(number: int) -> str:
+    """An IPv6 subnet has a number with 20 digits."""
+    return f"{number:,}" if number < 10**9 else f"{number:.0e}".replace("+", "")
+
+
+def _percent(part: float, whole: float) -> float:
+    return round(min(max(100 * part / whole, 0), 100), 1) if whole > 0 else 0
+
+
+def tests(report: Document) -> list[tuple[Figure, list[Document]]]:
+    """Each test of `verify`, with its rows. Those with a failure are first."""
+    found = []
+    for test in dict.fromkeys(row["test"] for row in report.get("tests", ())):
+        results = [each["ok"] for each in report["results"] if each["test"] == test and not each["skipped"]]
+        figure = Figure(test, f"{sum(results):,} of {len(results):,}", "", GOOD if all(results) else BAD)
+        failed = {each["subject"] for each in report["results"] if each["test"] == test and not each["ok"]}
+        found.append(
+            (figure, sorted((row for row in report["tests"] if row["test"] == test), key=lambda row: row["subject"] not in failed))
+        )
+    return found
+
+
+def tiles(sources: Sources, picture: Picture) -> list[Figure]:
+    """The figures at the top of the page."""
+    first, fullest = certificates(sources), addresses(picture.networks)
+    found = [*_counts(picture), quorum(sources)[0]] if sources.listed("nodes") else [quorum(sources)[0]]
+    found += [Figure("Certificate expiry", each.value, f"{each.name}, on {each.detail}", each.state) for each in first[:1]]
+    found += [Figure("Fullest network", f"{each.percent:.0f}%", f"{each.name}, {each.value}", _worst(fullest)) for each in fullest[:1]]
+    return [*found, _verified(sources.verify)]
+
+
+def _counts(picture: Picture) -> list[Figure]:
+    nodes, services = [node.state for node in picture.nodes], [service.state for service in picture.services]
+    managers = sum(node.role != "worker" for node in picture.nodes)
+    roles = f"{count(managers, 'manager')}, {count(len(nodes) - managers, 'worker')}"
+    complete = len(services) - services.count(BAD) - services.count(WARNING)
+    tasks = f"{count(sum(service.running for service in picture.services), 'task')} running"
+    return [
+        Figure("Nodes ready", f"{len(nodes) - nodes.count(BAD)} of {len(nodes)}", roles, BAD if BAD in nodes else GOOD),
+        Figure("Services complete", f"{complete} of {len(services)}", tasks, GOOD if complete == len(services) else BAD),
+    ]
+
+
+def _verified(report: Document) -> Figure:
+    if not report:
+        return Figure("Traffic tests passed", "not run", "", UNKNOWN)
+    results = [each["ok"] for each in report["results"] if not each["skipped"]]
+    counts = ((len(report["failed"]), "failure"), (len(report["skipped"]), "skipped test"))
+    detail = ", ".join(count(number, noun) for number, noun in counts if number) or "with real packets"
+    return Figure("Traffic tests passed", f"{sum(results):,} of {len(results):,}", detail, BAD if report["failed"] else GOOD)
+
+
+def _worst(figures: Sequence[Figure]) -> str:
+    return next((state for state in (BAD, WARNING) if any(each.state == state for each in figures)), GOOD)
+
+
+def verdict(sources: Sources, figures: Sequence[Figure]) -> Figure:
+    """The state of the whole swarm in a few words."""
+    findings, state = len(sources.diagnosis.get("findings", ())), _worst(figures)
+    if findings:
+        return Figure(count(findings, "problem"), "", "", BAD)
+    return Figure({BAD: "Needs attention", WARNING: "Works, with warnings", GOOD: "No problems found"}[state], "", "", state)

@@ -1,0 +1,236 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The swarm as the page draws it. Only the fields here reach the page: no environment, command, option, or label of a service."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import groupby
+from typing import Any
+
+from ...module_utils._core.item import of_users
+from .sources import BAD, GOOD, UNKNOWN, WARNING, Document, Sources
+
+COLORS = 8
+"""The style sheet has so many colors for networks."""
+
+
+@dataclass(eq=False)
+class Network:
+    """`mtu` is that of its containers. `stops` has the number of tasks and containers on each node, by the position of the node."""
+
+    name: str
+    color: str
+    driver: str
+    subnets: list[str]
+    mtu: str
+    encrypted: bool
+    internal: bool
+    ingress: bool
+    capacity: Document
+    members: list[Member] = field(default_factory=list)
+    stops: Counter[int] = field(default_factory=Counter)
+
+    @property
+    def local(self) -> bool:
+        """Whether each node has a network of its own with this name."""
+        return self.driver == "bridge"
+
+
+@dataclass(frozen=True)
+class Port:
+    """`published` is empty if each node chooses its own port."""
+
+    published: str
+    target: str
+    service: str
+    mesh: bool
+
+
+@dataclass(eq=False)
+class Member:
+    """A service, or a standalone container, which has no `mode`."""
+
+    name: str
+    networks: list[Network]
+    ports: list[Port]
+    mode: str = ""
+    stack: str = ""
+    image: str = ""
+    running: int = 1
+    desired: int = 1
+    nodes: set[str] = field(default_factory=set)
+
+    @property
+    def state(self) -> str:
+        if self.mode.endswith("job") or not self.desired:
+            return UNKNOWN
+        return GOOD if self.running >= self.desired else WARNING if self.running else BAD
+
+
+@dataclass
+class Node:
+    """`notes` say what is unusual about it, such as "drain"."""
+
+    id: str
+    name: str
+    zone: str
+    role: str
+    state: str
+    notes: list[str]
+    address: str
+    version: str
+    labels: list[str]
+    tasks: Counter[Member] = field(default_factory=Counter)
+
+    @property
+    def ports(self) -> list[Port]:
+        """The ports that only answer on this node."""
+        return [port for member in self.tasks for port in member.ports if not port.mesh]
+
+
+@dataclass(frozen=True)
+class Picture:
+    """The nodes are sorted by zone and role. The ingress network is the first one, and those with most services follow."""
+
+    nodes: list[Node]
+    networks: list[Network]
+    members: list[Member]
+
+    @property
+    def zones(self) -> list[tuple[str, list[Node]]]:
+        return [(zone, list(nodes)) for zone, nodes in groupby(self.nodes, lambda node: node.zone)]
+
+    @property
+    def services(self) -> list[Member]:
+        """Those that lack tasks come first."""
+        return sorted((each for each in self.members if each.mode), key=lambda each: each.state not in (BAD, WARNING))
+
+    @property
+    def ports(self) -> list[Port]:
+        return sorted((port for member in self.members for port in member.ports), key=lambda port: natural(port.published))
+
+
+def natural(name: str) -> list[Any]:
+    """The key that sorts node2 before node10."""
+    return [(len(part), part) if index % 2 else part for index, part in enumerate(re.split("([0-9]+)", name))]
+
+
+def draw(sources: Sources) -> Picture:
+    """Without a live manager, the picture has only the hosts."""
+    nodes = [_node(each, sources) for each in sources.listed("nodes")] or list(_hosts(sources))
+    nodes.sort(key=lambda node: (not node.zone, natural(node.zone), node.role not in ("leader", "manager"), natural(node.name)))
+    users = Counter(each["name"] for service in sources.listed("services") for each in service.get("networks") or ())
+    listed = sorted(sources.listed("networks"), key=lambda each: (not each["ingress"], -users[each["name"]], natural(each["name"])))
+    first = sum(each["ingress"] for each in listed)
+    networks = {each["name"]: _network(each, number) for number, each in enumerate(listed, -first)}
+    services = {
+        each["name"]: _service(each, networks) for each in sorted(sources.listed("services"), key=lambda each: natural(each["name"]))
+    }
+    positions = {node.id: position for position, node in enumerate(nodes)}
+    containers = list(_containers(sources, networks))
+    tasks = [(task["node_id"], services[task["service"]]) for task in sources.listed("tasks") if task["service"] in services]
+    for node_id, member in (*sorted(tasks, key=lambda task: natural(task[1].name)), *containers):
+        if node_id in positions:
+            nodes[positions[node_id]].tasks[member] += 1
+            member.nodes.add(node_id)
+            for network in member.networks:
+                network.stops[positions[node_id]] += 1
+    members = [*services.values(), *(member for _node_id, member in containers)]
+    for member in members:
+        for network in member.networks:
+            network.members.append(member)
+    for network in networks.values():
+        network.stops.update({position: 0 for position, node in enumerate(nodes) if network.ingress and node.state != BAD})
+    return Picture(nodes, list(networks.values()), members)
+
+
+def _node(node: Document, sources: Sources) -> Node:
+    labels = of_users(node["labels"])
+    problems = [text for text in (node["state"], node["reachability"]) if text not in ("ready", "reachable", "")]
+    paused = [node["availability"]] if node["availability"] != "active" else []
+    return Node(
+        id=node["id"],
+        name=sources.hosts.get(node["id"]) or node["hostname"],
+        zone=labels.pop(sources.zone_label, ""),
+        role="leader" if node["leader"] else node["role"],
+        state=BAD if problems else WARNING if paused else GOOD,
+        notes=[*problems, *paused],
+        address=node["address"],
+        version=node["engine_version"],
+        labels=[f"{name}={value}" if value else name for name, value in sorted(labels.items())],
+    )
+
+
+def _hosts(sources: Sources) -> Iterator[Node]:
+    for host, evidence in sources.evidence.items():
+        own = evidence.get("membership") or {}
+        note = (
+            {"active": "", "inactive": "in no swarm", "unknown": "Docker does not answer"}.get(own["state"], own["state"])
+            if own
+            else "no answer"
+        )
+        state, notes = (BAD, [note]) if note else (UNKNOWN, [])
+        yield Node(
+            own.get("node_id", ""), host, "", own.get("role", ""), state, notes, own.get("node_addr", ""), own.get("engine_version", ""), []
+        )
+
+
+def _network(network: Document, number: int) -> Network:
+    return Network(
+        name=network["name"],
+        color="mesh" if network["ingress"] else f"c{number % COLORS}",
+        driver=network.get("driver", ""),
+        subnets=[each["subnet"] for each in network.get("subnets") or ()],
+        mtu=str(network.get("mtu") or ""),
+        encrypted=bool(network.get("encrypted")),
+        internal=bool(network.get("internal")),
+        ingress=network["ingress"],
+        capacity=network.get("capacity") or {},
+    )
+
+
+def _service(service: Document, networks: dict[str, Network]) -> Member:
+    return Member(
+        name=service["name"],
+        networks=[networks[each["name"]] for each in service.get("networks") or () if each["name"] in networks],
+        ports=[_port(port, service["name"]) for port in service["ports"]],
+        mode=service.get("mode") or "replicated",
+        stack=service.get("stack") or "",
+        image=str(service.get("image") or "").partition("@")[0],
+        running=service["running"],
+        desired=service["desired"],
+    )
+
+
+def _port(port: Document, service: str) -> Port:
+    published = f"{port['published_port']}/{port['protocol']}" if port.get("published_port") else ""
+    return Port(published, str(port["target_port"]), service, port["mode"] == "ingress")
+
+
+def _containers(sources: Sources, networks: dict[str, Network]) -> Iterator[tuple[str, Member]]:
+    """The standalone containers on networks of the swarm, each with its node."""
+    for node_id, host in sources.hosts.items():
+        for each in sources.evidence[host].get("containers") or ():
+            attached = [networks[name] for name in each["networks"] if name in networks]
+            if attached and not each["task"]:
+                yield node_id, Member(each["name"], attached, [Port(port, "", each["name"], mesh=False) for port in each["ports"]])
+
+
+def shared_networks(members: Sequence[Member]) -> list[tuple[Member, list[list[Network]]]]:
+    """For each member, the networks on which it reaches each of the members."""
+    return [(one, [[each for each in one.networks if _joins(each, one, other)] for other in members]) for one in members]
+
+
+def reached(member: Member) -> int:
+    """How many others share a network with a member."""
+    return len({other for network in member.networks for other in network.members if _joins(network, member, other)} - {member})
+
+
+def _joins(network: Network, one: Member, other: Member) -> bool:
+    return network in other.networks and (not network.local or bool(one.nodes & other.nodes))

@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the page is made of: the results that the roles `live_manager`, `verify` and `doctor` have left."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
+
+from .._site.run import Run
+from ..evidence import VARIABLE as EVIDENCE
+
+Document = Mapping[str, Any]
+GOOD, WARNING, BAD, UNKNOWN = "good", "warning", "bad", "unknown"
+"""The states of what the page shows. Each is a class of its style sheet."""
+
+
+@dataclass(frozen=True)
+class Sources:
+    """`info` is the result of cluster_info on a live manager, {} without one. `verify` is {} if its tests did not run.
+
+    `evidence` has that of each host by its name in the inventory, {} for a host that did not answer. `now` is in seconds since 1970.
+    """
+
+    info: Document
+    evidence: Mapping[str, Document]
+    verify: Document = field(default_factory=dict)
+    diagnosis: Document = field(default_factory=dict)
+    now: float = 0.0
+    title: str = ""
+    zone_label: str = "zone"
+
+    def listed(self, part: str) -> Sequence[Document]:
+        """The nodes, networks, services or tasks."""
+        found: Sequence[Document] = self.info.get(part) or ()
+        return found
+
+    @cached_property
+    def hosts(self) -> dict[str, str]:
+        """The name in the inventory of each node, by its ID."""
+        return {each["membership"]["node_id"]: host for host, each in self.evidence.items() if each.get("membership")}
+
+
+def plain(value: Any) -> Any:
+    """The value in Python's own types. Ansible wraps each value of its lists and mappings whenever it is read, which is slow."""
+    if isinstance(value, Mapping):
+        return {name: plain(each) for name, each in value.items()}
+    return [plain(each) for each in value] if isinstance(value, (list, tuple)) else value
+
+
+def read_sources(run: Run, now: float) -> Sources:
+    """The results of the role `report`."""
+    evidence = {host: run.site[host].result(EVIDENCE).get("evidence") or {} for host in run.targeted}
+    return Sources(
+        info=plain(run.info_of(run.live_manager)) if run.live_manager else {},
+        evidence={host: {part: plain(each.get(part)) for part in ("membership", "host", "containers")} for host, each in evidence.items()},
+        verify=plain(run.result("verify_report")) if run.live_manager and run.own.value("report_verify") else {},
+        diagnosis=plain(run.result("doctor_diagnosis")),
+        now=now,
+        title=run.own.value("report_title"),
+        zone_label=run.own.value("nodes_zone_label"),
+    )
+
+
+def count(number: int, noun: str) -> str:
+    """A number with its noun: "1 node", "1,200 tasks"."""
+    return f"{number:,} {noun}{'' if number == 1 else 's'}"
