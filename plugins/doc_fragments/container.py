@@ -481,4 +481,5 @@ options:
       - Set by the roles, not by tasks. The subnets of the networks that an earlier task recreates, for check mode.
     type: dict
     default: {}
+    version_added: 1.2.0
 """

@@ -179,6 +179,9 @@ def test_a_container_starts_when_its_host_boots_before_the_manager_answers(clust
     cluster.fault("heal")
     eventually(lambda: answer(cluster), bool, 150, "the container is back, without a run")
     assert cluster.lookup("node3", "story-client", "db") == {FIXED}
+    attachments = """curl -sG --unix-socket /run/docker.sock http://docker/tasks --data-urlencode 'filters={"runtime":["attachment"]}'"""
+    running = [task for task in json.loads(cluster.shell(cluster.manager, attachments)) if task["DesiredState"] == "running"]
+    assert f"{FIXED}/24" in json.dumps(running), "the swarm knows its address, and gives it to no other container"
 
 
 @pytest.mark.usefixtures("deployed")

@@ -105,7 +105,7 @@ class ContainersWork(Reconciliation[Containers]):
                 self._post(identity, "stop", t=1)
                 self._post(identity, "rename", name=aside(entry.name, FAILED, identity))
             self._post(old.id, "rename", name=entry.name)
-            if is_running(old):
+            if is_running(old) or (old.name != entry.name and entry.state == "present"):
                 self._start(old.id)
         except SwarmError as error:
             return f"The previous container could not be restored: {sentence(str(error), capital=False)}"

@@ -32,6 +32,7 @@ class Containers:
     """The requested containers that exist on this host, with those that were set aside for them, by name.
 
     `ports` has the ports of all other running containers. If `others_owned`, this collection has created one of the other containers.
+    `unavailable` has the requested ports that the host cannot give, with the reason.
     `images` are those of the host, and `unit` is the state of the unit in boot.py.
     """
 
@@ -39,6 +40,7 @@ class Containers:
     networks: Attachments = field(default_factory=Attachments)
     images: frozenset[str] = frozenset()
     ports: Mapping[str, Sequence[Binding]] = field(default_factory=dict)
+    unavailable: Mapping[Binding, str] = field(default_factory=dict)
     others_owned: bool = False
     unit: str | None = None
 
@@ -230,10 +232,14 @@ def _conflicts(item: Item, starting: Sequence[Item], after: Mapping[str, Item], 
     """The ports and addresses of a container that others have. Of two new containers, the later one has the problem."""
     later = [each.name for each in starting[starting.index(item) :]]
     others = {name: each.values for name, each in after.items() if is_running(each) and name not in later}
-    for name, values in {**others, **{name: {"publish": ports} for name, ports in found.ports.items()}}.items():
-        shared = _shared(item.values, values)
-        if shared:
-            yield Problem(item.where, f"{shared} is in use by container {name}", "Use another one, or stop that container")
+    users = {**others, **{name: {"publish": ports} for name, ports in found.ports.items()}}
+    reasons = [
+        f"{shared} is in use by container {name}" for name, values in users.items() for shared in [_shared(item.values, values)] if shared
+    ]
+    # the program with the port can be a container on the network host that this run ends
+    if not reasons and not any("host" in _endpoints(old) and after.get(name, item).id != old.id for name, old in found.items.items()):
+        reasons = [found.unavailable[port] for port in item.values["publish"] if port in found.unavailable]
+    yield from (Problem(item.where, reason, "Use another one") for reason in reasons[:1])
 
 
 def unready(item: Item) -> str:

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import errno
+import socket
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -17,9 +19,11 @@ from .._networks.read import NOT_FOUND
 from .._networks.read_containers import container_name, without_automatic_addresses
 from .._system.host import Host
 from . import boot
-from .plan import Containers, entry_name
+from .plan import Containers, entry_name, is_running
 from .ports import Binding
 from .spec import read_container
+
+SOCKETS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 
 
 class ContainerReader:
@@ -43,6 +47,7 @@ class ContainerReader:
             items,
             images=frozenset(read_images(self._engine, False).ids),
             ports={container_name(each): _ports(each) for each in others},
+            unavailable=_unavailable(entries, items) if self._engine.on_this_host else {},
             others_owned=any(owned(each.get("Labels") or {}) for each in others),
             unit=_unit() if self._engine.on_this_host else None,
         )
@@ -68,6 +73,28 @@ class ContainerReader:
 def _ports(listed: Mapping[str, Any]) -> list[Binding]:
     ports = [each for each in listed.get("Ports") or () if each.get("PublicPort")]
     return [Binding(each["PrivatePort"], each["Type"], str(each["PublicPort"]), each.get("IP") or "") for each in ports]
+
+
+def _unavailable(entries: Sequence[Item], existing: Mapping[str, Item]) -> dict[Binding, str]:
+    """The new ports that the kernel would refuse, such as those of the routing mesh, each with the reason."""
+    held = [port for item in existing.values() if is_running(item) for port in item.values["publish"]]
+    found = {}
+    for port in (port for entry in entries if entry.state == "present" for port in entry.values.get("publish", ())):
+        if port.protocol == "sctp" or any(map(port.collides, held)):
+            continue
+        family, kind = socket.AF_INET6 if ":" in port.host_ip else socket.AF_INET, SOCKETS[port.protocol]
+        try:
+            with socket.socket(family, kind) as test:
+                # closed connections do not block a TCP port. For UDP, this option would share the port
+                test.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, port.protocol == "tcp")
+                test.bind((port.host_ip, int(port.published or 0)))
+        except OSError as error:
+            reasons = {
+                errno.EADDRINUSE: f"port {port.published}/{port.protocol} is in use by a service or a program of this host",
+                errno.EADDRNOTAVAIL: f"host_ip {port.host_ip} is not an address of this host",
+            }
+            found.update({port: reasons[error.errno]} if error.errno in reasons else {})
+    return found
 
 
 def _unit() -> str | None:

@@ -41,9 +41,8 @@ def volumes(run: Run) -> Json | None:
     if not run.planning:
         return _options(run, present(own.volumes_list), {})
     entries = own.volumes_list if run.selects("volumes") else present(own.volumes_list)
-    node, acting = _node(run), run.site[run.hosts.manager or run.host]
-    deploys = any(map(run.selects, ("services", "stacks", "volumes"))) and node["availability"] != "drain"
-    users = _users("service", mounting_services(acting)) if run.hosts.mounts and deploys else []
+    node = _node(run) if run.hosts.mounts and any(map(run.selects, ("services", "stacks", "volumes"))) else {}
+    users = _users("service", mounting_services(run.site[run.hosts.manager])) if node and node["availability"] != "drain" else []
     users += _users("container", present(own.containers_list))
     return _options(run, entries, {"users": users, "node": node} if users else {})
 

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import socket
 from typing import Any
 
 import pytest
@@ -238,6 +239,15 @@ def test_a_mistake_gives_one_message_and_changes_nothing(options: dict[str, Any]
     db = {**WEB, "name": "db", "publish": ["80:80"], "networks": [{"name": "front", "ipv4_address": "10.71.0.9"}]}
     (line,) = host.attempt(db, {**WEB, **options})["msg"].splitlines()
     assert line.startswith("containers[1] (") and message in line and not host.names
+
+
+def test_a_port_of_another_program_is_found_in_the_plan(host: Host) -> None:
+    host.engine.on_this_host = True
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        port = server.getsockname()[1]
+        message = host.attempt({**WEB, "publish": [f"127.0.0.1:{port}:80"]}, check=True)["msg"]
+    assert f"port {port}/tcp is in use by a service or a program of this host" in message
+    assert not host.attempt({**WEB, "publish": [f"127.0.0.1:{port}:80"]}, check=True)["failed"]
 
 
 def test_the_unit_is_installed_only_with_containers_and_systemd() -> None:

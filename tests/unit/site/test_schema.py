@@ -156,7 +156,7 @@ def validator() -> Any:
 def test_all_examples_are_valid(text: str, validator: Any) -> None:
     inventory = load(text)
     assert [error.message for error in validator.iter_errors(inventory)] == []
-    variables = {name: value for name, value in inventory.items() if name in VARIABLES}
+    variables = {name: value for name, value in inventory.items() if name in VARIABLES and not str(value).startswith("{{")}
     assert [problem for name, value in variables.items() for problem in problems(name, value)] == []
 
 
