@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from .._core.errors import EngineUnreachable, MissingLibrary
-from .._core.item import STACK_LABEL
+from .._core.item import STACK_LABEL, owned
 from .._core.table import Json
 from .._engine import client
 
@@ -27,17 +27,23 @@ def _read_unlisted(kinds: Sequence[str], entries: Sequence[Json], plans: Mapping
         engine = client.connect({"docker_host": (*hosts, client.SOCKET)[0], "timeout": 60})
     except (EngineUnreachable, MissingLibrary):
         return []
-    if not (engine.get("/info").get("Swarm") or {}).get("ControlAvailable"):
-        return []
     removed = {step.get("item") for plan in plans.values() for step in plan["steps"] if step["action"] == "remove"}
     found: dict[tuple[str, str], str] = {}
     for kind in kinds:
         listed = {each.get("name") for entry in entries if entry["module"] == kind for each in entry["options"][kind]}
         noun = kind.removesuffix("s")
-        for own, name, stack in _objects(engine, kind):
+        for own, name, stack in _containers(engine) if kind == "containers" else _objects(engine, kind):
             if name not in listed and f"{noun} {own}" not in removed:
                 found[noun, name] = stack
     return [{"kind": noun, "name": name, "stack": stack} for (noun, name), stack in sorted(found.items())]
+
+
+def _containers(engine: Any) -> Iterator[tuple[str, str, str]]:
+    """As `_objects`. Only the containers that this collection has created: a host can have any others."""
+    for document in engine.get("/containers/json", {"all": "true"}) or ():
+        if owned(document.get("Labels") or {}):
+            # the other names are links of other containers
+            yield from ((name[1:], name[1:], "") for name in document.get("Names") or () if name.count("/") == 1)
 
 
 def _objects(engine: Any, kind: str) -> Iterator[tuple[str, str, str]]:

@@ -58,7 +58,7 @@ class SitePlan:
     unplanned: tuple[str, ...] = ()
     """The hosts of the run that have no plan, since they are unreachable or have failed."""
     unlisted: tuple[Json, ...] = ()
-    """The objects of the swarm that the inventory lacks, each with its `kind` and `name`."""
+    """The objects of the swarm that the inventory lacks, each with its `kind` and `name`, and a container with its `host`."""
 
     @property
     def status(self) -> str:

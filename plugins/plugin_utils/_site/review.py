@@ -29,6 +29,7 @@ VARIABLES: Mapping[str, Spec] = {
     "site_fail_on_changes": {"type": "bool"},
 }
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
+ROLES_OF_SWARM = {"networks": "networks", "services": "services", "secrets": "services", "configs": "services"}
 UNSIGNED = "The approved plan has no digests, as those of earlier releases. Only the descriptions of its changes were compared."
 
 
@@ -77,25 +78,25 @@ def _real(path: str) -> str:
 
 
 def compared_kinds(run: Run) -> list[str]:
-    """The kinds of objects of which the plan of this host has all entries of the inventory. Stacks can have each kind."""
-    if run.host != run.live_manager or not run.selects("stacks"):
-        return []
-    return [kind for kind in ("networks", "services", "secrets", "configs") if run.selects(kind if kind == "networks" else "services")]
+    """The kinds of objects of which the plan of this host has all entries of the inventory. Stacks can have each kind of the swarm."""
+    roles = ROLES_OF_SWARM if run.host == run.live_manager and run.selects("stacks") else {}
+    return [kind for kind, role in {**roles, "containers": "containers"}.items() if run.selects(role)]
 
 
 def reviewed_plan(run: Run) -> SitePlan:
     """The plan, and what it does not cover. With a mistake in the inventory, its entries can be incomplete."""
     plan = replace(whole_plan(run), unplanned=tuple(host for host in run.targeted if host not in run.active))
-    if plan.problems or run.live_manager not in run.active:
-        return plan
-    manager = run.site[run.live_manager]
-    stacks = {"", *(stack["name"] for stack in manager.stacks_list)} if manager.result(RESULT).get("_unlisted") else set()
-    # a whole stack is one name
-    found = [
-        (each["kind"], each["name"]) if each["stack"] in stacks else ("stack", each["stack"])
-        for each in manager.result(RESULT).get("_unlisted", ())
-    ]
-    return replace(plan, unlisted=tuple({"kind": kind, "name": name} for kind, name in sorted(set(found))))
+    found = () if plan.problems else sorted({each for host in run.active for each in _unlisted(run, host)})
+    return replace(plan, unlisted=tuple({"kind": kind, "name": name, **({"host": host} if host else {})} for kind, name, host in found))
+
+
+def _unlisted(run: Run, host: str) -> Iterator[tuple[str, str, str]]:
+    """The kind and the name of each object, and the host of a container. A stack without an entry stands for all its objects."""
+    for each in run.site[host].result(RESULT).get("_unlisted", ()):
+        if each["stack"] and all(stack.get("name") != each["stack"] for stack in run.site[host].stacks_list):
+            yield "stack", each["stack"], ""
+        else:
+            yield each["kind"], each["name"], host if each["kind"] == "container" else ""
 
 
 def write_plan(review: Review, plan: SitePlan, diffs: Sequence[Json], status: str = "") -> None:

@@ -45,9 +45,9 @@ def render(plan: SitePlan, details: bool = False) -> list[Line]:
 
 def unlisted_text(plan: SitePlan) -> str:
     """What the swarm has and the inventory lacks, in one line."""
-    kinds: dict[str, list[str]] = {kind: [] for kind in ("stack", "service", "network", "secret", "config")}
+    kinds: dict[str, list[str]] = {kind: [] for kind in ("stack", "service", "container", "network", "secret", "config")}
     for each in plan.unlisted:
-        kinds[each["kind"]].append(each["name"])
+        kinds[each["kind"]].append(f"{each['name']} on {each['host']}" if "host" in each else each["name"])
     parts = [f"{kind}{'s' if len(names) > 1 else ''} {_names(names)}" for kind, names in kinds.items() if names]
     return f"In the swarm, but not in the inventory: {'; '.join(parts)}."
 

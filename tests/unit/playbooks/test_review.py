@@ -29,6 +29,4 @@ def test_only_the_plan_of_a_failed_check_for_drift_is_applied(play: Play, tmp_pa
     assert "! m1: apply what the inventory defines" in (tmp_path / "plan.md").read_text()
     stale = play("site", SITE, plans={"*": {**PLANS["*"], "firewall": CHANGED}}, site_approved_plan="plan.json")
     assert (stale.returncode, stale.changes, "only in the new plan" in stale.text) == (2, [], True), stale.output
-    unwritten = play("site", SITE, plans=PLANS, site_plan_path="missing/plan.json")
-    assert "Cannot write the plan to missing/plan.json: No such file or directory. Nothing was changed." in unwritten.text
     assert play("site", SITE, plans=PLANS, site_approved_plan="plan.json").changes == [("m1", "host")]

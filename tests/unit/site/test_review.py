@@ -20,10 +20,18 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read, read_digests
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.approval import parse_plan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.markdown import markdown
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import Change, SitePlan, plan_site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import Review, Verdict, compared_kinds, judge, read_review
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import (
+    Review,
+    Verdict,
+    compared_kinds,
+    judge,
+    read_review,
+    write_plan,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
 from fakes.engine import FakeEngine
 from fakes.module import INTERFACES, Runner, simulate_host
@@ -40,7 +48,6 @@ OPTIONS: dict[str, Any] = {
             {**WEB, "env": {"PASSWORD": "hunter5"}},
             {"name": "api", "image": "api:1", "env": {"TOKEN": "hunter6"}, "command": ["serve7"]},
         ],
-        "registries": [{"server": "registry.example", "username": "ci", "password": "hunter8"}],
     },
 }
 SCALE = {"services": {"services": [{**WEB, "replicas": 2}]}}
@@ -103,7 +110,13 @@ def test_a_value_that_the_plan_does_not_show_makes_it_stale(plan: Planner, value
 
 
 def test_another_password_of_a_registry_makes_the_plan_stale(plan: Planner) -> None:
-    assert verdict(plan(OPTIONS), plan(json.loads(json.dumps(OPTIONS).replace("hunter8", "other")))).status == "stale"
+    def planned(password: str) -> SitePlan:
+        return plan(
+            {"services": {**SCALE["services"], "registries": [{"server": "registry.example", "username": "ci", "password": password}]}}
+        )
+
+    approved = planned("one")
+    assert [verdict(approved, planned(password)).status for password in ("one", "two")] == ["", "stale"]
 
 
 def test_a_hidden_value_that_was_changed_by_hand_makes_the_plan_stale(plan: Planner, engine: FakeEngine, run_module: Runner) -> None:
@@ -225,6 +238,11 @@ def test_a_guard_that_cannot_work_stops_the_run(
     assert message in str(refused.value)
 
 
+def test_a_file_that_cannot_be_written_stops_the_run(tmp_path: Path) -> None:
+    with pytest.raises(SwarmError, match=r"Cannot write the plan to .*missing/plan\.json: No such file or directory\."):
+        write_plan(Review(str(tmp_path / "missing" / "plan.json")), site(), [])
+
+
 def test_false_on_the_command_line_is_false() -> None:
     assert read_review(run_of({"m1": {"site_fail_on_changes": "false"}}), "") == Review()
 
@@ -243,11 +261,33 @@ def test_objects_without_an_entry_are_listed(engine: FakeEngine, run_module: Run
     assert unlisted(networks=removing, secrets={"secrets": [{"name": "key"}]}, services={"services": [WEB]}) == []
 
 
+def test_a_container_has_a_digest_and_is_listed_after_its_entry_is_deleted(plan: Planner, engine: FakeEngine, run_module: Runner) -> None:
+    def options(password: str) -> dict[str, Any]:
+        return {"containers": {"containers": [{"name": "db", "image": "db:1", "env": {"PASSWORD": password}}]}}
+
+    assert not verdict(plan(options("one")), plan(options("one"))).refusal
+    assert "hidden ones: create container db" in verdict(plan(options("one")), plan(options("two"))).refusal
+    assert run_module("containers", engine, options("one")["containers"])["changed"]
+    assert with_unlisted({}, entries(options("one")), ["containers"])["_unlisted"] == []
+    assert with_unlisted({}, [], ["containers"])["_unlisted"] == [{"kind": "container", "name": "db", "stack": ""}]
+
+
+def test_a_stack_without_an_entry_stands_for_its_objects(monkeypatch: pytest.MonkeyPatch) -> None:
+    def found(*objects: tuple[str, str, str]) -> dict[str, Any]:
+        return {"site_host_plan": {"_unlisted": [dict(zip(("kind", "name", "stack"), each, strict=True)) for each in objects]}}
+
+    swarm = found(("service", "blog_db", "blog"), ("network", "blog_default", "blog"), ("service", "shop_old", "shop"))
+    hosts = {"m1": {**swarm, "swarm_stacks": [{"name": "shop", "files": ["shop.yml"]}]}, "w1": found(("container", "db", ""))}
+    monkeypatch.setattr(review, "whole_plan", lambda _run: site())
+    line = "In the swarm, but not in the inventory: stack blog; service shop_old; container db on w1."
+    assert render(review.reviewed_plan(run_of(hosts)))[0][0] == line
+
+
 def test_tags_that_skip_entries_do_not_make_them_unlisted() -> None:
     hosts = {"m1": {"live_manager_info": report(1, "manager")}, "w1": {}}
-    assert compared_kinds(run_of(hosts)) == ["networks", "services", "secrets", "configs"]
-    assert compared_kinds(run_of(hosts, skipped_tags=["services"])) == ["networks"]
-    assert compared_kinds(run_of(hosts, tags=["services"])) == compared_kinds(run_of(hosts, "w1")) == []
+    assert compared_kinds(run_of(hosts)) == ["networks", "services", "secrets", "configs", "containers"]
+    assert compared_kinds(run_of(hosts, skipped_tags=["services", "containers"])) == ["networks"]
+    assert (compared_kinds(run_of(hosts, tags=["services"])), compared_kinds(run_of(hosts, "w1"))) == ([], ["containers"])
 
 
 def test_the_unlisted_objects_are_one_line_and_no_drift() -> None:
