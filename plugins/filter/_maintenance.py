@@ -21,7 +21,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import write_words
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.renames import ROLES, stored_names, warning
-from ansible_collections.meshwork.swarm.plugins.module_utils._membership.quorum import majority, tolerance
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import why_not_now
 
 Node = Mapping[str, Any]
 
@@ -35,18 +35,34 @@ def node_status(nodes: Sequence[Node], node_id: str) -> dict[str, Any]:
 
 
 def majority_lost(nodes: Sequence[Node], node_id: str, allow_interruption: object = None) -> str:
-    """Why a node must not stop now, "" if it can. One or two managers cannot keep a majority, so by default they can stop."""
-    managers = [node for node in nodes if node["role"] == "manager"]
-    remaining = sum(node["reachability"] == "reachable" and node["id"] != node_id for node in managers)
-    allowed = not tolerance(len(managers)) if allow_interruption is None else boolean(allow_interruption)
-    if allowed or remaining >= majority(len(managers)):
-        return ""
-    return f"the swarm would lose its majority. Without this node, {remaining} of {len(managers)} managers are reachable"
+    """Why a node must not stop now, "" if it can. With `-e`, the option is text."""
+    return why_not_now(nodes, node_id, None if allow_interruption is None else boolean(allow_interruption))
 
 
 def saved_availability(availability: str, node_id: str) -> str:
     """The text of the file with the availability that a node gets back."""
     return write_words("availability", (availability, node_id)) + "\n"
+
+
+def node_entries(nodes: Sequence[Node], availability: str = "") -> list[dict[str, str]]:
+    """The option of the module nodes that gives each node this availability, or else its own."""
+    return [{"id": node["node_id"], "name": node["host"], "availability": availability or node["availability"]} for node in nodes]
+
+
+def server_names(nodes: Sequence[Node], listed: Sequence[Node]) -> list[str]:
+    """The names that these nodes can have in HAProxy. `listed` are the nodes of cluster_info."""
+    ids = [node["node_id"] for node in nodes]
+    return [*ids, *(node["hostname"] for node in listed if node["id"] in ids)]
+
+
+def traffic_seconds(wait_timeout: str, required: object) -> int:
+    """How long to wait for the routing mesh. A node that works needs a few seconds."""
+    return min(int(wait_timeout), 120 if boolean(required) else 30)
+
+
+def may_restart(engine_restart: str) -> bool:
+    """Whether a module can restart Docker."""
+    return engine_restart != "never"
 
 
 def renamed_role(old: str) -> str:
@@ -61,5 +77,5 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        functions = (node_status, majority_lost, saved_availability, renamed_role)
+        functions = (node_status, majority_lost, saved_availability, node_entries, server_names, traffic_seconds, may_restart, renamed_role)
         return {"_stored_names": lambda name: list(stored_names(name)), **{f"_{each.__name__}": each for each in functions}}

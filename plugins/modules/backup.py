@@ -84,6 +84,9 @@ manifest:
       description: The time of the backup in UTC.
       type: str
       sample: "2026-11-20T14:45:41Z"
+    availability:
+      description: The availability of the node before it was drained for the backup. Empty if no role has saved one.
+      type: str
     nodes:
       description: The nodes of the swarm, each with its C(id), C(hostname), C(role) and C(address).
       type: list
@@ -123,10 +126,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import C
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.work import Reconciliation
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import apply_service
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.read_saved_availability import read_saved_availability
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read import own_membership, state_folder
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.read import list_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.model import read_swarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 
 
 class BackupWork(Reconciliation[Source]):
@@ -151,7 +156,8 @@ class BackupWork(Reconciliation[Source]):
             return Source(membership, archived=self._archived)
         nodes, swarm = list_nodes(self.engine), read_swarm(self.engine.get("/swarm"))
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-        return Source(membership, describe_state(membership, swarm, nodes, now), nodes)
+        saved = read_saved_availability(Host()).of(membership.node_id)
+        return Source(membership, describe_state(membership, swarm, nodes, now, saved), nodes)
 
     def plan(self, found: Source) -> Plan[Source]:
         self._manifest = self._manifest or found.manifest

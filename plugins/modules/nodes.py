@@ -16,6 +16,8 @@ description:
   - Promotes nodes first and demotes nodes last, one at a time, with the leader at the end. So the managers keep their majority.
   - Fails without any change if a demotion would cost the majority, or if the manager that runs the module would demote itself.
   - Warns if the number of managers is even or above seven, and if the loss of one zone would cost the majority.
+  - Before a drain, it pauses the node, and services with the update order C(start-first) start their tasks on other nodes. If these tasks
+    do not run within O(wait_timeout), the module drains no node. The impact of the drain names the services that have downtime.
   - After a drain, the module waits until the node has no tasks.
   - Removes nodes at the end.
 author:
@@ -128,7 +130,8 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
-from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.apply import NodesWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.apply_drain import NodesWork
+from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.apply import options
 
 
 def main() -> None:

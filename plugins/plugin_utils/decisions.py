@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
-from ._operations import commands, readdress, recovery, removal
+from ._operations import batches, commands, readdress, recovery, removal
 from ._site import cluster, compare, engine, hosts, networks, services
 from ._site.run import Run
 from ._verify import role as verify
@@ -21,7 +21,8 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "engine_restarts": engine.restarts,
     "gwbridge_members": hosts.gwbridge_members,
     "gwbridge_replacements": hosts.gwbridge_replacements,
-    "firewall_restart": hosts.firewall_restart,
+    "firewall_restart": engine.firewall_restart,
+    "backup_restart": engine.backup_restart,
     "images_source": services.images_source,
     "missing_images": services.missing_images,
     "cluster_prepare": cluster.prepare,
@@ -39,6 +40,8 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "recover": recovery.plan_recovery,
     "recover_lost_nodes": recovery.lost_nodes,
     "readdress": readdress.decide_moves,
+    "reboot": lambda run: batches.plan_batches(run, "reboot"),
+    "upgrade": lambda run: batches.plan_batches(run, "upgrade"),
     "reset_confirmation": commands.confirm_reset,
     "reset_services": commands.all_services_absent,
     "rotate": commands.rotate,

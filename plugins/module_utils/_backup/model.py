@@ -33,6 +33,7 @@ class Manifest:
     """The description of an archive, without secrets. `created` is the time in UTC (ISO 8601).
 
     With `autolock`, the Raft log and the key in the archive are encrypted with the unlock key, which is not in the archive.
+    In the archive, the node can be drained for the backup. `availability` is then the one that it had before.
     """
 
     cluster_id: str
@@ -43,9 +44,10 @@ class Manifest:
     autolock: bool
     created: str
     nodes: tuple[Member, ...] = ()
+    availability: str = ""
 
 
-def describe_state(membership: Membership, swarm: Item, nodes: Sequence[Item], created: str) -> Manifest:
+def describe_state(membership: Membership, swarm: Item, nodes: Sequence[Item], created: str, availability: str = "") -> Manifest:
     """The manifest for the state of this manager."""
     return Manifest(
         cluster_id=membership.cluster_id,
@@ -56,6 +58,7 @@ def describe_state(membership: Membership, swarm: Item, nodes: Sequence[Item], c
         autolock=bool(swarm.values["autolock_managers"]),
         created=created,
         nodes=tuple(_member(node) for node in nodes),
+        availability=availability,
     )
 
 
@@ -75,7 +78,7 @@ def show_manifest(manifest: Manifest) -> dict[str, Any]:
 def read_manifest(document: Any, path: str) -> Manifest:
     """The manifest from the JSON in the archive at `path`, of this or an earlier release. Raises SwarmError."""
     try:
-        values = _known(Manifest, renamed(readable("backup", document, path), MANIFEST)[0])
+        values = _known(Manifest, {"availability": "", **renamed(readable("backup", document, path), MANIFEST)[0]})
         return Manifest(**{**values, "nodes": tuple(Member(**_known(Member, node)) for node in values["nodes"])})
     except (TypeError, KeyError, AttributeError):
         raise SwarmError(f"{path}: its manifest is not valid. Use an archive that meshwork.swarm.backup has created.") from None

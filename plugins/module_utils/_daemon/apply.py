@@ -31,7 +31,7 @@ from .packages import LIBRARIES, alternatives
 from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, argument, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results
 from .read_saved_availability import read_saved_availability
-from .read_system import read_system
+from .read_system import read_engine_offer, read_system
 from .role import parse_role
 
 MARKER = "/run/meshwork-swarm/daemon.json"
@@ -65,7 +65,9 @@ class DaemonWork(Reconciliation[Daemon]):
         if not self._role:
             return found
         files = {path: self._host.read(path) for path in (POINTER, *certificate_files(self._role.registry_cas))}
-        return replace(found, files=files, system=read_system(self._host, self._role))
+        system = read_system(self._host, self._role)
+        offer = read_engine_offer(self._host, self._role, system, found.member, self._checking)
+        return replace(found, files=files, system=replace(system, offer=offer))
 
     def _read_daemon(self) -> Daemon:
         settings = read_settings(self._host.read(self.requested.path), self.requested.path)

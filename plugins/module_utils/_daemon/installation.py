@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from .._core.distribution import Distribution
 from .._core.plan import Problem
+from .offer import Offer
 from .packages import Versions, missing_libraries, missing_packages
 from .role import Role
 
@@ -56,6 +57,7 @@ class System:
 
     `packages` are the installed ones of `relevant_packages`. `bindings` is the missing package that Ansible needs for the package manager.
     `companions` are missing packages that Docker needs but does not depend on. `has_source`: another file of apt has Docker's repository.
+    `offer` is the answer of the package manager for a requested version of the Engine.
     """
 
     distribution: Distribution = field(default_factory=Distribution)
@@ -68,6 +70,7 @@ class System:
     companions: tuple[str, ...] = ()
     snaps: tuple[str, ...] = ()
     has_source: bool = False
+    offer: Offer = field(default_factory=Offer)
 
 
 @dataclass(frozen=True)
@@ -135,8 +138,8 @@ def _engine_packages(role: Role, system: System) -> tuple[str, ...]:
     return (OF_DISTRIBUTION[found.id], *cli) if found.id in OF_DISTRIBUTION else ()
 
 
-def _pinned(role: Role, names: Sequence[str], separator: str) -> tuple[str, ...]:
-    # containerd has its own versions
+def pinned(role: Role, names: Sequence[str], separator: str) -> tuple[str, ...]:
+    """The packages with the version of the role. containerd has its own versions."""
     return tuple(f"{name}{separator}{role.version}" if role.version and "containerd" not in name else name for name in names)
 
 
@@ -147,11 +150,11 @@ def _plan_engine(role: Role, system: System, member: bool) -> Installation:
     separator = "=" if system.manager == "apt" else "-"
     # the command docker can be added while the Engine runs
     cli = (DEBIAN_CLI,) if DEBIAN_CLI in names and not role.packages else ()
-    required = _pinned(role, [name for name in names if name not in cli], "=")
+    required = pinned(role, [name for name in names if name not in cli], "=")
     if system.engine and not (_asks_for_packages(role) and (not names or missing_packages(required, system.packages))):
-        return Installation(_pinned(role, cli, separator) if "docker.io" in system.packages and not system.cli else ())
+        return Installation(pinned(role, cli, separator) if "docker.io" in system.packages and not system.cli else ())
     from_docker = source_of(role, system.distribution) == "docker"
-    packages = _pinned(role, names, separator)
+    packages = pinned(role, names, separator)
     later = member and system.engine
     return Installation(
         packages=() if later else (*system.companions, *packages),

@@ -16,6 +16,7 @@ from .._core.plan import Plan, Problem, Step
 from .._core.private import mask
 from .certificates import plan_certificates
 from .installation import Installation, System, plan_installation, refuse_python
+from .offer import plain_version
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon
 from .role import Role
 
@@ -34,6 +35,7 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     steps, problems = plan_certificates(role.registry_cas, found.files)
     steps += _other_steps(role, installation, found)
     problems = [*(_still_missing(role, found.system) if role.installed else installation.problems), *settings.problems, *problems]
+    problems += _unavailable(installation, found.system) if checking else ()
     if installs and not checking:
         # the Engine that the role is about to install decides which settings are valid
         return Plan(found, found, problems=tuple(each for each in problems if not found.objection or each not in settings.problems))
@@ -41,6 +43,12 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     reason = _reason(installation, after) if role.restart == "never" else ""
     never = (f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.",) if reason else ()
     return Plan(found, after, (*installs, *steps, *settings.steps), tuple(problems), (*settings.warnings, *never))
+
+
+def _unavailable(installation: Installation, system: System) -> tuple[Problem, ...]:
+    reason = f"this host cannot install these packages ({system.offer.error})"
+    fix = "correct engine_version or engine_packages, or add a repository. The Engine was not changed"
+    return (Problem(" ".join(installation.upgrade or installation.packages), reason, fix),) if system.offer.error else ()
 
 
 def _still_missing(role: Role, system: System) -> tuple[Problem, ...]:
@@ -101,5 +109,6 @@ def role_results(role: Role, state: Daemon) -> dict[str, Any]:
     }
     return {
         "_install": install if installation.packages or installation.upgrade or installation.requirements else {},
+        "_engine_version": (system.offer.engine_version or plain_version(role.version)) if installation.upgrade else "",
         "_restart_reason": _reason(installation, state) if state.member and role.restart != "never" else "",
     }

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads the software of a host for the role `engine`. Asks no repository."""
+"""Reads the software of a host for the role `engine`."""
 
 from __future__ import annotations
 
@@ -13,11 +13,13 @@ import tempfile
 from dataclasses import replace
 from glob import glob
 
+from .._core.errors import CommandFailed
 from .._core.venv import use_venv
 from .._system.distribution import lacks_extra_modules, read_distribution
 from .._system.host import Host
 from .._system.packages import installed, libraries
-from .installation import Python, System, relevant_packages, repository_url
+from .installation import Python, System, plan_installation, relevant_packages, repository_url
+from .offer import Offer, install
 from .packages import LIBRARIES
 from .role import Role
 
@@ -25,11 +27,17 @@ SNAPS = ("/snap/docker/current", "/var/lib/snapd/snap/docker/current")
 """On Ubuntu and on other distributions. The dockerd of a snap is not in the PATH."""
 BINDINGS = {"apt": ("python3-apt",), "dnf5": ("python3-libdnf5",)}
 OWN_SOURCE = "/etc/apt/sources.list.d/docker.sources"
+OWN_REPOSITORY = "/etc/yum.repos.d/docker-ce.repo"
+
+
+def package_manager(host: Host) -> str:
+    """apt, dnf5, dnf or ""."""
+    return "apt" if host.has("apt-get") and host.exists("/etc/debian_version") else next(filter(host.has, ("dnf5", "dnf")), "")
 
 
 def read_system(host: Host, role: Role) -> System:
     """The distribution, and what it has of Docker and of the Python libraries."""
-    manager = "apt" if host.has("apt-get") and host.exists("/etc/debian_version") else next(filter(host.has, ("dnf5", "dnf")), "")
+    manager = package_manager(host)
     system = System(read_distribution(host), manager, host.has("dockerd"), host.has("docker"), read_python(role))
     names = relevant_packages(role, system)
     if not names:
@@ -47,6 +55,25 @@ def read_system(host: Host, role: Role) -> System:
         snaps=tuple(path for path in SNAPS if host.exists(path)),
         has_source=_has_source(host, repository_url(role, system.distribution)),
     )
+
+
+def read_engine_offer(host: Host, role: Role, system: System, member: bool, checking: bool) -> Offer:
+    """What the package manager answers for a requested Engine. Empty if none is missing, or if the role adds its repository first."""
+    installation = plan_installation(role, system, member)
+    packages = installation.upgrade or (installation.packages if installation.engine and role.version and checking else ())
+    own = host.read(OWN_SOURCE if system.manager == "apt" else OWN_REPOSITORY) or "" if packages else ""
+    known = system.has_source or all(each in own for each in (installation.repository, role.repository_channel, role.repository_release))
+    if not packages or installation.problems or (installation.repository and not known):
+        return Offer()
+    from .read_offer import ask, ask_repositories
+
+    command = install(system.manager, [*packages, *(["--allowerasing"] if installation.replaces and system.manager != "apt" else [])])
+    offer = ask(host, system.manager, [command])
+    # the run updates the package lists first. With a pattern, they can have a newer version
+    try:
+        return ask_repositories(host, system.manager, [command], checking) if checking and (offer.error or "*" in role.version) else offer
+    except CommandFailed:
+        return offer
 
 
 def _has_source(host: Host, url: str) -> bool:

@@ -24,6 +24,8 @@ class Role:
     packages: tuple[str, ...] = ()
     version: str = ""
     repository_url: str = ""
+    repository_release: str = ""
+    repository_channel: str = "stable"
     python: str = "auto"
     python_packages: tuple[str, ...] = ()
     python_requirements: tuple[str, ...] = ("docker>=5.0,<8", "pyroute2>=0.6,<0.10")

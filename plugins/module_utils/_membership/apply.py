@@ -43,6 +43,7 @@ class MembershipWork(Reconciliation[HostMembership]):
             force=params["force"],
             unlock_key=params["unlock_key"] or "",
             check_mode=module.check_mode,
+            restart_docker=params["restart_docker"],
         )
         self.engine = client.connect(params)
         self.deadline = float(params["wait_timeout"])
@@ -122,5 +123,6 @@ def options() -> dict[str, Any]:
         "join_token": {"type": "str", "no_log": True},
         "unlock_key": {"type": "str", "no_log": True},
         "node_ids": {"type": "list", "elements": "str", "default": []},
+        "restart_docker": {"type": "bool", "default": True},
         "force": {"type": "bool", "default": False},
     }

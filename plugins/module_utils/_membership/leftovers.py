@@ -19,6 +19,7 @@ from .._core.plan import Problem, Step
 
 Document = Mapping[str, Any]
 RESTART = Command(("systemctl", "restart", "docker.service"))
+NEVER = "With engine_restart: never, the collection does not restart it"
 NODE_LABEL, TASK_LABEL = "com.docker.swarm.node.id", "com.docker.swarm.task.id"
 
 
@@ -51,13 +52,14 @@ def leftovers(own: Document | None, manager: Document | None = None) -> str:
     return " and ".join(parts + ([f"{count} container{'s' * (count > 1)} of an earlier swarm"] if count else []))
 
 
-def plan_restart(own: Document | None, item: str) -> tuple[tuple[Step, ...], tuple[Problem, ...]]:
-    """The restart of Docker on a host that is in no swarm and has leftovers. It is a problem if the restart would stop other containers."""
+def plan_restart(own: Document | None, item: str, allowed: bool = True) -> tuple[tuple[Step, ...], tuple[Problem, ...]]:
+    """The restart of Docker on a host outside a swarm with leftovers. It is a problem if it is not `allowed`, or stops containers."""
     kept = leftovers(own)
     if not own or not kept:
         return (), ()
-    if own["standalone"]:
-        fix = f"Run `systemctl restart docker` on this host. This also stops these containers: {', '.join(own['standalone'])}"
+    if own["standalone"] or not allowed:
+        stops = f"This also stops these containers: {', '.join(own['standalone'])}"
+        fix = f"Run `systemctl restart docker` on this host. {stops if own['standalone'] else NEVER}"
         return (), (Problem(item, f"this host is in no swarm, but Docker still has {kept}", fix),)
     impact = "stops the containers of the earlier swarm" if own["old_tasks"] else ""
     return (Step("repair", item, f"restart Docker, which still has {kept}", RESTART, impact),), ()

@@ -52,6 +52,7 @@ class RequestedMembership:
     force: bool = False
     unlock_key: str = field(default="", repr=False)
     check_mode: bool = False
+    restart_docker: bool = True
 
 
 def plan_membership(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
@@ -83,7 +84,7 @@ def wait_for_gossip_port(free: bool) -> tuple[Step, ...]:
 
 
 def _join(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
-    restart, problems = plan_restart(found.held, ITEM)
+    restart, problems = plan_restart(found.held, ITEM, requested.restart_docker)
     problems += address_problems(requested.addresses, found.interfaces, found.membership.engine_version, ITEM)
     problems += left_state_problems(found.left_state, ITEM)
     if not requested.remote_addrs:
@@ -131,14 +132,14 @@ def _member_problems(requested: RequestedMembership, found: HostMembership) -> t
 def _leave(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:
     membership = found.membership
     if membership.state == "inactive":
-        restart, blocked = plan_restart(found.held, ITEM)
+        restart, blocked = plan_restart(found.held, ITEM, requested.restart_docker)
         return Plan(found, replace(found, held=None) if restart else found, restart, warnings=tuple(map(str, blocked)))
     problems: tuple[Problem, ...] = ()
     if membership.role == "manager" and not requested.force:
         fix = "Demote it first with meshwork.swarm.nodes. If that is not possible, set force: true"
         problems = (Problem(ITEM, "this host is a manager, and only workers can leave", fix),)
     call = Call("POST", "/swarm/leave", {"force": requested.force})
-    impact = "stops the tasks of this host, if necessary with a restart of Docker"
+    impact = "stops the tasks of this host" + (", if necessary with a restart of Docker" if requested.restart_docker else "")
     step = Step("leave", ITEM, f"leave the swarm as {membership.role}", call, impact)
     after = replace(membership, state="inactive", node_id="", node_addr="", cluster_id="", control=False, error="", managers=())
     return Plan(found, replace(found, membership=after), (step,), problems)

@@ -63,8 +63,8 @@ class _Change:
 
     @property
     def rank(self) -> tuple[int, bool, bool]:
-        """The order of the changes: promotions, changes without a role, demotions. Lost managers are demoted first, the leader last."""
-        return ({"manager": 0, None: 1, "worker": 2}[self.role], leader(self.node), reachable(self.node))
+        """The order of the changes: promotions, other changes, drains, demotions. Lost managers are demoted first, the leader last."""
+        return ({"manager": 0, None: 1 + self.drains, "worker": 3}[self.role], leader(self.node), reachable(self.node))
 
     @property
     def description(self) -> str:

@@ -52,6 +52,7 @@ class ClusterWork(Reconciliation[Cluster]):
             params["signing_ca_key"],
             params["force_new_cluster"],
             params["unlock_key"] or "",
+            params["restart_docker"],
         )
         self.manages_root = "ca" in params["rotate"] or root_ca.OPTION in values
         self.rotated = False
@@ -112,6 +113,7 @@ def options() -> dict[str, Any]:
     """The argument spec of the module."""
     spec = {**client.argument_spec(), **client.address_options(), **client.wait_option(), **argument_spec(SWARM)}
     spec["force_new_cluster"] = {"type": "bool", "default": False}
+    spec["restart_docker"] = {"type": "bool", "default": True}
     spec["unlock_key"] = {"type": "str", "no_log": True}
     spec["rotate"] = {"type": "list", "elements": "str", "choices": list(ROTATIONS), "default": []}
     spec["signing_ca_key"] = {"type": "str", "no_log": True}

@@ -68,6 +68,7 @@ class RequestedCluster:
     signing_ca_key: str | None = field(default=None, repr=False)
     force_new_cluster: bool = False
     unlock_key: str = field(default="", repr=False)
+    restart_docker: bool = True
 
 
 def plan_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
@@ -83,7 +84,7 @@ def plan_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
 
 
 def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
-    restart, problems = plan_restart(found.held, "swarm")
+    restart, problems = plan_restart(found.held, "swarm", requested.restart_docker)
     problems += address_problems(requested.addresses, found.interfaces, found.membership.engine_version, "swarm")
     problems += left_state_problems(found.left_state, "swarm")
     # Pools without a size stop the allocator permanently ("invalid pools size: 0", seen with Engine 20.10).

@@ -10,12 +10,12 @@ first. It saves the availability of the node on its host before that, so that th
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from ...module_utils._core.plan import Problem
-from ...module_utils._membership.quorum import arithmetic, majority
+from ...module_utils._membership.quorum import arithmetic, majority, tolerance
 
 Node = Mapping[str, Any]
 DRAINED = "drained"
@@ -94,10 +94,11 @@ def plan_restarts(
     method: str = DRAINED,
     allow_interruption: bool = False,
     managers: Sequence[str] = (),
+    role: str = "engine",
 ) -> Restarts:
     """The restarts of all hosts in the swarm. `nodes` are the nodes from cluster_info, [] without a live manager.
 
-    `managers` are live managers that can drain nodes, in addition to the hosts.
+    `managers` are live managers that can drain nodes, in addition to the hosts. Messages name the variables of the `role`.
     """
     outdated = tuple(host for host in hosts if host.outdated)
     hosts = [replace(host, saved="") if host.outdated else host for host in hosts]
@@ -105,21 +106,21 @@ def plan_restarts(
     if not waiting:
         return Restarts(outdated=outdated)
     by_id = {str(node["id"]): node for node in nodes}
-    problems = [problem for host in waiting for problem in _not_manageable(host, by_id)]
+    problems = [problem for host in waiting for problem in _not_manageable(host, by_id, role)]
     if problems:
         return Restarts(problems=tuple(problems))
     live = list(dict.fromkeys([*(host.name for host in hosts if host.live_manager), *managers]))
     restarts = [_restart(host, by_id, method, live) for host in waiting]
-    problems = [] if allow_interruption else _majority_lost(restarts, nodes)
+    problems = [] if allow_interruption else _majority_lost(restarts, nodes, role)
     if problems:
         return Restarts(problems=tuple(problems))
     return Restarts(tuple(sorted(restarts, key=lambda restart: restart.rank)), outdated=outdated)
 
 
-def _not_manageable(host: EngineHost, by_id: Mapping[str, Node]) -> list[Problem]:
+def _not_manageable(host: EngineHost, by_id: Mapping[str, Node], role: str) -> list[Problem]:
     """A problem if no manager can drain the node, or see that it is back."""
     work = "its Engine must be restarted" if host.reason else f"an interrupted run must restore its availability ({host.saved})"
-    yourself = ", or set engine_restart: never and restart Docker yourself" if host.reason else ""
+    yourself = ", or set engine_restart: never and restart Docker yourself" if host.reason and role == "engine" else ""
     # an interrupted run can have left a manager locked; a live manager has the key that unlocks it after the restart
     if host.state != "active" and not (host.state == "locked" and host.node_id in by_id):
         reason = f"{work}, but its state in the swarm is {host.state}"
@@ -132,16 +133,20 @@ def _not_manageable(host: EngineHost, by_id: Mapping[str, Node]) -> list[Problem
     return []
 
 
+def has_room(nodes: Iterable[Node], *drained: str) -> bool:
+    """Whether another node accepts the tasks of these nodes (IDs)."""
+    return any(node["id"] not in drained and node["state"] == "ready" and node["availability"] == "active" for node in nodes)
+
+
 def _restart(host: EngineHost, by_id: Mapping[str, Node], method: str, live: Sequence[str]) -> Restart:
     node = by_id[host.node_id]
-    others = [other for other in by_id.values() if other["id"] != host.node_id]
-    has_room = any(other["state"] == "ready" and other["availability"] == "active" for other in others)
+    room = has_room(by_id.values(), host.node_id)
     restart = bool(host.reason)
-    drain = restart and method == DRAINED and has_room
+    drain = restart and method == DRAINED and room
     availability = host.saved or str(node["availability"])
     work = f"restore the availability {availability} after an interrupted run"
     if restart:
-        alone = method == DRAINED and not has_room
+        alone = method == DRAINED and not room
         work = f"restart the Engine for {host.reason}" + (" without draining, since no other node accepts tasks" if alone else "")
     return Restart(
         host=host.name,
@@ -157,7 +162,7 @@ def _restart(host: EngineHost, by_id: Mapping[str, Node], method: str, live: Seq
     )
 
 
-def _majority_lost(restarts: Sequence[Restart], nodes: Sequence[Node]) -> list[Problem]:
+def _majority_lost(restarts: Sequence[Restart], nodes: Sequence[Node], role: str) -> list[Problem]:
     """A problem if the swarm would have no majority while one of these managers restarts."""
     managers = {str(node["id"]): node for node in nodes if node["role"] == "manager"}
     reachable = sum(1 for node in managers.values() if node["reachability"] == "reachable")
@@ -169,9 +174,19 @@ def _majority_lost(restarts: Sequence[Restart], nodes: Sequence[Node]) -> list[P
         if len(managers) == 1:
             lost = "the swarm would have no manager"
         reason = f"its Engine must be restarted for {restart.reason}, and during the restart {lost}"
-        fix = "run at least three managers and start all of them, or set engine_allow_interruption: true"
+        fix = f"run at least three managers and start all of them, or set {role}_allow_interruption: true"
         return [Problem(restart.host, reason, fix)]
     return []
+
+
+def why_not_now(nodes: Sequence[Node], node_id: str, allow_interruption: bool | None = None) -> str:
+    """Why a node must not stop now, "" if it can. One or two managers cannot keep a majority, so by default they can stop."""
+    managers = [node for node in nodes if node["role"] == "manager"]
+    remaining = sum(node["reachability"] == "reachable" and node["id"] != node_id for node in managers)
+    allowed = not tolerance(len(managers)) if allow_interruption is None else allow_interruption
+    if allowed or remaining >= majority(len(managers)):
+        return ""
+    return f"the swarm would lose its majority. Without this node, {remaining} of {len(managers)} managers are reachable"
 
 
 def running_services(services: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:

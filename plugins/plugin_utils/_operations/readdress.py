@@ -334,5 +334,7 @@ def decide_moves(run: Run) -> dict[str, Any]:
     for move in shown["moves"]:
         move["merge_labels"] = move["joins"] or not move["exact"]
         move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
+        move["servers"] = [*move["old_ids"], run.info_of(move["host"])["membership"]["hostname"]]
         move["old_nodes"] = [{"id": node_id, "state": "absent"} for node_id in move["old_ids"]]
-    return {**shown, "running_services": running_services(info.get("services", ()))}
+    batches = [[move["node_id"]] for move in shown["moves"] if move["leaves"]]
+    return {**shown, "batches": batches, "running_services": running_services(info.get("services", ()))}

@@ -46,6 +46,9 @@ def plan_removal(run: Run) -> Json:
     leaving = [host for host in run.active if members[host]["node_id"] in ids]
     return {
         "manager": manager,
+        "summary": [f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm."],
+        "batches": [ids] if ids else [],
+        "servers": [*ids, *(node["hostname"] for node in nodes if node["id"] in ids)] or [members[name]["hostname"]],
         "drain": [{"id": each, "name": name, "availability": "drain", "role": "worker"} for each in ids],
         "leaving": leaving + ([name] if has_left and leftovers(run.info_of(name)["host"].get("_held")) else []),
         "remove": [{"id": each, "name": name, "state": "absent", "force": force} for each in ids],

@@ -19,6 +19,7 @@ from ...module_utils._membership.addresses import overlap
 from ...module_utils._networks.address_plan import collect_host_addresses
 from ...module_utils._networks.model import DEFAULT_MTU, container_mtu, underlay_mtu
 from ...module_utils._preflight.peers import DENIED, Peer, expected
+from .._hosts.engine_versions import has_other_spi
 
 Document = Mapping[str, Any]
 CLOCK_WARNING, CLOCK_ERROR = 60.0, 3600.0
@@ -183,7 +184,7 @@ def engine_versions(preflight: Preflight) -> Iterator[Problem]:
     for name, version in versions.items():
         if version < (20, 10):
             yield Problem(f"{name} has Docker {_text(version)}", "Upgrade it to 20.10 or newer")
-    changed = [name for name, version in versions.items() if _has_other_spi(version)]
+    changed = [name for name, version in versions.items() if has_other_spi(version)]
     if preflight.encrypted and 0 < len(changed) < len(versions):
         text = f"{', '.join(changed)}: encrypted networks do not work between this version of Docker and the others (moby/moby#51798)"
         yield Problem(text, "Upgrade these hosts to Docker 29.2.1 or newer")
@@ -191,10 +192,6 @@ def engine_versions(preflight: Preflight) -> Iterator[Problem]:
     if len(majors) > 1:
         text = f"the hosts have different versions of Docker: {', '.join(sorted({_text(version) for version in versions.values()}))}"
         yield Problem(text, "Upgrade the older ones", warning=True)
-
-
-def _has_other_spi(version: Version) -> bool:
-    return (29, 0, 0) <= version <= (29, 2, 0) or (25, 0, 13) <= version <= (25, 0, 14)
 
 
 @dataclass(frozen=True)

@@ -28,6 +28,11 @@ def addresses(run: Run, host: str) -> Json:
     return {"advertise_addr": run.hosts.addresses.get(host) or run.configured_address(host), **{k: v for k, v in found.items() if v}}
 
 
+def restart_option(run: Run) -> Json:
+    """The option of the modules cluster and membership that follows engine_restart."""
+    return {"restart_docker": False} if run.own.engine_restart == "never" else {}
+
+
 def states(run: Run) -> Json:
     """The problems of the hosts as members of the swarm, and the managers that can be unlocked."""
     own, managers, live = run.own, set(run.site.groups.managers), run.live_manager
@@ -67,7 +72,7 @@ def swarm(run: Run) -> Json:
     new = run.info["membership"]["state"] in (("inactive", "unknown") if run.planning else ("inactive",))
     compared = new or not (run.planning or ADDRESS_DIFFERS in own.cluster_ignored_states)
     key = {"signing_ca_key": own.cluster_signing_ca_key} if own.cluster_signing_ca_key else {}
-    options = {**own.cluster_settings, **key, **own.options("cluster", "availability", "wait_timeout")}
+    options = {**own.cluster_settings, **key, **restart_option(run), **own.options("cluster", "availability", "wait_timeout")}
     return {**options, **(addresses(run, run.host) if compared else {})}
 
 
@@ -103,6 +108,7 @@ def join(role: str) -> Callable[[Run], Json | None]:
             "remote_addrs": [f"{f'[{address}]' if ':' in address else address}:{MANAGEMENT_PORT}"],
             "join_token": run.result("cluster_tokens").get("join_tokens", {}).get(role, ""),
             **addresses(run, run.host),
+            **restart_option(run),
             **run.own.options("cluster", "availability", "wait_timeout"),
         }
 
@@ -115,10 +121,15 @@ def kept(run: Run, host: str) -> str:
     return leftovers(own, manager) if run.info_of(host)["membership"]["state"] == "active" else ""
 
 
+def must_restart(run: Run, host: str) -> str:
+    """Why the role cluster restarts Docker on a member, "" if it does not."""
+    return NO_NETWORKS if run.info_of(host)["membership"]["restart_needed"] else kept(run, host)
+
+
 def repairs(run: Run) -> Json:
     """The hosts on which Docker must restart, with the reason, and the nodes without a routing mesh."""
     reports = {name: run.info_of(name) for name in run.active}
-    reasons = {name: NO_NETWORKS if info["membership"]["restart_needed"] else kept(run, name) for name, info in reports.items()}
+    reasons = {name: must_restart(run, name) for name in reports}
     restarts = {name: reason for name, reason in reasons.items() if reason}
     has_ingress = run.info_of(run.hosts.manager)["host"]["routing_mesh"] is not None
     no_mesh = [info["membership"]["node_id"] for info in reports.values() if has_ingress and info["host"]["routing_mesh"] is False]

@@ -76,7 +76,9 @@ def gwbridge_replacements(run: Run) -> Json:
         availability = result["saved_availability"] or next(each["availability"] for each in swarm["nodes"] if each["id"] == node)
         found = {"host": name, "node_id": node, "availability": availability, "differs": result["needs_drain"]}
         nodes.append({**found, "manager": other_manager(run, name)})
-    return {"nodes": nodes, "services": stable_services(swarm)}
+    replaced = [node for node in nodes if node["differs"]]
+    summary = [f"{node['host']}: recreate docker_gwbridge (its tasks move to other nodes)" for node in replaced]
+    return {"nodes": nodes, "services": stable_services(swarm), "summary": summary, "batches": [[node["node_id"]] for node in replaced]}
 
 
 def other_manager(run: Run, host: str) -> str:
@@ -152,16 +154,6 @@ def after_docker_rules(run: Run, result: Json) -> Json:
     """Adds the rules of Docker that are still `lost`."""
     expected = dict.fromkeys([*run.result("firewall_result")["left"].get("at_risk", ()), *result.get("missing_docker_rules", ())])
     return {**result, "changed": False, "lost": [rule for rule in expected if rule not in result.get("docker_rules", ())]}
-
-
-def firewall_restart(run: Run) -> Json:
-    """Why Docker restarts on this host. Without a live manager, the swarm has no majority that this could cost."""
-    lost = ", ".join(run.result("firewall_docker")["lost"])
-    return {
-        "in_swarm": run.info.get("membership", {}).get("state") == "active" and bool(run.live_manager),
-        "manager": other_manager(run, run.host),
-        "reason": f"rules that a reload of firewalld removed: {lost}" if lost else "the start of firewalld",
-    }
 
 
 def preflight_host(run: Run) -> Json:

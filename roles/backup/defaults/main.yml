@@ -5,6 +5,7 @@
 backup_folder: "{{ lookup('ansible.builtin.env', 'PWD') }}/swarm-backups"
 backup_manager: ""
 backup_allow_interruption: false
+backup_drain: true
 backup_require_autolock: false
 backup_host_path: /root/.meshwork-swarm-backup.tar.gz
 backup_wait_timeout: 180

@@ -20,6 +20,10 @@ argument_specs:
         description: Allow a backup during which the swarm has no majority. With one or two managers, this is always the case.
         type: bool
         default: false
+      backup_drain:
+        description: Move the tasks of the manager to other nodes first. With V(false), they stop with Docker.
+        type: bool
+        default: true
       backup_require_autolock:
         description: Refuse the backup if autolock is off, since the archive is not encrypted then.
         type: bool

@@ -18,7 +18,7 @@
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
   vars:
-    live_manager_gather: [swarm, nodes]
+    live_manager_gather: [swarm, nodes, services]
     live_manager_needs: [swarm, manager]
 
 - name: Choose the manager for the backup, if possible not the leader
@@ -48,5 +48,5 @@
   when: backup_require_autolock | bool
 
 - name: Back up the swarm state
-  ansible.builtin.include_tasks: archive.yml
+  ansible.builtin.include_tasks: node.yml
   when: inventory_hostname == backup_host

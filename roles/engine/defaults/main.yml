@@ -21,4 +21,6 @@ engine_registry_cas: {}
 engine_swarm: true
 engine_restart: drained
 engine_allow_interruption: false
+engine_allow_incompatible: false
+engine_rebalance: true
 engine_wait_timeout: 300

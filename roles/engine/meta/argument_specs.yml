@@ -111,6 +111,14 @@ argument_specs:
         description: Allow restarts during which the swarm has no majority. With one or two managers, this is always the case.
         type: bool
         default: false
+      engine_allow_incompatible:
+        description: Allow an upgrade between versions of Docker that cannot exchange traffic on encrypted networks.
+        type: bool
+        default: false
+      engine_rebalance:
+        description: After a rolling restart, spread the tasks evenly again with the role C(rebalance).
+        type: bool
+        default: true
       engine_wait_timeout:
         description: How long each step of a restart can take, in seconds.
         type: int

@@ -6,7 +6,7 @@
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
   vars:
-    live_manager_gather: [swarm, nodes, services]
+    live_manager_gather: [swarm, nodes, services, overlays]
 
 - name: Plan the restarts
   meshwork.swarm._decide:
@@ -15,9 +15,11 @@
   run_once: true
 
 - name: Show the plan
-  ansible.builtin.debug:
-    msg: "{{ engine_plan.summary }}"
-  run_once: true
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: show
+  vars:
+    __maintenance_plan: "{{ engine_plan }}"
 
 - name: Delete outdated saved availabilities
   ansible.builtin.include_role:
@@ -36,3 +38,9 @@
     loop_var: engine_node
     label: "{{ engine_node.description }}"
   when: not ansible_check_mode
+
+- name: Spread the tasks evenly again
+  ansible.builtin.include_role:
+    name: meshwork.swarm.rebalance
+    tasks_from: spread
+  when: engine_plan.rebalance

@@ -9,11 +9,18 @@
     maintenance_node_id: "{{ live_manager_info.membership.node_id }}"
     maintenance_manager: "{{ firewall_restart.manager }}"
     maintenance_reason: "{{ firewall_restart.reason }}"
-    maintenance_drain: false
+    maintenance_drain: "{{ firewall_restart.drain }}"
+    maintenance_availability: "{{ firewall_restart.availability }}"
     maintenance_services: "{{ firewall_services.stable }}"
   # if Docker does not start on this host, it must not restart on the next one
   any_errors_fatal: true
   block:
+    - name: Read the availability that an interrupted run has saved
+      meshwork.swarm.daemon_config:
+        swarm: false
+      check_mode: true
+      register: firewall_engine
+
     - name: Plan the restart
       meshwork.swarm._decide:
         what: firewall_restart
@@ -24,6 +31,14 @@
         _phase: stable_services
       register: firewall_services
       delegate_to: "{{ maintenance_manager }}"
+      when: firewall_restart.in_swarm
+
+    - name: Show the plan
+      ansible.builtin.include_role:
+        name: meshwork.swarm.maintenance
+        tasks_from: show
+      vars:
+        __maintenance_plan: "{{ firewall_restart }}"
       when: firewall_restart.in_swarm
 
     - name: Prepare the node for the restart

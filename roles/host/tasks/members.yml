@@ -17,6 +17,13 @@
   register: host_replacements
   run_once: true
 
+- name: Show the plan
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: show
+  vars:
+    __maintenance_plan: "{{ host_replacements }}"
+
 - name: Replace docker_gwbridge on one node
   ansible.builtin.include_tasks: replace.yml
   loop: "{{ host_replacements.nodes }}"

@@ -41,13 +41,21 @@ argument_specs:
       maintenance_allow_interruption:
         description: Continue even if the swarm loses its majority. By default only with one or two managers, which cannot keep it.
         type: bool
+      maintenance_edge_hosts:
+        description: The hosts of HAProxy, which sends no requests to the node during its maintenance. By default the group C(edge).
+        type: list
+        elements: str
+      maintenance_require_traffic:
+        description: Fail if the routing mesh or an overlay network does not answer on the node afterwards. Otherwise, the role reports this.
+        type: bool
+        default: false
       maintenance_wait_timeout:
         description: How long each step can take, in seconds.
         type: int
         default: 300
   finish:
     short_description: Return a node to service after a restart of Docker
-    description: Unlocks the manager, waits until the node is ready, restores its availability, and waits for the services.
+    description: Unlocks the manager, waits until the node is ready and its routing mesh answers, restores its availability, and waits for the services.
     options: *options
   packages:
     short_description: Install packages

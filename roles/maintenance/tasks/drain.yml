@@ -4,8 +4,8 @@
 ---
 - name: Drain the node, and wait for its tasks on other nodes
   block:
-    - name: Save the availability, and drain the node
-      ansible.builtin.import_tasks: save_and_drain.yml
+    - name: Drain the node
+      ansible.builtin.import_tasks: move.yml
 
     - name: Wait until the services run all their tasks on other nodes
       ansible.builtin.include_tasks: services.yml
@@ -13,6 +13,11 @@
     - name: Check the majority again, since a manager can have failed during the drain
       ansible.builtin.include_tasks: majority.yml
   rescue:
+    - name: Return the node to the edge
+      ansible.builtin.import_tasks: edge.yml
+      vars:
+        __maintenance_edge_state: ready
+
     - name: Restore the availability of the node
       ansible.builtin.include_tasks: restore.yml
 

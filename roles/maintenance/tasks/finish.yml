@@ -37,6 +37,14 @@
       no_log: true
       run_once: true
 
+- name: Wait until the routing mesh of the node answers
+  ansible.builtin.import_tasks: traffic.yml
+
+- name: Return the node to the edge
+  ansible.builtin.import_tasks: edge.yml
+  vars:
+    __maintenance_edge_state: ready
+
 - name: Restore the availability of the node
   ansible.builtin.include_tasks: restore.yml
   when: maintenance_availability | length > 0

@@ -4,10 +4,11 @@
 ---
 - name: Delete the saved availability
   ansible.builtin.file:
-    path: "{{ __maintenance_path }}"
+    path: "{{ __maintenance_place[1] }}"
     state: absent
-  loop: "{{ maintenance_file | meshwork.swarm._stored_names }}"
+  loop: "{{ __maintenance_hosts | product(maintenance_file | meshwork.swarm._stored_names) }}"
   loop_control:
-    loop_var: __maintenance_path
+    loop_var: __maintenance_place
+    label: "{{ __maintenance_place[1] }}"
   run_once: true
-  delegate_to: "{{ maintenance_host }}"
+  delegate_to: "{{ __maintenance_place[0] }}"

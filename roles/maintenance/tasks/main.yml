@@ -6,6 +6,15 @@
 - name: Check that the managers keep their majority
   ansible.builtin.import_tasks: majority.yml
 
+- name: Save the availability
+  ansible.builtin.import_tasks: save.yml
+  when: maintenance_availability | length > 0
+
+- name: Take the node out of the edge
+  ansible.builtin.import_tasks: edge.yml
+  vars:
+    __maintenance_edge_state: maint
+
 - name: Drain the node
   ansible.builtin.include_tasks: drain.yml
   when: maintenance_drain | bool

@@ -4,10 +4,7 @@
 ---
 - name: Restore the availability of the node
   meshwork.swarm.nodes:
-    nodes:
-      - id: "{{ maintenance_node_id }}"
-        name: "{{ maintenance_host }}"
-        availability: "{{ maintenance_availability }}"
+    nodes: "{{ __maintenance_nodes | meshwork.swarm._node_entries }}"
     wait_timeout: "{{ maintenance_wait_timeout }}"
   register: maintenance_restored
   until: maintenance_restored is succeeded
@@ -18,3 +15,5 @@
 
 - name: Delete the saved availability
   ansible.builtin.import_tasks: forget.yml
+  vars:
+    __maintenance_hosts: "{{ __maintenance_nodes | map(attribute='host') }}"

@@ -8,3 +8,10 @@ __maintenance_node: "{{ maintenance_info.nodes | default([]) | meshwork.swarm._n
 __maintenance_allowed: "{{ maintenance_allow_interruption | default(none) }}"
 __maintenance_majority_lost: "{{ maintenance_info.nodes | meshwork.swarm._majority_lost(maintenance_node_id, __maintenance_allowed) }}"
 __maintenance_key: "{{ maintenance_key.unlock_key | default('', true) }}"
+# Several workers can be drained together.
+__maintenance_nodes:
+  - host: "{{ maintenance_host }}"
+    node_id: "{{ maintenance_node_id }}"
+    availability: "{{ maintenance_availability }}"
+__maintenance_hosts: ["{{ maintenance_host }}"]
+__maintenance_servers: "{{ __maintenance_nodes | meshwork.swarm._server_names(maintenance_info.nodes) }}"

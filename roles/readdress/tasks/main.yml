@@ -17,9 +17,11 @@
   run_once: true
 
 - name: Show the plan
-  ansible.builtin.debug:
-    msg: "{{ readdress_plan.summary }}"
-  run_once: true
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: show
+  vars:
+    __maintenance_plan: "{{ readdress_plan }}"
 
 - name: Move the nodes
   when:

@@ -3,6 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Each task runs once: on the host that moves, or on a manager that does not move at the moment.
+- name: Take the node out of the edge
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: edge
+  vars:
+    __maintenance_edge_state: maint
+    __maintenance_servers: "{{ readdress_move.servers }}"
+
 - name: Save the role and availability in a label, then drain and demote the node
   meshwork.swarm.nodes:
     nodes:
@@ -20,6 +28,7 @@
 - name: Make the host leave the swarm
   meshwork.swarm.membership:
     state: left
+    restart_docker: "{{ hostvars[readdress_move.host].engine_restart | default | meshwork.swarm._may_restart }}"
     wait_timeout: "{{ readdress_wait_timeout }}"
   register: readdress_left
   # the host still believes for some seconds that it is a manager
@@ -90,6 +99,14 @@
     wait_timeout: "{{ readdress_wait_timeout }}"
   run_once: true
   delegate_to: "{{ readdress_move.manager }}"
+
+- name: Return the node to the edge
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: edge
+  vars:
+    __maintenance_edge_state: ready
+    __maintenance_servers: "{{ readdress_move.servers }}"
 
 - name: Remove the old node
   meshwork.swarm.nodes:

@@ -19,26 +19,53 @@
   register: removal_plan
   run_once: true
 
-- name: Drain and demote the node
-  meshwork.swarm.nodes:
-    nodes: "{{ removal_plan.drain }}"
-    wait_timeout: "{{ removal_wait_timeout }}"
-  run_once: true
-  delegate_to: "{{ removal_plan.manager }}"
-  when: removal_plan.drain | length > 0
+- name: Show the plan
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: show
+  vars:
+    __maintenance_plan: "{{ removal_plan }}"
 
-- name: Make the host leave the swarm
-  meshwork.swarm.membership:
-    state: left
-    # the swarm has demoted the node, but its host notices this some seconds later, and never if it is locked
-    force: true
-    wait_timeout: "{{ removal_wait_timeout }}"
-  when: inventory_hostname in removal_plan.leaving
+- name: Remove the node
+  block:
+    - name: Take the node out of the edge
+      ansible.builtin.include_role:
+        name: meshwork.swarm.maintenance
+        tasks_from: edge
+      vars:
+        __maintenance_edge_state: maint
+        __maintenance_servers: "{{ removal_plan.servers }}"
 
-- name: Remove the node from the swarm
-  meshwork.swarm.nodes:
-    nodes: "{{ removal_plan.remove }}"
-    wait_timeout: "{{ removal_wait_timeout }}"
-  run_once: true
-  delegate_to: "{{ removal_plan.manager }}"
-  when: removal_plan.remove | length > 0
+    - name: Drain and demote the node
+      meshwork.swarm.nodes:
+        nodes: "{{ removal_plan.drain }}"
+        wait_timeout: "{{ removal_wait_timeout }}"
+      run_once: true
+      delegate_to: "{{ removal_plan.manager }}"
+      when: removal_plan.drain | length > 0
+
+    - name: Make the host leave the swarm
+      meshwork.swarm.membership:
+        state: left
+        restart_docker: "{{ engine_restart | default | meshwork.swarm._may_restart }}"
+        # the swarm has demoted the node, but its host notices this some seconds later, and never if it is locked
+        force: true
+        wait_timeout: "{{ removal_wait_timeout }}"
+      when: inventory_hostname in removal_plan.leaving
+
+    - name: Remove the node from the swarm
+      meshwork.swarm.nodes:
+        nodes: "{{ removal_plan.remove }}"
+        wait_timeout: "{{ removal_wait_timeout }}"
+      run_once: true
+      delegate_to: "{{ removal_plan.manager }}"
+      when: removal_plan.remove | length > 0
+  always:
+    # otherwise HAProxy would not use a host that joins again
+    - name: Leave the node to the health checks of the edge
+      ansible.builtin.include_role:
+        name: meshwork.swarm.maintenance
+        tasks_from: edge
+      vars:
+        __maintenance_edge_state: ready
+        __maintenance_servers: "{{ removal_plan.servers }}"

@@ -34,6 +34,7 @@
 - name: Make the workers leave
   meshwork.swarm.membership:
     state: left
+    restart_docker: "{{ engine_restart | default | meshwork.swarm._may_restart }}"
     # a manager that has just started can look like a worker
     force: true
     wait_timeout: "{{ reset_wait_timeout }}"
@@ -42,6 +43,7 @@
 - name: Make the managers leave, one at a time
   meshwork.swarm.membership:
     state: left
+    restart_docker: "{{ engine_restart | default | meshwork.swarm._may_restart }}"
     force: true
     wait_timeout: "{{ reset_wait_timeout }}"
   throttle: 1

@@ -62,6 +62,16 @@
   meshwork.swarm.cluster_info:
   register: restore_info
 
+- name: Restore the availability that the node had before it was drained for the backup
+  meshwork.swarm.nodes:
+    nodes:
+      - id: "{{ restore_info.membership.node_id }}"
+        availability: "{{ restore_result.manifest.availability }}"
+    wait_timeout: "{{ restore_wait_timeout }}"
+  when:
+    - restore_result.manifest.availability | length > 0
+    - not ansible_check_mode
+
 - name: Show what to do before another manager joins
   ansible.builtin.debug:
     msg: "{{ restore_info.host | meshwork.swarm._old_address_advice(inventory_hostname) }}"

@@ -70,15 +70,19 @@ def _pack(content: Path, pool: Path, **fields: str) -> None:
     run(["dpkg-deb", "--root-owner-group", "-Zgzip", "-z1", "--build", str(content), str(package)], timeout=300)
 
 
-def _index(folder: Path, pool: Path, release: Path, architecture: str) -> None:
+def _entries(folder: Path, packages: Sequence[Path]) -> str:
     entries = []
-    for package in sorted(pool.iterdir()):
+    for package in packages:
         control = run(["dpkg-deb", "--field", str(package)]).stdout.strip()
         size, digest = package.stat().st_size, hashlib.sha256(package.read_bytes()).hexdigest()
         entries.append(f"{control}\nFilename: {package.relative_to(folder)}\nSize: {size}\nSHA256: {digest}\n")
+    return "\n".join(entries)
+
+
+def _index(folder: Path, pool: Path, release: Path, architecture: str) -> None:
     index = f"stable/binary-{architecture}/Packages"
     (release / index).parent.mkdir(parents=True)
-    content = "\n".join(entries).encode()
+    content = _entries(folder, sorted(pool.iterdir())).encode()
     (release / index).write_bytes(content)
     (release / "Release").write_text(
         f"Suite: {release.name}\nCodename: {release.name}\nArchitectures: {architecture}\nComponents: stable\n"
@@ -102,3 +106,21 @@ def wheels(folder: Path, python: str, *requirements: str) -> None:
     pip = [sys.executable, "-m", "pip", "download", "--quiet", "--disable-pip-version-check", "--only-binary", ":all:"]
     run([*pip, "--python-version", python, "--dest", str(folder), *requirements], timeout=300)
     assert any(name.startswith("docker-") for name in os.listdir(folder))
+
+
+def newer_packages(folder: Path, status: Path, suite: str, *names: str) -> None:
+    """Create a flat apt repository in `folder` with packages of a Debian suite, and with what they need on a host with this dpkg status."""
+    mirror = os.environ.get("MESHWORK_LAB_MIRROR") or "http://deb.debian.org/debian"
+    with tempfile.TemporaryDirectory() as work:
+        for name in ("lists/partial", "archives/partial", "empty"):
+            Path(work, name).mkdir(parents=True)
+        keyring = "/usr/share/keyrings/debian-archive-keyring.gpg"
+        Path(work, "sources.list").write_text(f"deb [signed-by={keyring} check-valid-until=no] {mirror} {suite} main\n")
+        places = {"State": work, "State::status": status, "Cache": work, "Etc::SourceList": f"{work}/sources.list"}
+        places["Etc::SourceParts"] = places["Etc::PreferencesParts"] = f"{work}/empty"
+        apt = ["apt-get", "-qq", "-oAcquire::Languages=none", *(f"-oDir::{name}={path}" for name, path in places.items())]
+        run([*apt, "update"], timeout=300)
+        run([*apt, "install", "--download-only", "--no-install-recommends", *names], timeout=600)
+        for package in Path(work, "archives").glob("*.deb"):
+            shutil.copy(package, folder / package.name.replace("%", "_"))
+    (folder / "Packages").write_text(_entries(folder, sorted(folder.glob("*.deb"))))

@@ -45,8 +45,8 @@ class Answers:
 
 
 @contextmanager
-def polled(machines: Machines, ports: Iterable[int], timeout: int = 2) -> Iterator[Answers]:
-    """Until the end of the block, send a request to each port of each node every 0.2 s. `timeout` is that of a request, in seconds."""
+def polled(machines: Machines, ports: Iterable[int], timeout: int = 2, interval: float = INTERVAL) -> Iterator[Answers]:
+    """Until the end of the block, send a request to each port of each node at this `interval`. It and the `timeout` are in seconds."""
     answers, stopped = Answers(), threading.Event()
     urls = {node: [f"http://{machines.addresses[node]}:{port}/" for port in ports] for node in machines.nodes}
     answers.requests = {url: [] for each in urls.values() for url in each}
@@ -63,7 +63,7 @@ def polled(machines: Machines, ports: Iterable[int], timeout: int = 2) -> Iterat
             codes = dict(line.split() for line in output.splitlines())
             for url in urls[node]:
                 answers.requests[url].append((at, codes.get(url) == "200"))
-            stopped.wait(max(0.0, INTERVAL - (time.monotonic() - at)))
+            stopped.wait(max(0.0, interval - (time.monotonic() - at)))
 
     threads = [threading.Thread(target=poll, args=(node,)) for node in machines.nodes]
     for thread in threads:

@@ -64,9 +64,9 @@ class StoredEngine:
         self._answers = answers
 
     def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
-        """The stored answer. A case can omit the nodes, tasks and containers, and the endpoints of networks: these are empty then."""
+        """The stored answer. A case can omit nodes, services, tasks, containers and the endpoints of networks: these are empty then."""
         empty: Any = {} if path.startswith("/networks/") else []
-        return self._answers[path] if path in self._answers or path in ("/services", "/networks", "/swarm", "/info") else empty
+        return self._answers[path] if path in self._answers or path in ("/networks", "/swarm", "/info") else empty
 
     def do(self, call: Call) -> Any:
         """A plan must not change anything."""

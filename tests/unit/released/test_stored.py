@@ -23,11 +23,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backup.apply impor
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import Manifest, Member
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import RemoveFile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import read_words
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import Holder
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply import MARKER, DaemonWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply_start import previous_file, remove_previous
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.read_saved_availability import FILE, read_saved_availability
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.move import original_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import SUCCESSOR_LABEL, saved_successor
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.service import SETTINGS_LABEL, ServiceMove, moved_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.digest import same_content
@@ -134,6 +136,13 @@ def test_the_files_on_a_host(stored: Stored) -> None:
 @pytest.mark.parametrize("labels", [each["lock"] for each in SAMPLES.values() if "lock" in each])
 def test_a_lock_of_any_version_names_its_holder(labels: dict[str, str]) -> None:
     assert Holder.read(labels).user == Holder.read({**labels, "format_version": "9", "new": "key"}).user == "alice@laptop"
+
+
+@pytest.mark.parametrize("stored", [each for each in SAMPLES.values() if "move" in each])
+def test_an_interrupted_move_and_reboot(stored: Stored) -> None:
+    spec = original_spec({"Name": "web", "Labels": stored["move"], "TaskTemplate": {"Placement": {"Constraints": ["node.id!=n1"]}}})
+    assert (spec["Labels"], spec["TaskTemplate"], spec["UpdateConfig"]["Parallelism"]) == ({}, {"Placement": {}}, 1)
+    assert read_words("reboot", stored["reboot"], "") == ["0b0e4a52-6f6c-4d0b-9d0e-0c6f3c1f7a11"]
 
 
 def test_a_new_backup_has_its_version(tmp_path: Path) -> None:

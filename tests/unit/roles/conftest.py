@@ -98,6 +98,9 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
             log=str(log), name=name, answer=json.dumps(answer), fails=name in failing, logged=LOGGED_BY_MODULE.get(name, LOGGED)
         )
         (modules / f"{name}.py").write_text(text)
+    # the tests of other roles do not depend on these
+    for name, fixed in {"_node_traffic": {"expected": {}, "problems": []}, "_drain_impact": {"downtimes": []}}.items():
+        (modules / f"{name}.py").write_text(MODULE.format(log=os.devnull, name=name, answer=json.dumps(fixed), fails=False, logged=()))
     systemctl = folder / "bin" / "systemctl"
     systemctl.parent.mkdir(exist_ok=True)
     systemctl.write_text(SYSTEMCTL.format(log=log))

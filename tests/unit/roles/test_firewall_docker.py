@@ -13,20 +13,23 @@ import pytest
 Play = Callable[..., tuple[list[str], str]]
 MAIN = Path(__file__).resolve().parents[3] / "roles" / "firewall" / "tasks" / "main.yml"
 TASKS = [{"ansible.builtin.import_tasks": str(MAIN.with_name("docker.yml"))}]
+SAVED = {"saved_availability": "", "saved_node_id": ""}
+DRAINED = ["daemon_config", "cluster_info services", "cluster_info nodes", "nodes drain", "cluster_info nodes"]
 RESTART = ["reset-failed docker", "restart docker"]
 
 
 def node(number: int = 1, role: str = "manager", reachability: str = "reachable") -> dict[str, str]:
-    return {"id": f"n{number}", "role": role, "state": "ready", "reachability": reachability if role == "manager" else ""}
+    found = {"id": f"n{number}", "role": role, "state": "ready", "availability": "active"}
+    return {**found, "reachability": reachability if role == "manager" else ""}
 
 
 def restart(
     play: Play, nodes: Sequence[dict[str, str]], state: str = "active", manager: str = "one", key: str = ""
 ) -> tuple[list[str], str]:
     """Restart Docker on the host of the node n1. `manager` is the live manager."""
-    info = {"membership": {"state": state, "node_id": "n1"}}
+    info = {"membership": {"state": state, "node_id": "n1"}, "nodes": list(nodes)}
     variables = {"live_manager_host": manager, "live_manager_view": {"managers": [manager] if manager else []}}
-    answer = {"nodes": list(nodes), "unlock_key": key}
+    answer = {"nodes": list(nodes), "unlock_key": key, **SAVED}
     return play(
         TASKS,
         answer,
@@ -40,12 +43,12 @@ def restart(
 def test_a_locked_manager_is_unlocked_after_the_restart(play: Play) -> None:
     done, output = restart(play, [node(1), node(2), node(3)], key="SWMKEY-1-secret")
     expected = [
-        "cluster_info services",
-        "cluster_info nodes",
+        *DRAINED,
         "cluster_info unlock_key",
         *RESTART,
         "membership manager",
         "cluster_info nodes",
+        "nodes active",
     ]
     assert done == expected, output
     assert "SWMKEY" not in output
@@ -63,13 +66,13 @@ def test_a_restart_never_costs_the_majority(play: Play, reachable: int, down: in
 
 def test_a_worker_is_restarted(play: Play) -> None:
     done, output = restart(play, [node(1, "worker"), node(2)])
-    assert done == ["cluster_info services", "cluster_info nodes", *RESTART, "cluster_info nodes"], output
+    assert done == [*DRAINED, *RESTART, "cluster_info nodes", "nodes active"], output
 
 
 @pytest.mark.parametrize(("state", "manager"), [("inactive", "one"), ("active", "")], ids=["not in a swarm", "no live manager"])
 def test_docker_is_restarted_without_a_swarm(play: Play, state: str, manager: str) -> None:
     done, output = restart(play, [], state, manager)
-    assert done == RESTART, output
+    assert done == ["daemon_config", *RESTART], output
 
 
 def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
@@ -79,11 +82,11 @@ def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
     for number in (1, 2):
         info = {"membership": {"state": "active", "role": "manager", "node_id": f"n{number}"}, "nodes": [], "overlays": {}}
         hosts[f"node{number}"] = {"ansible_host": f"10.0.0.{number}", "live_manager_info": info}
-    answer = {"starts_firewalld": True, "nodes": managers}
+    answer = {"starts_firewalld": True, "nodes": managers, **SAVED}
     swarm = {"live_manager_host": "node1", "live_manager_view": {"managers": ["node1", "node2"]}, "firewall_backend": "firewalld"}
     role = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.firewall"}}]
     done, output = play(role, answer, hosts, failing=("firewall",), **swarm)
-    one_host = ["cluster_info", "cluster_info", "cluster_info", "firewall", "reset-failed", "restart", "cluster_info"]
+    one_host = ["daemon_config", "cluster_info", "cluster_info", "cluster_info", "firewall", "reset-failed", "restart", "cluster_info"]
     assert [line.split()[0] for line in done] == ["firewall", "firewall", *one_host, *one_host], output
     planned, output = play(role, answer, hosts, failing=("firewall",), check=True, **swarm)
     assert "node2: firewalld starts, and Docker restarts. The role changes one host at a time." in output

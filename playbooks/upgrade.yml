@@ -1,0 +1,14 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# ansible-playbook -i inventory.yml meshwork.swarm.upgrade
+# Drains the nodes in turn, upgrades their packages, and reboots those that need it.
+- name: Upgrade the hosts of the swarm
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: meshwork.swarm.upgrade

@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the roles `upgrade` and `reboot` do on one host: upgrade packages, and then reboot it or restart Docker."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+
+from .._core.commands import Command, Commands, WriteFile
+from .._core.formats import write_words
+from .._core.plan import Plan, Problem, Step
+from .offer import Offer
+
+RECORD = "/var/lib/meshwork-swarm/reboot"
+"""The boot ID before a reboot, until all hosts are done. With another one, the next run knows that this host is done."""
+SHOWN = 5
+
+
+@dataclass(frozen=True)
+class Software:
+    """`reboot_reason` says why the host needs a reboot. `outdated` is true if dockerd or containerd runs from a replaced file.
+
+    `recorded` is the boot ID in RECORD. `starts_at_boot` is about Docker.
+    """
+
+    offer: Offer = field(default_factory=Offer)
+    reboot_reason: str = ""
+    outdated: bool = False
+    boot_id: str = ""
+    recorded: str = ""
+    starts_at_boot: bool = True
+
+
+def next_action(policy: str, found: Software) -> str:
+    """What follows the packages: "reboot", "restart" of Docker, or "". `policy` is always, needed or never."""
+    forced = policy == "always" and found.recorded in ("", found.boot_id)
+    if forced or (policy != "never" and found.reboot_reason):
+        return "reboot"
+    return "restart" if found.outdated else ""
+
+
+def describe(policy: str, found: Software) -> str:
+    """The work on the host, "" if there is none."""
+    names, action, version = sorted(found.offer.packages), next_action(policy, found), found.offer.engine_version
+    listed = ", ".join(names[:SHOWN]) + (", ..." if names[SHOWN:] else "")
+    parts = {
+        f"upgrade {len(names)} package{'s' * (len(names) > 1)} ({listed})": names,
+        f"restart Docker as version {version}": version and action != "reboot",
+        "restart Docker, which runs an older version than the installed one": action == "restart" and not version,
+        "reboot" + (f" for {found.reboot_reason}" if found.reboot_reason else ""): action == "reboot",
+        "reboot if they need it": names and policy == "needed" and action != "reboot",
+    }
+    return ", ".join(text for text, true in parts.items() if true)
+
+
+def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> Plan[Software]:
+    """The steps before the reboot or the restart, which the role does."""
+    action, offer, steps, problems = next_action(policy, found), found.offer, [], []
+    if offer.packages:
+        steps.append(Step("upgrade", "packages", f"upgrade {', '.join(sorted(offer.packages))}", Commands(tuple(commands))))
+    if policy == "always" and not found.recorded:
+        record = WriteFile(RECORD, write_words("reboot", [found.boot_id]) + "\n")
+        steps.append(Step("write", RECORD, "record that this host reboots", Commands((record,))))
+    if offer.error:
+        fix = "correct engine_version, the repositories or the held packages of this host, and run again"
+        problems.append(Problem("packages", f"the package manager refuses the upgrade ({offer.error})", fix))
+    if not found.starts_at_boot and (action == "reboot" or (offer.packages and policy == "needed")):
+        problems.append(Problem("docker.service", "it would not start after a reboot", "run the playbook site, which enables it"))
+    warnings = {
+        f"The package manager keeps {', '.join(offer.kept)} at the current version. Upgrade these packages yourself.": offer.kept,
+        f"This host needs a reboot for {found.reboot_reason}. Run the playbook reboot.": found.reboot_reason and policy == "never",
+    }
+    after = replace(found, offer=Offer())
+    return Plan(found, after, tuple(steps), tuple(problems), tuple(text for text, true in warnings.items() if true))

@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Applies a move: changes the spec of a service, waits for the new tasks, and restores the spec."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable, Sequence
+
+from .._core.errors import NotReady, OutOfSequence
+from .._core.plan import Call
+from .._core.reconcile import despite_elections, look_until
+from .._engine.client import Engine
+from .move import LABEL, Document, Move, is_running, keeps_running_tasks, moving_spec, original_spec, shared_slots
+from .workload import Service, read_services
+
+UPDATE_SECONDS = 10.0
+SAFE_SECONDS = 120.0
+"""How long a failed move waits for a moment in which it can end. A task that is not healthy fails after some health checks."""
+
+
+def list_services(engine: Engine) -> tuple[Service, ...]:
+    """The services with their running tasks."""
+    return read_services(engine.get("/services") or (), engine.get("/tasks", {"filters": {"desired-state": ["running"]}}) or ())
+
+
+def list_moving(engine: Engine) -> Sequence[Document]:
+    """The services that are in a move."""
+    return engine.get("/services", {"filters": {"label": [LABEL]}}) or ()
+
+
+def apply_move(engine: Engine, move: Move, seconds: float) -> None:
+    """Raises NotReady if the new tasks do not run after `seconds`. The old tasks still run then, and the service has its spec again."""
+    tasks = functools.partial(despite_elections, lambda: engine.get("/tasks", {"filters": {"service": [move.service_id]}}) or ())
+    failure = _start_new_tasks(engine, move, seconds, tasks) if move.count else ""
+    look_until(tasks, keeps_running_tasks, SAFE_SECONDS)
+    _update(engine, move.service_id, original_spec)
+    # the second update replaces the previous spec, so that `docker service rollback` cannot bring the constraint back
+    name = _update(engine, move.service_id, original_spec)
+    if failure:
+        raise NotReady(
+            f"service {name}: its new tasks did not run on other nodes within {seconds:g} s ({failure}). Its old tasks still run."
+        )
+
+
+def _start_new_tasks(engine: Engine, move: Move, seconds: float, tasks: Callable[[], Sequence[Document]]) -> str:
+    """Returns why the tasks have not moved, "" if they have."""
+
+    def on_nodes(found: Sequence[Document]) -> int:
+        return sum(task.get("NodeID") in move.nodes and task["DesiredState"] == "running" for task in found)
+
+    def started(found: Sequence[Document]) -> bool:
+        shared = shared_slots(found)
+        new = [task for task in found if task["ID"] not in known and task["DesiredState"] in ("ready", "running")]
+        return all(map(is_running, new)) and on_nodes(found) - len(shared) <= staying
+
+    before = tasks()
+    staying = max(0, on_nodes(before) - move.count)
+    known = {task["ID"] for task in before} - {task["ID"] for slot in shared_slots(before) for task in slot}
+    delay = int(2 * seconds + SAFE_SECONDS)
+    _update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec), move.nodes, move.count, delay))
+    found = look_until(tasks, started, seconds)
+    if not started(found):
+        errors = [task["Status"] for task in found if task["ID"] not in known and task["Status"].get("Err")]
+        return str(max(errors, key=lambda status: str(status["Timestamp"]))["Err"]) if errors else "they are not healthy yet"
+    shared = len(shared_slots(look_until(tasks, lambda found: not shared_slots(found), 2)))
+    if shared:
+        # a new task has run only at its second attempt. Docker stops the old one at the next change of the spec
+        _update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec), move.nodes, shared, delay + 1))
+        look_until(tasks, lambda found: not shared_slots(found), UPDATE_SECONDS)
+    return ""
+
+
+def _update(engine: Engine, service_id: str, change: Callable[[Document], Document]) -> str:
+    """Change the current spec, and return the name of the service. The status of an update also changes its version."""
+
+    def attempt() -> Document | OutOfSequence:
+        service: Document = engine.get(f"/services/{service_id}")
+        try:
+            engine.do(Call("POST", f"/services/{service_id}/update", {"version": service["Version"]["Index"]}, change(service["Spec"])))
+        except OutOfSequence as error:
+            return error
+        return service
+
+    result = look_until(functools.partial(despite_elections, attempt), lambda seen: not isinstance(seen, OutOfSequence), UPDATE_SECONDS)
+    if isinstance(result, OutOfSequence):
+        raise result
+    return str(result["Spec"]["Name"])

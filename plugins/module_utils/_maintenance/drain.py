@@ -1,0 +1,132 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a drain does to each service: which tasks start on other nodes first, and which services have downtime."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from .._core.item import Item
+from .._core.plan import Plan, Step
+from .._membership.model import instant
+from .._nodes.model import Nodes, hostname, ready
+from .._nodes.plan import UpdateNode
+from .move import SECOND, Document, Move
+from .workload import Scheduler, Service
+
+DEFAULT_GRACE, LEAVING_SECONDS = 10, 2
+"""Docker takes a task out of the load balancers, waits 2 s, and then gives it its grace period (moby: controller.Shutdown)."""
+LONGEST_START = 600
+"""A task that has needed longer has waited for a node."""
+
+
+@dataclass(frozen=True)
+class Effect:
+    """A service with tasks on the drained nodes. `moved` of them start on other nodes first. `notice` is what its users notice."""
+
+    service: Service
+    moved: int
+    notice: str
+
+
+def effects(nodes: Sequence[Item], services: Sequence[Service], drained: Collection[str]) -> list[Effect]:
+    """The effect on each service of draining these nodes (IDs) together."""
+    scheduler, found = Scheduler(nodes, services), []
+    # these get the room on other nodes first
+    for service in sorted(services, key=lambda each: bool(each.obstacle)):
+        sources = [str(task["NodeID"]) for task in service.tasks if task["NodeID"] in drained]
+        placed = 0
+        for source in sources if service.replicated else ():
+            target = scheduler.target(service, drained)
+            if target:
+                scheduler.move(service, source, target)
+                placed += 1
+        if sources:
+            moved = 0 if service.obstacle else placed
+            no_room = _no_room(service, scheduler, drained) if placed < len(sources) else ""
+            found.append(Effect(service, moved, "; ".join(_notices(service, len(sources) - moved, placed - moved, no_room))))
+    return found
+
+
+def _no_room(service: Service, scheduler: Scheduler, drained: Collection[str]) -> str:
+    others = [node for node in scheduler.suitable(service) if node not in drained]
+    if not service.replicated:
+        return "it is a global service"
+    if others:
+        return f"no other node has {scheduler.refusal(service, others[0])}"
+    return "no other node meets its constraints" if scheduler.nodes.keys() - set(drained) else "no other node accepts tasks"
+
+
+def _notices(service: Service, stopped: int, restarted: int, no_room: str) -> Iterator[str]:
+    """Of the `stopped` tasks, `restarted` start on other nodes afterwards."""
+    remaining = len(service.tasks) - stopped
+    state = f"runs {remaining} of {len(service.tasks)} tasks" if remaining else "is down"
+    if restarted and service.template("RestartPolicy", "Condition") == "none":
+        yield f"{state} until its next update, because its restart condition is none"
+    elif restarted:
+        yield f"{state} for about {restart_seconds(service)} s, because {service.obstacle}"
+    elif stopped and (service.replicated or not remaining):
+        yield f"{state} until the node is back, because {no_room}"
+    if service.host_ports and (remaining or restarted):
+        yield f"does not answer on the host port {', '.join(sorted(service.host_ports))} of this node"
+
+
+def restart_seconds(service: Service) -> int:
+    """The time for a task to stop, at most, and the time that the running tasks have needed to start."""
+    grace = service.template("ContainerSpec", "StopGracePeriod")
+    times = [(instant(task["Status"].get("Timestamp") or ""), instant(task.get("CreatedAt") or "")) for task in service.tasks]
+    starts = [running - created for running, created in times if running and created and 0 < running - created < LONGEST_START]
+    first_check = int(service.template("ContainerSpec", "Healthcheck", "Interval") or 0) / SECOND
+    return math.ceil(LEAVING_SECONDS + (DEFAULT_GRACE if grace is None else int(grace) / SECOND) + min(starts, default=first_check))
+
+
+def newly_drained(plan: Plan[Nodes], requested: Collection[str]) -> list[Item]:
+    """The `requested` nodes (IDs) that still run tasks."""
+    return [node for node in plan.before if node.id in requested and ready(node) and node.values["availability"] != "drain"]
+
+
+def with_moves(plan: Plan[Nodes], drained: Sequence[Item], services: Sequence[Service]) -> Plan[Nodes]:
+    """The plan for nodes, with these steps before its first drain: pause the nodes, and start tasks on other nodes.
+
+    On an active node, Docker would stop the tasks that violate the constraint of a move. A pause also keeps new tasks away.
+    """
+    ids = tuple(node.id for node in drained)
+    updates = {step.call.node_id: index for index, step in enumerate(plan.steps) if isinstance(step.call, UpdateNode)}
+    first = min(updates[node] for node in ids)
+    after = {node.id: node for node in plan.after if updates.get(node.id, first) < first}
+    found = effects([after.get(node.id, node) for node in plan.before], services, ids)
+    moves = [move_step(each.service, ids, each.moved, ", ".join(map(hostname, drained))) for each in found if each.moved]
+    pauses = [_pause(node, plan.steps[updates[node.id]].call) for node in drained if moves and node.values["availability"] == "active"]
+    notices = [f"service {each.service.name} {each.notice}" for each in found if each.notice]
+    drain = replace(plan.steps[first], impact="; ".join([plan.steps[first].impact, *notices]))
+    return replace(plan, steps=(*plan.steps[:first], *pauses, *moves, drain, *plan.steps[first + 1 :]))
+
+
+def move_step(service: Service, nodes: tuple[str, ...], count: int, source: str, stage: int = 1) -> Step:
+    """The step that moves tasks of a service. `source` has the names of the nodes."""
+    description = f"move {count} task{'s' * (count > 1)} of service {service.name} from {source}, start-first"
+    return Step("move", f"service {service.name}", description, Move(service.id, nodes, count), stage=stage)
+
+
+def _pause(node: Item, drain: UpdateNode) -> Step:
+    """The node gets its labels at once: one of them can have the availability to restore after an interruption."""
+    spec: Document = {**drain.body, "Role": node.values["role"], "Availability": "pause"}
+    return Step("pause", hostname(node), f"pause node {hostname(node)}", replace(drain, body=spec))
+
+
+def downtimes(nodes: Sequence[Item], services: Sequence[Service], batches: Sequence[Sequence[str]]) -> list[str]:
+    """What users notice if these groups of nodes (IDs) are drained one after the other, with one line for each service and notice."""
+    names = {node.id: hostname(node) for node in nodes}
+    places: dict[str, list[str]] = {}
+    for batch in batches:
+        for each in effects(nodes, services, batch):
+            own = {task["NodeID"] for task in each.service.tasks}
+            if each.notice:
+                places.setdefault(f"service {each.service.name} {each.notice}", []).extend(names[node] for node in batch if node in own)
+    lines = [f"Drain of {', '.join(hosts)}: {text}." for text, hosts in places.items()]
+    again = ["A task that moves to a node that is drained later stops there again."] if lines and len(batches) > 1 else []
+    return lines + again

@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Tests whether the routing mesh and the overlay networks of this node answer. The managers report a node as ready before they do."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import ExitStack, closing
+from typing import Any
+
+from .._core.reconcile import look_until
+from .._engine.client import Engine, connect
+from .._kernel.namespaces import Namespace, docker_namespace, has_namespace
+from .._membership.ingress_sandbox import INGRESS_SANDBOX
+from .._networks.read_overlays import read_endpoints
+from .._nodes.model import platform, ready
+from .._nodes.read import list_nodes, show_node
+from .._probe.send_loop import Listener, Request, RequestLoop
+from .._probe.send_requests import Ping, TcpConnection
+
+SECONDS = 2.0
+MAX_PORTS, MAX_PINGS = 32, 8
+
+
+def read_traffic(module: Any) -> Mapping[str, Any]:
+    """Without the option `expected`, what works on this manager. With it, the `problems` of this node at the deadline."""
+    engine, expected = connect(module.params), module.params["expected"]
+    if expected is None:
+        return {"expected": _working(engine)}
+    return {"problems": look_until(lambda: _problems(engine, expected), lambda found: not found, module.params["seconds"])}
+
+
+def _working(engine: Engine) -> dict[str, Any]:
+    """A port that does not answer on a node in service says nothing about the node that returns."""
+    published = [port for each in engine.get("/services") or () for port in (each.get("Endpoint") or {}).get("Ports") or ()]
+    ports = sorted(int(each["PublishedPort"]) for each in published if (each.get("PublishMode"), each["Protocol"]) == ("ingress", "tcp"))
+    return {
+        "ports": _answering(engine, ports[:MAX_PORTS]),
+        "ingress": has_namespace(INGRESS_SANDBOX),
+        "peers": [show_node(node)["address"] for node in list_nodes(engine) if ready(node) and platform(node) == "linux"],
+    }
+
+
+def _run(requests: Iterable[Request]) -> None:
+    with closing(RequestLoop(Listener())) as loop:
+        loop.run(requests, time.monotonic() + 2 * SECONDS)
+
+
+def _own_address(engine: Engine) -> str:
+    return str(engine.get("/info")["Swarm"].get("NodeAddr") or "")
+
+
+def _answering(engine: Engine, ports: Sequence[int]) -> list[int]:
+    """The ports on which a task accepts a connection to this node. Before Engine 29.8, the routing mesh does not serve IPv6."""
+    address = _own_address(engine)
+    if ":" in address:
+        return []
+    with closing(Namespace()) as own:
+        connections = {port: TcpConnection(own, address, port, SECONDS) for port in ports}
+        _run(connections.values())
+    return [port for port, connection in connections.items() if connection.answer.is_open]
+
+
+def _problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
+    if expected["ingress"] and not has_namespace(INGRESS_SANDBOX):
+        return ["it has no ingress sandbox"]
+    closed = sorted(set(expected["ports"]) - set(_answering(engine, expected["ports"])))
+    silent = _silent_networks(engine, set(expected["peers"]) - {_own_address(engine)})
+    return [
+        *(f"port {port}/tcp does not answer through its routing mesh" for port in closed),
+        *(f"no other node answers on the network {name}" for name in silent),
+    ]
+
+
+def _silent_networks(engine: Engine, peers: Collection[str]) -> list[str]:
+    """The overlay networks of this node on which no ping to other nodes is answered. If only some fail, the fault is on those nodes."""
+    pings: dict[str, list[Ping]] = {}
+    with ExitStack() as opened:
+        for network in engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ():
+            balancer = INGRESS_SANDBOX if network.get("Ingress") else f"lb_{network['Id'][:9]}"
+            addresses = _remote_addresses(engine, network["Id"], peers) if has_namespace(balancer) else []
+            if addresses:
+                namespace = opened.enter_context(closing(docker_namespace(balancer)))
+                pings[network["Name"]] = [Ping(namespace, address, SECONDS) for address in addresses[:MAX_PINGS]]
+        _run(ping for each in pings.values() for ping in each)
+    return [name for name, each in pings.items() if not any(ping.answer.answered for ping in each)]
+
+
+def _remote_addresses(engine: Engine, network_id: str, peers: Collection[str]) -> list[str]:
+    services = read_endpoints(engine, network_id).get("Services") or {}
+    endpoints = [task for service in services.values() for task in service.get("Tasks") or ()]
+    return [str(each["EndpointIP"]) for each in endpoints if (each.get("Info") or {}).get("Host IP") in peers]

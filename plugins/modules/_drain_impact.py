@@ -1,0 +1,55 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `_drain_impact`. Its code is in module_utils/_maintenance."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _drain_impact
+short_description: "Internal: Read what users notice if nodes are drained"
+version_added: 1.2.0
+description:
+  - Runs on a manager, for the plans of the roles that drain nodes.
+author:
+  - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine
+  - meshwork.swarm.engine.reading
+options:
+  batches:
+    description: The IDs of the nodes, with one list for those that are drained together.
+    type: list
+    elements: list
+    default: []
+"""
+
+EXAMPLES = r"""
+- name: Read what users notice if nodes are drained
+  meshwork.swarm._drain_impact:
+    batches: [[mbtdnq2wxu8la1tjft5kqa6ij]]
+"""
+
+RETURN = r"""
+downtimes:
+  description: One line for each service that cannot move without a gap.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.apply_drain import read_impact
+
+
+def main() -> None:
+    """Run the module."""
+    options = {**argument_spec(), "batches": {"type": "list", "elements": "list", "default": []}}
+    run_reading(AnsibleModule(argument_spec=options, supports_check_mode=True), read_impact)
+
+
+if __name__ == "__main__":
+    main()

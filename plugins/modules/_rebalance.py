@@ -1,0 +1,58 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `_rebalance`. Its code is in module_utils/_maintenance."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _rebalance
+short_description: "Internal: Spread the tasks of services evenly"
+version_added: 1.2.0
+description:
+  - Runs on a manager, for the role P(meshwork.swarm.rebalance#role).
+author:
+  - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine
+  - meshwork.swarm.engine.changing
+options:
+  require_healthcheck:
+    description: Move only services with a health check.
+    type: bool
+    default: true
+"""
+
+EXAMPLES = r"""
+- name: Spread the tasks of services evenly
+  meshwork.swarm._rebalance:
+"""
+
+RETURN = r"""
+summary:
+  description: The moves, and the services that stay, with the reason.
+  returned: success
+  type: list
+  elements: str
+steps:
+  description: The applied steps in their order. In check mode, the planned steps.
+  returned: always
+  type: list
+  elements: dict
+"""
+
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec, wait_option
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.apply_rebalance import RebalanceWork
+
+
+def main() -> None:
+    """Run the module."""
+    options = {**argument_spec(), **wait_option(), "require_healthcheck": {"type": "bool", "default": True}}
+    run(AnsibleModule(argument_spec=options, supports_check_mode=True), RebalanceWork)
+
+
+if __name__ == "__main__":
+    main()

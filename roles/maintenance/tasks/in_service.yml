@@ -1,0 +1,17 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Test the routing mesh and the overlay networks of this node
+  meshwork.swarm._node_traffic:
+    # the published ports have answered when the node returned, and their services can have stopped since
+    expected: "{{ maintenance_witness.expected | combine({'ports': []}) }}"
+  register: maintenance_traffic
+
+- name: Check that the overlay networks of this node answer
+  ansible.builtin.assert:
+    that: maintenance_traffic.problems | length == 0
+    fail_msg: >-
+      {{ inventory_hostname }}: this node is back, but {{ maintenance_traffic.problems | join(', and ') }}. No further host was changed.
+      Run the playbook doctor, which finds the cause, and then run this playbook again.
+    quiet: true

@@ -1,0 +1,24 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Upgrade the packages, and find out whether the host must reboot
+  meshwork.swarm._upgrade:
+    scope: "{{ __maintenance_work.scope }}"
+    reboot: "{{ __maintenance_work.reboot }}"
+    engine_version: "{{ engine_version | default(omit, true) }}"
+    engine_packages: "{{ engine_packages | default(omit, true) }}"
+    package_timeout: "{{ __maintenance_work.package_timeout | default(omit) }}"
+  register: maintenance_upgraded
+
+- name: Reboot the host
+  ansible.builtin.reboot:
+    reboot_timeout: "{{ __maintenance_work.boot_timeout }}"
+    test_command: systemctl is-active docker.service
+  when: maintenance_upgraded.action == 'reboot'
+
+- name: Restart Docker
+  meshwork.swarm.daemon_config:
+    restart: true
+    wait_timeout: "{{ maintenance_wait_timeout }}"
+  when: maintenance_upgraded.action == 'restart'

@@ -1,0 +1,16 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Reboot the hosts in turn
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: batches
+  vars:
+    __maintenance_role: reboot
+    __maintenance_work:
+      scope: none
+      reboot: always
+      boot_timeout: "{{ reboot_boot_timeout }}"
+    maintenance_allow_interruption: "{{ reboot_allow_interruption }}"
+    maintenance_wait_timeout: "{{ reboot_wait_timeout }}"

@@ -1,0 +1,17 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Upgrade the hosts in turn
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: batches
+  vars:
+    __maintenance_role: upgrade
+    __maintenance_work:
+      scope: "{{ upgrade_scope }}"
+      reboot: "{{ upgrade_reboot_policy }}"
+      package_timeout: "{{ upgrade_package_timeout }}"
+      boot_timeout: "{{ upgrade_boot_timeout }}"
+    maintenance_allow_interruption: "{{ upgrade_allow_interruption }}"
+    maintenance_wait_timeout: "{{ upgrade_wait_timeout }}"
