@@ -19,8 +19,9 @@ from .._engine.client import Engine
 from .._engine.plain import UNIX, PlainEngine, unix_socket
 from .._membership.model import read_membership
 from .._membership.read import joined_with
+from .._networks.model import TASK_LABEL
 from .._networks.read import NOT_FOUND, network_names
-from .._networks.read_containers import TASK_LABEL, without_automatic_addresses
+from .._networks.read_containers import without_automatic_addresses
 
 JOINED_WITH, NETWORK_SPECS = "joined with", "network specs"
 """Keys beside the paths of the API: the options of the join, and the networks by ID as they were requested."""
