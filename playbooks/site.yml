@@ -37,6 +37,7 @@
         path: "{{ site_plan_path | default(omit) }}"
       register: site_plan
       run_once: true
+      delegate_to: "{{ live_manager_host | default(inventory_hostname, true) }}"
 
     - name: End the run if there is nothing to do
       ansible.builtin.meta: end_play

@@ -266,6 +266,7 @@ from typing import Any
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable, MissingLibrary
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine.plain import reading_engine
 from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.host_network import interfaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses, name_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
@@ -301,7 +302,7 @@ def read(module: Any) -> Mapping[str, Any]:
 
 def read_engine(module: Any) -> Mapping[str, Any]:
     """The return values from the Engine and the kernel."""
-    gather, engine = module.params["gather"], client.connect(module.params)
+    gather, engine = module.params["gather"], reading_engine(module.params)
     host = {ADDRESSES: host_addresses(engine)} if ADDRESSES in gather else {}
     if OVERLAYS in gather:
         host[OVERLAYS] = overlays(engine)

@@ -9,16 +9,19 @@ from __future__ import annotations
 import functools
 import gc
 from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from ansible.utils.display import Display
 
 from ..module_utils._core.table import Json
+from ._site.engine import planned_drains
 from ._site.phases import TASKS
 from ._site.run import Run
 from ._site.site import Site
 from ._site.variables import Variables, role_variables
 from .ansible_internals import host_variables, without_origin
+from .interpreter import execute_module
 
 COLLECTION = "meshwork.swarm."
 PHASE = "_phase"
@@ -92,6 +95,21 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         planning=planning,
         caller=caller,
     )
+
+
+def planning_run(action: Any, variables: Mapping[str, Any]) -> Run:
+    """The run for the plan of the site, with what its drains would do to the services.
+
+    The task is delegated to the live manager, and reads there only if the plan drains a node. So a converged site needs no task for it.
+    """
+    run = current_run(action, variables, planning=True)
+    options = planned_drains(replace(run, host=run.caller))
+    if options:
+        drains = execute_module(action, f"{COLLECTION}_drain_impact", options, variables)
+        action._remove_tmp_path(action._connection._shell.tmpdir)
+        unread = {"downtimes": [f"The plan does not show which services the restarts of Docker interrupt: {drains.get('msg')}"]}
+        run = current_run(action, {**variables, "site_drains": unread if drains.get("failed") else drains}, planning=True)
+    return replace(run, host=run.caller)
 
 
 def play_problems(run: Run, strategy: str, serial: bool, compares: bool) -> list[str]:

@@ -19,6 +19,7 @@ from .._core.renames import renamed_options
 from .._core.table import write
 from .._core.work import Outcome, Reconciliation
 from .._engine import client
+from .._engine.plain import reading_engine
 from .._nodes.model import NODE
 
 Module = tuple[Mapping[str, Any], Callable[[Any], Reconciliation[Any]]]
@@ -66,7 +67,7 @@ def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, An
     """
     hosts = [entry["options"]["docker_host"] for entry in entries if "docker_host" in entry["options"]]
     try:
-        engine: Any = client.connect({"docker_host": (*hosts, client.SOCKET)[0], "timeout": 60})
+        engine: Any = reading_engine({"docker_host": (*hosts, client.SOCKET)[0], "timeout": 60})
     except (EngineUnreachable, MissingLibrary):
         engine = NoEngine()
     stopped = isinstance(engine, NoEngine)
@@ -225,9 +226,10 @@ def _swarm_module(name: str) -> Module:
 
         return swarm.options(), swarm.ClusterWork
     if name == "nodes":
+        from .._maintenance.apply_drain import NodesWork
         from .._nodes import apply as nodes
 
-        return nodes.options(), nodes.NodesWork
+        return nodes.options(), NodesWork
     if name == "ingress_network":
         from .._ingress import apply as ingress
 

@@ -18,10 +18,9 @@ from ...module_utils._membership.leftovers import plan_restart
 from ...module_utils._networks.address_plan import list_names
 from ...module_utils._nodes.model import NODE, read_node
 from ...module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
-from .._hosts.rolling_restart import plan_restarts, read_hosts
 from .._preflight.checks import site_messages
 from .._preflight.hosts import REGISTERED, check_hosts
-from . import cluster, hosts, networks, volumes
+from . import cluster, engine, hosts, networks, volumes
 from .groups import CHOICE_VARIABLE
 from .phases import PHASES, selected
 from .plan import SitePlan, plan_site
@@ -53,7 +52,8 @@ def whole_plan(run: Run) -> SitePlan:
     if not problems and run.selects("networks"):
         problems = networks.compare_local_networks(run, "live_manager_info")
     unfit, doubts = _preflight(run)
-    plan = plan_site(plans, _other_phases(run), [*problems, *unfit, *_refused_restarts(run, plans)], [*warnings, *doubts])
+    restarts = engine.planned_restarts(run)
+    plan = plan_site(plans, _other_phases(run), [*problems, *unfit, *restarts["problems"]], [*warnings, *restarts["warnings"], *doubts])
     return replace(plan, assumed=not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active))
 
 
@@ -171,18 +171,3 @@ def _document(node: Mapping[str, Any]) -> Json:
         "Status": {"State": node["state"]},
         **manager,
     }
-
-
-def _refused_restarts(run: Run, plans: Plans) -> list[str]:
-    """The restarts that the role engine would refuse, after it has changed the settings of all hosts."""
-    engines = {name: own["engine"]["results"] for name, own in plans.items() if "engine" in own}
-    # the role starts stopped Engines first, so the majority is not known yet
-    stopped = any(engine.get("member") and not engine.get("running") for engine in engines.values())
-    if stopped or not run.live_manager or run.own.engine_allow_interruption:
-        return []
-    members = [
-        {"host": name, "membership": run.info_of(name)["membership"], "reason": engine.get("_restart_reason")}
-        for name, engine in engines.items()
-        if run.info_of(name)["membership"]["state"] == "active"
-    ]
-    return [str(problem) for problem in plan_restarts(read_hosts(members), run.info_of(run.live_manager)["nodes"]).problems]

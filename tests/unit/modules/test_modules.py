@@ -203,7 +203,18 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
     modules = [name for name in ALL if "docker_host" in documented(name)]
     assert sorted(runtime["action_groups"]["swarm"]) == modules
     # restore reads its archive before it connects to an Engine, stacks runs other modules, and for evidence a stopped Engine is no error
-    assert {*ENGINE_MODULES, "_drain_impact", "_engine_documents", "_wait_for_tasks", "evidence", "restore", "stacks"} == set(modules)
+    assert {
+        *ENGINE_MODULES,
+        "_drain_impact",
+        "_engine_documents",
+        "_ingress_bypass",
+        "_node_traffic",
+        "_rebalance",
+        "_wait_for_tasks",
+        "evidence",
+        "restore",
+        "stacks",
+    } == set(modules)
 
 
 # --- invalid input
@@ -231,9 +242,11 @@ EACH_ENGINE_MODULE = pytest.mark.parametrize(("name", "options"), ENGINE_MODULES
 
 
 @EACH_ENGINE_MODULE
-def test_a_missing_docker_sdk_is_reported(name: str, options: dict[str, Any], run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_docker_sdk_is_reported(
+    name: str, options: dict[str, Any], run_module: Runner, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
     monkeypatch.setitem(sys.modules, "docker", None)
-    result = run_module.ended(name, options)
+    result = run_module.ended(name, {**options, "docker_host": f"unix://{tmp_path}/docker.sock"})
     assert result["failed"]
     assert result["msg"] == (
         "The Python library docker is not installed on this host. Install the package python3-docker, or run `pip install docker` for the "

@@ -21,7 +21,7 @@ from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 STUBBED = ("images", "stacks")
-READING = ("cluster_info", "host_plan", "preflight_host", "stat", "find")
+READING = ("_drain_impact", "cluster_info", "host_plan", "preflight_host", "stat", "find")
 """Modules that only read."""
 PYTHON = """#!{python}
 import json, os, sys
