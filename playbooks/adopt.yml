@@ -4,16 +4,33 @@
 ---
 # ansible-playbook -i manager1, playbooks/adopt.yml -e adopt_path=inventories/production
 # One manager is enough. Add the other nodes for their containers, volumes and local networks.
+- name: Check the inventory
+  hosts: localhost
+  strategy: linear
+  gather_facts: false
+  tasks:
+    - name: Check that a host is given
+      ansible.builtin.fail:
+        msg: "The inventory has no hosts. Name a manager with -i, and write a comma after it, such as `-i manager1,`."
+      when: not groups.all
+
 - name: Write the inventory of an existing swarm
   hosts: all
   strategy: linear
   gather_facts: false
   become: true
   tasks:
-    # the next task reports the hosts that could not be read
+    # no_log would hide the errors of SSH. The last task lists the hosts that could not be read.
+    - name: Connect to the host
+      ansible.builtin.ping:
+      register: __adopt_connected
+      ignore_errors: true
+      ignore_unreachable: true
+
     - name: Read the Engine
       meshwork.swarm._engine_documents:
       register: __adopt_read
+      when: __adopt_connected.ping is defined
       no_log: true
       ignore_errors: true
       ignore_unreachable: true

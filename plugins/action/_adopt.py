@@ -22,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.ansible_internals import has_vault_password
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import refusal
 
+CONNECTED = "__adopt_connected"
 RESULT = "__adopt_read"
 
 
@@ -59,8 +60,8 @@ class ActionModule(ActionBase):
 
 
 def _host(name: str, variables: Mapping[str, Any]) -> Host:
-    result = variables[RESULT]
+    result = variables[RESULT if "ping" in variables[CONNECTED] else CONNECTED]
     connection = {option: variables[option] for option in ("ansible_host", *CONNECTION) if option in variables}
     if "documents" in result:
         return Host(name, unpacked(result["documents"]), connection)
-    return Host(name, {}, connection, error=str(result.get("msg") or "the module returned no result"))
+    return Host(name, {}, connection, error=str(result.get("msg") or "no result").removeprefix("Task failed: ").strip())

@@ -93,7 +93,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.groups import SWARM
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.engine_connections import Access, open_engine, parse_address
 
-LEADER, WINDOWS_GROUP = "swarm_leader", "swarm_windows"
+LEADER = "swarm_leader"
+WINDOWS_GROUP = "swarm_windows"
 
 
 class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):

@@ -85,7 +85,8 @@ used:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec, connect
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine.plain import reading_engine
 from ansible_collections.meshwork.swarm.plugins.module_utils._images.read import read_references
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
 
@@ -108,7 +109,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    run_reading(module, lambda module: read_references(connect(module.params), module.params, module.warn))
+    run_reading(module, lambda module: read_references(reading_engine(module.params), module.params, module.warn))
 
 
 if __name__ == "__main__":

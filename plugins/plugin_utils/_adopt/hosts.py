@@ -45,7 +45,7 @@ def live_manager(hosts: Sequence[Host]) -> Host:
         raise SwarmError(f"{names} are managers of different swarms. Choose the hosts of one swarm with --limit.")
     if not managers:
         raise SwarmError(
-            "\n".join([*map(_state, hosts), "No host is a working manager of a swarm. Name one with -i, such as -i manager1,"])
+            "\n".join([*map(_state, hosts), "No host is a working manager of a swarm. Name one with -i, such as `-i manager1,`."])
         )
     return next(iter(managers.values()))
 

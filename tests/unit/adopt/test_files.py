@@ -41,7 +41,10 @@ def test_a_second_run_writes_only_what_is_missing(tmp_path: Path) -> None:
 def test_another_file_stops_all(link: bool, tmp_path: Path) -> None:
     (tmp_path / "stacks").mkdir()
     own = tmp_path / "stacks/shop.yml"
-    own.symlink_to(tmp_path / "elsewhere") if link else own.write_text("mine")
+    if link:
+        own.symlink_to(tmp_path / "elsewhere")
+    else:
+        own.write_text("mine")
     with pytest.raises(SwarmError, match=r"overwrites no file, and these have another content: stacks/shop\.yml"):
         write(tmp_path)
     assert files(tmp_path) == ["shop.yml"]
@@ -55,7 +58,7 @@ def test_an_error_leaves_no_half_inventory(tmp_path: Path) -> None:
 
 
 def test_the_playbook_encrypts_the_values_of_env_and_shows_none(tmp_path: Path) -> None:
-    (play,) = yaml.safe_load((CHECKOUT / "playbooks/adopt.yml").read_text())
+    play = yaml.safe_load((CHECKOUT / "playbooks/adopt.yml").read_text())[-1]
     (tmp_path / "password").write_text("test")
     with served(RecordedEngine(), tmp_path / "s") as address:
         play.update(become=False, module_defaults={"meshwork.swarm._engine_documents": {"docker_host": address}})

@@ -178,3 +178,50 @@ def test_a_host_without_the_docker_sdk_is_read_and_not_changed(tmp_path: Path, m
         assert [each["Name"] for each in engine.get("/networks", {"filters": {"driver": ["host"]}})] == ["host"]
         with pytest.raises(MissingLibrary):
             engine.do(Call("DELETE", "/services/web"))
+
+
+def test_a_compose_file_has_all_that_its_stack_can_have(tmp_path: Path) -> None:
+    engine = RecordedEngine()
+    stack = {"com.docker.stack.namespace": "tools"}
+    default = engine.named("/networks", "tools_default")
+    default["Options"]["com.docker.network.driver.mtu"] = "1400"
+    for name in ("files", "process", "healthy", "windows", "sweep", "web", "agent", "texts"):
+        spec = engine.named("/services", name)
+        spec.update(Name=f"tools_{name}", Labels={**spec["Labels"], **stack})
+        task, container = spec["TaskTemplate"], spec["TaskTemplate"]["ContainerSpec"]
+        task["Networks"] = [{"Target": default["Id"], "Aliases": [name], "DriverOpts": {"a": "s3cret"}}]
+        container["Labels"] = {**container.get("Labels", {}), **stack}
+        for mount in container.get("Mounts", ()):
+            mount.get("VolumeOptions", {}).get("Labels", {}).update(stack)
+            mount.get("TmpfsOptions", {}).update(Options=[["exec"]])
+    changed("tools_process", CONTAINER + "Privileges", {"NoNewPrivileges": True, "Seccomp": {"Mode": "unconfined"}}, engine)
+    engine.api = engine.services_api = (1, 46)
+    trip = RoundTrip(engine, tmp_path)
+    assert trip.plan(engine) == []
+    assert [each["name"] for each in trip.variables["swarm_services"]] == ["batch", "plain"]
+    assert trip.written("group_vars/swarm/stacks.d/tools.yml")["networks"]["default"] == {
+        "driver_opts": {"com.docker.network.driver.mtu": "1400"}
+    }
+
+
+def test_networks_of_other_drivers(tmp_path: Path) -> None:
+    engine = RecordedEngine()
+    pools = [{"Subnet": "192.0.2.0/24", "IPRange": "192.0.2.64/27", "AuxiliaryAddresses": {"a": "192.0.2.65"}}, {"Subnet": "fd00::/64"}]
+    engine.answers["/networks"] += [
+        {"Id": "a", "Name": "lan", "Scope": "swarm", "Driver": "macvlan", "ConfigFrom": {"Network": "lan-config"}},
+        {
+            "Id": "b",
+            "Name": "lan-config",
+            "Scope": "local",
+            "Driver": "null",
+            "ConfigOnly": True,
+            "EnableIPv6": True,
+            "IPAM": {"Config": pools},
+        },
+    ]
+    engine.named("/networks", "docker_gwbridge")["Options"]["com.docker.network.driver.mtu"] = "1400"
+    trip = RoundTrip(engine, tmp_path)
+    assert trip.plan(engine) == []
+    assert trip.entry("swarm_networks", "lan") == {"name": "lan", "driver": "macvlan", "config_from": "lan-config"}
+    assert set(trip.entry("swarm_host_local_networks", "lan-config")) == {"name", "config_only", "subnets", "enable_ipv6"}
+    assert trip.variables["swarm_gwbridge"] == {"mtu": 1400}

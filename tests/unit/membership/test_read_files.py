@@ -71,12 +71,14 @@ def test_the_error_of_the_engine_is_raised_if_files_cannot_be_read(tmp_path: Pat
 
 
 @pytest.mark.parametrize("offline", [True, False])
-def test_files_are_read_only_with_the_option_offline(run_module: Runner, monkeypatch: pytest.MonkeyPatch, offline: bool) -> None:
+def test_files_are_read_only_with_the_option_offline(
+    run_module: Runner, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, offline: bool
+) -> None:
     def missing(*_arguments: Any) -> None:
         raise MissingLibrary("docker", "python3-docker")
 
     monkeypatch.setattr(client, "Engine", missing)
     monkeypatch.setattr(read_files, "read_cluster_files", lambda reason: {"membership": {"error": str(reason)}})
-    result = run_module.ended("cluster_info", {"offline": offline})
+    result = run_module.ended("cluster_info", {"offline": offline, "docker_host": f"unix://{tmp_path}/docker.sock"})
     assert result["failed"] is not offline
     assert "The Python library docker is not installed" in (result["membership"]["error"] if offline else result["msg"])

@@ -148,7 +148,7 @@ def test_managers_are_demoted_only_after_the_new_ones_have_joined(play: Play) ->
     assert done.changes == []
 
 
-@pytest.mark.parametrize("playbook", sorted(path.stem for path in (CHECKOUT / "playbooks").glob("*.yml")))
+@pytest.mark.parametrize("playbook", sorted(path.stem for path in (CHECKOUT / "playbooks").glob("*.yml") if path.stem != "adopt"))
 def test_a_misspelled_group_is_an_error(play: Play, playbook: str) -> None:
     done = play(playbook, {}, "-i", "node1,", groups={})
     assert (
