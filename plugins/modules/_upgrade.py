@@ -64,6 +64,10 @@ action:
   description: V(reboot), V(restart) for Docker, or empty.
   returned: success
   type: str
+restart_containerd:
+  description: Whether containerd must restart before Docker.
+  returned: success
+  type: bool
 packages:
   description: The new versions of packages, by name.
   returned: success

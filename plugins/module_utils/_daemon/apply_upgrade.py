@@ -30,6 +30,7 @@ from .read_system import package_manager
 from .role import Role
 from .upgrade import RECORD, Software, describe, next_action, plan_upgrade
 
+CONTAINERD = "containerd.service"
 RECORD_SECONDS = 24 * 3600
 """An older record is from a run that was given up."""
 
@@ -68,7 +69,7 @@ class UpgradeWork(Reconciliation[Software]):
         self._found = Software(
             offer=offer,
             reboot_reason=_reboot_reason(host) if self._commands else "",
-            outdated=bool(self._commands) and any(_is_replaced(host, unit) for unit in ("docker.service", "containerd.service")),
+            outdated=tuple(unit for unit in ("docker.service", CONTAINERD) if self._commands and _is_replaced(host, unit)),
             boot_id=(host.read(BOOT_ID) or "").strip(),
             recorded="".join(read_words("reboot", host.read(RECORD) or "", RECORD)[:1]) if recent else "",
             starts_at_boot=host.run(Command(("systemctl", "is-enabled", "docker.service"))).output.strip() != "disabled",
@@ -90,7 +91,7 @@ class UpgradeWork(Reconciliation[Software]):
         found, saved = self._found, read_saved_availability(self._host)
         return {
             "work": describe(self._policy, found),
-            "action": next_action(self._policy, found),
+            **self.final_results(found),
             "packages": dict(found.offer.packages),
             "engine_version": found.offer.engine_version,
             "saved_availability": saved.availability,
@@ -98,7 +99,8 @@ class UpgradeWork(Reconciliation[Software]):
         }
 
     def final_results(self, found: Software) -> Mapping[str, Any]:
-        return {"action": next_action(self._policy, found)}
+        action = next_action(self._policy, found)
+        return {"action": action, "restart_containerd": action == "restart" and CONTAINERD in found.outdated}
 
 
 def _reboot_reason(host: Host) -> str:

@@ -21,14 +21,14 @@ SHOWN = 5
 
 @dataclass(frozen=True)
 class Software:
-    """`reboot_reason` says why the host needs a reboot. `outdated` is true if dockerd or containerd runs from a replaced file.
+    """`reboot_reason` says why the host needs a reboot. `outdated` are the units of Docker that run from a replaced file.
 
     `recorded` is the boot ID in RECORD. `starts_at_boot` is about Docker.
     """
 
     offer: Offer = field(default_factory=Offer)
     reboot_reason: str = ""
-    outdated: bool = False
+    outdated: tuple[str, ...] = ()
     boot_id: str = ""
     recorded: str = ""
     starts_at_boot: bool = True

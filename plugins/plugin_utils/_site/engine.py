@@ -67,9 +67,14 @@ def _planned(run: Run, phase: str) -> dict[str, Json]:
 
 def planned_drains(run: Run) -> Json | None:
     """The options of the module _drain_impact for the plan of `site`. None if it drains no node."""
-    keys = {"engine": ("_restart_reason",), "gwbridge": ("needs_drain",), "firewall": ("starts_firewalld", "missing_docker_rules")}
+    drains = run.own.engine_restart == DRAINED
+    keys = {
+        "engine": ("_restart_reason",) if drains else (),
+        "gwbridge": ("needs_drain",),
+        "firewall": ("starts_firewalld", "missing_docker_rules"),
+    }
     hosts = [name for phase, own in keys.items() for name, results in _planned(run, phase).items() if any(map(results.get, own))]
-    hosts += [name for name in run.active if run.selects("cluster") and must_restart(run, name)]
+    hosts += [name for name in run.active if drains and run.selects("cluster") and must_restart(run, name)]
     batches = [[run.info_of(name)["membership"]["node_id"]] for name in dict.fromkeys(hosts)]
     return {"batches": batches} if batches and run.live_manager else None
 

@@ -17,6 +17,12 @@
     test_command: systemctl is-active docker.service
   when: maintenance_upgraded.action == 'reboot'
 
+- name: Restart containerd
+  ansible.builtin.systemd_service:
+    name: containerd.service
+    state: restarted
+  when: maintenance_upgraded.restart_containerd
+
 - name: Restart Docker
   meshwork.swarm.daemon_config:
     restart: true

@@ -102,7 +102,7 @@ def test_a_pinned_engine_keeps_its_version_and_a_simulation_installs_nothing() -
         ("needed", Software(Offer({"tzdata": "1"})), "upgrade 1 package (tzdata), reboot if they need it"),
         ("needed", Software(reboot_reason="the kernel 6.13"), "reboot for the kernel 6.13"),
         ("never", Software(reboot_reason="the kernel 6.13"), ""),
-        ("needed", Software(outdated=True), "restart Docker, which runs an older version than the installed one"),
+        ("needed", Software(outdated=("docker.service",)), "restart Docker, which runs an older version than the installed one"),
         ("always", Software(boot_id="1"), "reboot"),
         ("always", Software(boot_id="1", recorded="1"), "reboot"),
         ("always", Software(boot_id="2", recorded="1"), ""),

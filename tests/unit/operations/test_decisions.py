@@ -12,6 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.leftovers import held
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Membership, show_membership
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import commands, readdress, recovery, removal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site import Site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
@@ -176,3 +177,28 @@ def test_services_are_scaled_from_a_dictionary_or_its_text(services: Any) -> Non
 def test_scale_shows_the_form_to_write(variables: dict[str, Any]) -> None:
     with pytest.raises(SwarmError, match="Set the services and their replicas"):
         commands.scale(run(**variables))
+
+
+def upgrade(version: str = "", **variables: Any) -> dict[str, Any]:
+    work = {"work": "reboot", "action": "reboot", "engine_version": version, "saved_availability": "", "saved_node_id": ""}
+    manager = {**info("m1"), "services": [], "nodes": [{**node(each), "engine_version": "28.5.2"} for each in ADDRESSES]}
+    encrypted = {"__live_manager_hosts": {"hosts": {"encrypted": True}}}
+    return plan_batches(run({"m1": manager}, maintenance_work=work, **encrypted, **variables), "upgrade")
+
+
+def test_an_upgrade_is_planned_with_the_leader_last() -> None:
+    plan = upgrade(upgrade_allow_interruption=True, upgrade_batch_size="50%")
+    assert plan["problems"] == [] and plan["summary"][0] == "1. w1 (worker, active): reboot (its tasks move to other nodes)"
+    assert [(step["hosts"], step["manager"]) for step in plan["steps"]] == [(["w1"], "m1"), (["m2"], "m1"), (["m1"], "m2")]
+
+
+@pytest.mark.parametrize(
+    ("variables", "problem"),
+    [
+        ({}, "or set upgrade_allow_interruption: true"),
+        ({"upgrade_allow_interruption": True, "version": "29.1.3"}, "no traffic between Docker 28.5.2 and 29.1.3"),
+        ({"upgrade_allow_interruption": True, "ansible_connection": "local"}, "Ansible runs on this host"),
+    ],
+)
+def test_an_upgrade_is_refused_before_the_first_drain(variables: dict[str, Any], problem: str) -> None:
+    assert problem in upgrade(**variables)["problems"][0]

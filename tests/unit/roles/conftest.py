@@ -31,7 +31,11 @@ print(json.dumps({{"changed": False, "failed": failed, **({{"msg": "no room"}} i
 """
 LOGGED = ("secrets", "configs", "services_updated_later", "services_updated_earlier", "planned", "facts")
 """Options that are logged with their values."""
-LOGGED_BY_MODULE = {"repair": ("repairs",), "firewall": ("peers", "exclusive", "encrypted", "published")}
+LOGGED_BY_MODULE = {
+    "_edge_servers": ("names", "state"),
+    "repair": ("repairs",),
+    "firewall": ("peers", "exclusive", "encrypted", "published"),
+}
 """The same for single modules."""
 SYSTEMCTL = """#!/bin/sh
 case " $* " in
@@ -91,7 +95,7 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
             link.symlink_to(action)
     names = (
         "cluster_info ingress_network membership nodes gwbridge services daemon_config secrets configs probe firewall "
-        "evidence diagnosis repair"
+        "_upgrade _edge_servers evidence diagnosis repair"
     )
     for name in names.split():
         text = MODULE.format(

@@ -104,3 +104,31 @@ def test_the_role_drain_works_as_in_its_release_with_one_warning(play: Play, tmp
     assert done == ["nodes drain", "nodes pause", "nodes drain"], output
     assert "failed=0" in output and not file.exists()
     assert " ".join(output.split()).count("The role drain (variables drain_*) was renamed to maintenance (variables maintenance_*).") == 1
+
+
+def test_a_batch_leaves_the_edge_and_is_drained_together_and_its_nodes_return_in_turn(play: Play, tmp_path: Path) -> None:
+    """An edge host that is lost does not stop the maintenance."""
+    listed = [MANAGER, *({**WORKER, "id": name, "hostname": f"host-{name}"} for name in "ab")]
+    nodes = [{"host": "a", "node_id": "a", "availability": "active"}, {"host": "b", "node_id": "b", "availability": "pause"}]
+    variables = {
+        "__maintenance_batch": {"nodes": nodes, "hosts": ["a", "b"], "previous": [], "manager": "m", "drain": True},
+        "__maintenance_work": {"scope": "all", "reboot": "never"},
+        "maintenance_plan": {"reason": "the upgrade", "services": []},
+        "maintenance_edge_hosts": ["lost", "m"],
+    }
+    ssh = tmp_path / "ssh"
+    ssh.write_text("#!/bin/sh\nexit 255\n")
+    ssh.chmod(0o755)
+    hosts = {"m": {}, "a": {}, "b": {}, "lost": {"ansible_connection": "ssh", "ansible_ssh_executable": str(ssh)}}
+    tasks = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.maintenance", "tasks_from": "batch"}}]
+    done, output = play(tasks, {"nodes": listed, "action": "restart", "restart_containerd": False}, hosts, **variables)
+    assert [line for line in done if line != "cluster_info nodes"] == [
+        '_edge_servers names=["a", "b", "host-a", "host-b"] state="maint"',
+        "nodes drain drain",
+        *["_upgrade"] * 2,
+        *["daemon_config"] * 2,
+        '_edge_servers names=["a", "host-a"] state="ready"',
+        "nodes active",
+        '_edge_servers names=["b", "host-b"] state="ready"',
+        "nodes pause",
+    ], output
