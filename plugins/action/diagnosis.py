@@ -7,15 +7,24 @@
 from __future__ import annotations
 
 import json
-from pathlib import Path
+from collections.abc import Sequence
 from typing import Any
 
+from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster, read_cluster
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import HINT, NOT_CHECKED, Finding, Note, same_problem
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.evidence import all_evidence
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.files import write_file
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run
 
 
 class ActionModule(ActionBase):
@@ -24,26 +33,43 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("confirm", "last", "path", "fail"))
+    _VALID_ARGS = frozenset(("confirm", "last", "path", "junit", "fail"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The findings. Fails if there are any, unless `fail` is false."""
         super().run(tmp, task_vars)
         evidence = all_evidence(task_vars or {})
-        findings = diagnose(evidence)
+        cluster = read_cluster(evidence)
+        refused, notes = self._access(cluster, task_vars or {})
+        findings = [*(case.finding for case in find_causes(cluster)), *refused]
         earlier = self._task.args.get("confirm")
-        known = {(each["id"], each["host"], each["subject"]) for each in earlier or ()}
-        confirmed = tuple(finding for finding in findings if finding.key in known)
+        known = set(map(same_problem, earlier or ()))
+        confirmed = [finding for finding in findings if same_problem(vars(finding)) in known]
         if findings and not confirmed and (earlier is None or not self._task.args.get("last", True)):
-            return {"findings": [finding.shown() for finding in findings], "confirmed": False}
-        findings = confirmed
-        for line, color in render(findings, evidence, details=Display().verbosity > 0):
+            return {"findings": [finding.shown() for finding in findings], "notes": [], "confirmed": False}
+        notes += find_notes(cluster)
+        notes += [Note(HINT, each.host, each.subject, f"only the last diagnosis found: {each.seen}") for each in findings if not confirmed]
+        return self._show(confirmed, evidence, notes)
+
+    def _access(self, cluster: Cluster, variables: dict[str, Any]) -> tuple[list[Finding], list[Note]]:
+        """The only check that needs the inventory. A mistake there must not stop a diagnosis."""
+        try:
+            return list(check_access(cluster, current_run(self, variables))), []
+        except (SwarmError, AnsibleError) as error:
+            return [], [Note(NOT_CHECKED, "swarm", "teams of networks", str(error))]
+
+    def _show(self, findings: Sequence[Finding], evidence: dict[str, Any], notes: Sequence[Note]) -> dict[str, Any]:
+        for line, color in render(findings, evidence, Display().verbosity > 0, notes):
             Display().display(line, color=color or None)
-        shown = [finding.shown() for finding in findings]
-        if self._task.args.get("path"):
-            stored = [versioned("report", each) for each in shown]
-            Path(self._task.args["path"]).write_text(json.dumps(stored, indent=2) + "\n", encoding="utf-8")
-        if findings and self._task.args.get("fail", True):
+        options, shown, noted = self._task.args, [finding.shown() for finding in findings], [note.shown() for note in notes]
+        try:
+            if options.get("path"):
+                write_file(options["path"], json.dumps([versioned("report", each) for each in shown], indent=2) + "\n", "the findings")
+            if options.get("junit"):
+                write_file(options["junit"], doctor_junit(shown, evidence, noted), "the findings")
+        except SwarmError as error:
+            return {"failed": True, "msg": str(error)}
+        if findings and options.get("fail", True):
             # Ansible would print the findings again
             return {"failed": True, "msg": summary(findings, evidence)}
-        return {"findings": shown, "confirmed": True}
+        return {"findings": shown, "notes": noted, "confirmed": True}

@@ -34,6 +34,10 @@ options:
     description: Whether to fail if there are findings.
     type: bool
     default: true
+  junit:
+    description: A file on the controller for the findings as JUnit XML.
+    type: path
+    version_added: 1.2.0
   last:
     description: With V(false), the module returns its findings for another diagnosis if none of them is in O(confirm), and shows nothing.
     type: bool
@@ -86,7 +90,7 @@ findings:
       description: What it should report.
       type: str
     cause:
-      description: Why it differs.
+      description: Why it differs. Without evidence, it begins with "not known".
       type: str
     impact:
       description: What does not work.
@@ -101,4 +105,27 @@ findings:
       description: Other observations with the same cause.
       type: list
       elements: str
+    outside_docker:
+      description: True if a restart of Docker cannot replace the commands of the repair.
+      type: bool
+      version_added: 1.2.0
+notes:
+  description: What was not checked, and hints. They do not fail the task.
+  returned: success
+  type: list
+  elements: dict
+  version_added: 1.2.0
+  contains:
+    kind:
+      description: V(not_checked) or V(hint).
+      type: str
+    host:
+      description: One or several hosts, or V(swarm).
+      type: str
+    subject:
+      description: What the note is about.
+      type: str
+    text:
+      description: Why it was not checked, or the hint.
+      type: str
 """

@@ -14,7 +14,8 @@ version_added: 1.0.0
 description:
   - Reads the Engine, the network namespaces of Docker, VXLAN, IPVS, iptables, IPsec, kernel parameters and known errors in the journal.
   - It also sends a few packets to the other nodes (TCP connections to 7946 and 2377, pings over each overlay network, and one ESP packet).
-  - It asks the DNS server of the Engine for the tasks of each service.
+  - It connects to the published TCP ports of this node and of two other ones, and sends no data.
+  - It asks the DNS server of the Engine for the tasks of each service, and each nameserver of the host for C(localhost).
   - The module changes nothing. It also works if the Engine is stopped.
   - The playbook C(doctor) runs it on all hosts, and the role P(meshwork.swarm.doctor#role) compares the results.
 author:

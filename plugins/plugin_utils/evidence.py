@@ -20,4 +20,5 @@ def all_evidence(variables: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
 def _evidence(variables: Mapping[str, Any]) -> Mapping[str, Any]:
     result: Mapping[str, Any] = variables.get(VARIABLE) or {}
     found: Mapping[str, Any] = result.get("evidence") or {}
-    return found or {"error": " ".join(str(result.get("msg") or "an earlier task failed").split())}
+    error = " ".join(str(result.get("msg") or "an earlier task failed").split())
+    return found or {"error": error, "unreachable": bool(result.get("unreachable")), "address": str(variables.get("ansible_host") or "")}

@@ -53,12 +53,13 @@ Finding = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Fault:
-    """One or several faults that are injected together. `ids` has the correct finding of each of them."""
+    """One or several faults that are injected together. `ids` has the correct finding of each of them, and `says` words in these."""
 
     name: str
     ids: tuple[str, ...]
     inject: str
     undo: str
+    says: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -79,7 +80,7 @@ class Outcome:
 def read_faults(text: str) -> dict[str, Fault]:
     """The faults by name, from the content of faults.yml."""
     return {
-        name: Fault(name, (each.get("finding", name.partition("-")[0]),), each["inject"], each["undo"])
+        name: Fault(name, (each.get("finding", name.partition("-")[0]),), each["inject"], each["undo"], tuple(each.get("says", ())))
         for name, each in yaml.safe_load(text).items()
     }
 
@@ -102,6 +103,7 @@ def together(faults: Sequence[Fault]) -> Fault:
         tuple(identity for each in faults for identity in each.ids),
         "\n".join(each.inject for each in faults),
         "\n".join(each.undo for each in reversed(faults)),
+        tuple(words for each in faults for words in each.says),
     )
 
 
@@ -112,7 +114,8 @@ def judge(fault: Fault, findings: Sequence[Finding]) -> tuple[str, tuple[str, ..
         return "-", tuple(found)
     correct = set(fault.ids)
     false = tuple(identity for identity in found if identity not in correct)
-    if not correct.issubset(found):
+    said = " ".join(str(value) for finding in findings if finding["id"] in correct for value in finding.values())
+    if not correct.issubset(found) or not all(words in said for words in fault.says):
         return "missed", false
     return "first" if found[0] in correct else "named", false
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Faults for `make fault-matrix`. Each name begins with the ID of the finding that `doctor` must report first.
-# If a fault is a case of a more general finding, `finding` has that ID.
+# If a fault is a case of a more general finding, `finding` has that ID. `says` are words that the finding must contain.
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
 
@@ -31,6 +31,20 @@ healthy-during-a-key-rotation:
     on node1 "rotate_keys_every 30; wait_for has_container; wait_for all_tasks_run"
     on node2 'ip xfrm policy >$saved/policies; rotated() { ! ip xfrm policy | cmp -s $saved/policies; }; wait_for rotated'
   undo: on node1 "umount --lazy /usr/sbin/dockerd; rm /var/tmp/dockerd; systemctl restart docker; wait_for has_container; wait_for all_tasks_run"
+
+healthy-with-programs-that-end:
+  inject: |
+    on node1 "start job --mode replicated-job meshwork-lab:1 true
+      start once --restart-condition on-failure meshwork-lab:1 true
+      start hourly --restart-delay 1h meshwork-lab:1 true
+      start syslog --publish 5514:5514/udp meshwork-lab:1 udpsvd 0 5514 cat"
+  undo: on node1 docker service rm job once hourly syslog
+
+healthy-with-a-forward-policy-that-accepts-containers:
+  inject: |
+    on node2 'nftables "add table inet hardening; add chain inet hardening forward { type filter hook forward priority 0; policy drop; }
+      insert rule inet hardening forward iifname docker_gwbridge accept; insert rule inet hardening forward oifname docker_gwbridge accept"'
+  undo: on node2 'nftables "delete table inet hardening"'
 
 # --- the network between the nodes ---
 
@@ -579,8 +593,83 @@ F110-program-fails:
   undo: on node1 "docker service rm failing"
 
 F110-wrong-target-port:
-  inject: on node1 "docker service create --detach --no-resolve-image --name silent --publish 8085:9999 meshwork-lab:1; sleep 95"
+  says: ["listens on 8080/tcp, not on 9999/tcp"]
+  inject: on node1 "start silent --publish 8085:9999 meshwork-lab:1; sleep 30"
   undo: on node1 "docker service rm silent"
+
+F110-listens-on-loopback:
+  says: [127.0.0.1 only]
+  inject: on node1 "start private --publish mode=host,published=8087,target=8080 meshwork-lab:1 httpd -f -p 127.0.0.1:8080; sleep 30"
+  undo: on node1 docker service rm private
+
+F110-killed-by-its-memory-limit:
+  says: [OOMKilled, 16 MiB]
+  inject: on node1 "start hungry --limit-memory 16M --restart-delay 5s meshwork-lab:1 sh -c 'sleep 4; exec tail /dev/zero'; sleep 20"
+  undo: on node1 docker service rm hungry
+
+F110-health-check-flaps:
+  # the program ends with exit code 0, so the swarm lists its tasks as complete
+  says: [health check fails]
+  inject: |
+    on node1 "start flap --publish 8086:8080 --health-cmd 'test ! -e /sick' --health-interval 3s --health-retries 1 --restart-delay 1s \
+      meshwork-lab:1 sh -c '(sleep 15; touch /sick) & exec /serve'; sleep 45"
+  undo: on node1 docker service rm flap
+
+F110-not-restarted:
+  says: [restart policy, exit code 3]
+  inject: on node1 "start once --restart-condition none meshwork-lab:1 sh -c 'exit 3'"
+  undo: on node1 docker service rm once
+
+F104-mount-full:
+  says: [/srv/small has no free space]
+  inject: |
+    on node2 "mkdir -p /srv/small; mount -t tmpfs -o size=64k small /srv/small; fallocate -l 64k /srv/small/filler"
+    on node1 "start full --constraint node.hostname==node2 --mount type=bind,src=/srv/small,dst=/data meshwork-lab:1 sh -c 'echo x >/data/x'"
+  undo: |
+    on node1 docker service rm full
+    on node2 umount --lazy /srv/small
+
+F120-bind-source-missing-on-one-node:
+  says: [2 of 3 tasks run, /srv/data]
+  inject: |
+    for node in node1 node2; do on $node mkdir -p /srv/data; done
+    on node1 "start bound --mode global --mount type=bind,src=/srv/data,dst=/data meshwork-lab:1; sleep 8"
+  undo: on node1 docker service rm bound
+
+F121-update-paused:
+  says: [no program /no-such-program]
+  inject: |
+    on node1 "docker service create -q --no-resolve-image --name stuck --replicas 2 --update-monitor 1s --update-order start-first \
+        --restart-max-attempts 1 --restart-delay 1s meshwork-lab:1
+      docker service update -q --detach --no-resolve-image --update-monitor 10s --entrypoint /no-such-program stuck; sleep 10"
+  undo: on node1 docker service rm stuck
+
+F112-label-removed:
+  says: [node.labels.rack==a, node3 ran its tasks]
+  inject: |
+    on node1 "docker node update --label-add rack=a node3
+      docker service create -q --no-resolve-image --name racked --update-monitor 1s --constraint node.labels.rack==a meshwork-lab:1
+      docker node update --label-rm rack node3"
+  undo: on node1 "docker service rm racked; docker node update --label-rm rack node3"
+
+F119-host-nameserver-dead:
+  says: [10.97.0.11]
+  inject: |
+    on node1 'cat >$saved/dns.py <<EOF
+    import socket
+    s = socket.socket(type=socket.SOCK_DGRAM); s.bind(("10.97.0.11", 53))
+    while True:
+        q, a = s.recvfrom(512); end = q.index(0, 12) + 5
+        s.sendto(q[:2] + bytes.fromhex("81800001000100000000") + q[12:end] + bytes.fromhex("c00c000100010000000100040a61000b"), a)
+    EOF
+    systemd-run --unit meshlab-dns python3 $saved/dns.py'
+    on node2 'cp -n /etc/resolv.conf $saved/; echo nameserver 10.97.0.11 >/etc/resolv.conf'
+    on node1 docker service create -q --detach --no-resolve-image --name dnsuser --network front --constraint node.hostname==node2 meshwork-lab:1
+    on node2 'up() { docker ps | grep -q dnsuser; }; wait_for up'
+    on node1 systemctl stop meshlab-dns
+  undo: |
+    on node1 "docker service rm dnsuser; systemctl stop meshlab-dns"
+    on node2 '[ ! -f $saved/resolv.conf ] || { cat $saved/resolv.conf >/etc/resolv.conf; rm $saved/resolv.conf; }'
 
 F111-image-missing:
   inject: on node1 docker service create --detach --no-resolve-image --name failing example.com/missing:1
@@ -661,6 +750,28 @@ F63-published-port-denied:
 F63-published-port-redirected:
   inject: on node2 iptables -t nat -I PREROUTING -p tcp --dport 8081 -j REDIRECT --to-ports 22
   undo: on node2 iptables -t nat -D PREROUTING -p tcp --dport 8081 -j REDIRECT --to-ports 22
+
+F63-nftables-forward-policy-drop:
+  says: [inet hardening forward]
+  inject: |
+    on node2 'nftables "add table inet hardening; add chain inet hardening forward { type filter hook forward priority 0; policy drop; }
+      add rule inet hardening forward ct state established,related accept"'
+  undo: on node2 'nftables "delete table inet hardening"'
+
+F63-policy-of-the-table-mangle:
+  says: [-t mangle -P FORWARD ACCEPT]
+  inject: on node2 iptables -t mangle -P FORWARD DROP
+  undo: on node2 iptables -t mangle -P FORWARD ACCEPT
+
+F63-published-port-not-translated:
+  says: [-D PREROUTING]
+  inject: on node3 iptables -t nat -I PREROUTING -p tcp --dport 8081 -j ACCEPT
+  undo: on node3 iptables -t nat -D PREROUTING -p tcp --dport 8081 -j ACCEPT
+
+F118-published-port-closed-in-front-of-a-node:
+  says: [8081/tcp]
+  inject: lab fault drop node3 --proto tcp --port 8081
+  undo: lab fault heal
 
 F67-iptables-off:
   inject: |

@@ -71,6 +71,16 @@ rules() {
     esac
 }
 
+# nftables COMMANDS: change the rules of nftables. The nodes have its library, but not the program nft
+nftables() {
+    python3 -c 'import nftables, sys; sys.exit(nftables.Nftables().cmd(sys.argv[1])[2] or 0)' "$1"
+}
+
+# start NAME WORDS: create a service, and do not wait for its tasks
+start() {
+    docker service create --quiet --detach --no-resolve-image --name "$@"
+}
+
 # leave: leave the swarm. The Engine can need longer than it allows itself, and the second try then succeeds
 leave() {
     docker swarm leave --force || docker swarm leave --force

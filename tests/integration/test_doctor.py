@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import json
+import re
+
 import pytest
 from stories.machines import Machines, eventually
 from stories.playing import Ansible
@@ -45,6 +48,23 @@ def test_verify_shows_the_cause_of_its_failures(cluster: Machines, ansible: Ansi
     assert done.returncode
     assert f"F28 {node}: net.ipv4.ip_forward" in done.output
     assert f"1 problem found on {node}." in done.output
+
+
+def test_doctor_reports_who_was_attached_by_hand(cluster: Machines, ansible: Ansible) -> None:
+    node = cluster.workers[0]
+    networks = json.dumps({"swarm_networks": [{"name": "front", "allowed_teams": ["shop"]}]})
+    run = "docker run --detach --network front"
+    try:
+        cluster.shell(node, f"{run} --name guest meshwork-lab:1; {run} --name member --label io.meshwork.swarm.team=shop meshwork-lab:1")
+        done = ansible.playbook("doctor.yml", "-e", networks)
+    finally:
+        cluster.shell(node, "docker rm --force guest member", check=False)
+    assert done.returncode
+    assert sorted(re.findall(r"^F\d+ .*", done.output, re.MULTILINE)) == [
+        f"F122 {node}: container guest on network front",
+        "F122 swarm: service agent on network front",
+        "F122 swarm: service web on network front",
+    ]
 
 
 def test_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, ansible: Ansible) -> None:

@@ -25,6 +25,8 @@ WAITING_SECONDS = 15.0
 SYNCHRONIZED_SECONDS = 15.0
 """Smaller differences between clocks are the time that the modules needed to start."""
 IPSEC = "ipsec"
+CURRENT, ENDED = ("ready", "running", "complete"), ("failed", "rejected", "complete")
+"""The desired states of the tasks that a service needs, and the states of tasks that the swarm has not stopped itself."""
 
 
 @dataclass(frozen=True)
@@ -76,6 +78,7 @@ class HostState:
         self.kernel: Document = evidence.get("kernel") or {}
         self.links: Mapping[str, Document] = self.kernel.get("links") or {}
         self.firewall: Document = evidence.get("firewall") or {}
+        self.unread: Mapping[str, str] = evidence.get("unread") or {}
         self.node_id = str(self.membership.get("node_id") or "")
         self.address = str(self.membership.get("node_addr") or "")
         self.vtep = str(self.membership.get("data_path_addr") or self.address)
@@ -177,6 +180,36 @@ class Cluster:
     @property
     def tasks(self) -> tuple[Document, ...]:
         return tuple(self.swarm.get("tasks") or ())
+
+    @cached_property
+    def tasks_of(self) -> dict[str, list[Document]]:
+        """The tasks of each service, from the one that has changed last."""
+        found: dict[str, list[Document]] = {service["name"]: [] for service in self.services}
+        for task in sorted(self.tasks, key=lambda task: float(task["age"])):
+            found.setdefault(task["service"], []).append(task)
+        return found
+
+    @cached_property
+    def available(self) -> set[str]:
+        """The IDs of the nodes that can get tasks."""
+        return {node["id"] for node in self.nodes if node["state"] == "ready" and node["availability"] == "active"}
+
+    def node_of(self, host: HostState) -> Document | None:
+        """The node of a host without evidence, by its name or address in the inventory."""
+        names = {host.name.lower(), host.name.lower().partition(".")[0], str(host.evidence.get("address") or host.name).lower()}
+        found = [node for node in self.nodes if not names.isdisjoint((node["hostname"].lower(), node["address"]))]
+        return min(found, key=lambda node: node["state"] != "ready", default=None)
+
+    def running(self, service: str) -> list[Document]:
+        """The tasks of a service that run, and must run."""
+        return [task for task in self.tasks_of[service] if task["state"] == task["wanted"] == "running"]
+
+    def ending(self, task: Document) -> Document:
+        """How the container of a task has ended. Empty if it was not read, or if it ended with the last run of dockerd."""
+        evidence = self.by_node[task["node"]].evidence if task["node"] in self.by_node else {}
+        found: Document = (evidence.get("ended") or {}).get(task["id"]) or {}
+        uptime = ((evidence.get("units") or {}).get("docker") or {}).get("uptime")
+        return {} if found and uptime is not None and found["age"] > uptime else found
 
     @property
     def data_path_port(self) -> int:

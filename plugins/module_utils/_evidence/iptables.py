@@ -134,7 +134,8 @@ class Ruleset:
             mark, partial, uncertain = verdict.mark, partial or verdict.partial, uncertain or verdict.uncertain
             target = verdict.target or self.policies.get((base.table, base.name), "ACCEPT")
             if target in DENIED:
-                return Verdict(target, verdict.rule or f"the policy of the chain {base.name} is DROP", mark=mark, partial=partial)
+                chain = base.name if base.table == "filter" else f"{base.name} in the table {base.table}"
+                return Verdict(target, verdict.rule or f"the policy of the chain {chain} is DROP", mark=mark, partial=partial)
         return Verdict(mark=mark, partial=partial, uncertain=uncertain)
 
     def translate(self, packet: Packet, hook: str) -> Verdict:
@@ -144,6 +145,21 @@ class Ruleset:
             if verdict.target in TRANSLATED:
                 return replace(verdict, priority=base.priority)
         return Verdict("")
+
+    def exemption(self, packet: Packet, hook: str) -> str:
+        """The rule that lets a packet leave the table nat before the rule that would translate it. "" if there is none."""
+        chains = self.rules.get("nat", {})
+        ends = [
+            rule
+            for rules in chains.values()
+            for rule in rules
+            if rule.target in ("ACCEPT", "RETURN") and self._matches(rule, packet) is not False
+        ]
+        for removed in (*([rule] for rule in ends), ends) if ends else ():
+            others = {chain: [rule for rule in rules if rule not in removed] for chain, rules in chains.items()}
+            if replace(self, rules={"nat": others}).translate(packet, hook).target:
+                return f"-t nat {removed[0].text}"
+        return ""
 
     def denying(self) -> list[str]:
         """The rules and policies that deny packets, as arguments of iptables ("-t filter -A FORWARD -j DROP")."""

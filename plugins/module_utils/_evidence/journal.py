@@ -26,6 +26,7 @@ PATTERNS: Mapping[str, str] = {
     "ipsec_failed": r"Failed (?:adding|Adding) ([fr]SA|fSP)",
     # up to 28, from 29.0, and from 29.8
     "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)|Failed to add ingress: .*host port \S*:(\d+)/",
+    "external_names": r"\[resolver\] (?:failed to query (?:external )?DNS server|(?:read from|connect).* failed)(?!.*no secrets)",
     "no_space": r"no space left on device",
     "certificate": r"x509: certificate has expired or is not yet valid",
     "out_of_memory": r"Out of memory: Killed process \d+ \((dockerd|containerd)",

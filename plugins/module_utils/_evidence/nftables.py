@@ -18,6 +18,7 @@ from .._firewall import nftables_parse as nft
 from .iptables import BaseChain, Rule, Ruleset
 
 TARGETS = {"accept": "ACCEPT", "drop": "DROP", "reject": "REJECT", "return": "RETURN"}
+FOLLOWED = ("ip", "inet")
 UNKNOWN = ("?", "", False)
 """A match that depends on more than the packet."""
 INTERFACES = {"iifname": "-i", "iif": "-i", "oifname": "-o", "oif": "-o"}
@@ -38,7 +39,7 @@ def parse(ruleset: str, listed: str) -> Ruleset:
     sets: dict[str, tuple[str, ...]] = {}
     for table in nft.read_ruleset(ruleset).values():
         # iptables-save has the rules of iptables-nft
-        if table.dormant or table.family not in ("ip", "inet") or any(chain.of_iptables for chain in table.chains.values()):
+        if table.dormant or table.family not in FOLLOWED or any(chain.of_iptables for chain in table.chains.values()):
             continue
         for chain in table.chains.values():
             place = f"{table.family} {table.name} {chain.name}"

@@ -13,28 +13,36 @@ from typing import Any
 
 from .._core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
 from .._engine import client
+from .._kernel import host_network, netlink
+from .._kernel.namespaces import has_namespace
 from .._kernel.ports import listening
 from .._membership.addresses import host_part
 from .._membership.ports import DATA_PATH_PORT
 from .._membership.read_files import STATE, read_cluster_files
 from .._networks.read_host_addresses import host_addresses
+from .._nodes.windows import WINDOWS
 from .._swarm.read import read_cluster
 from .._system.host import Host
 from .cluster import GWBRIDGE, addresses_of
 from .read_engine import Answers, read_containers, read_engine, read_networks, read_swarm
 from .read_firewall import Swarm, published_ports, read_firewall
-from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_units, uptime
-from .read_namespaces import namespace_names, read_denied, read_namespaces
+from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_tables, read_units, uptime
+from .read_mounts import FileSystems
+from .read_namespaces import CONTAINER, kind_of, namespace_names, read_denied, read_namespaces
+from .read_tasks import read_ended
 from .send_packets import esp_seen, next_peers, ping_networks, reach, resolve_tasks, send_esp
+from .send_requests import CLIENTS, ask_nameservers, request_ports, ring, targets
 
 Shown = dict[str, Any]
+ROUTES = 8
+"""For how many nodes that do not answer the route is read."""
 
 
 def read_evidence(params: Mapping[str, Any]) -> Shown:
     """The evidence of this host.
 
-    The Engine can be stopped, and the host can be in no swarm. The document then has the parts that exist. Raises SwarmError if the user
-    is not root.
+    The Engine can be stopped, and the host can be in no swarm. The document then has the parts that exist. `unread` has the reason for
+    each part that cannot be read. Raises SwarmError if the user is not root.
     """
     if os.geteuid() != 0:
         raise SwarmError("Only root can read network namespaces. Run the task with `become: true`.")
@@ -42,28 +50,32 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     clock, began = time.time(), time.monotonic()
     reference = params.get("reference_clock")
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
-    names = namespace_names()
+    evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
+    names, systems = namespace_names(), FileSystems()
     try:
         if evidence["units"].get("docker", {}).get("stopped"):
             raise EngineUnreachable("The process dockerd is stopped (SIGSTOP).")
-        evidence.update(_from_engine(params, names, clock, reference))
+        evidence.update(_from_engine(params, names, systems, clock, reference))
     except (EngineUnreachable, EngineError, MissingLibrary) as error:
         evidence.update(_without_engine(error))
     evidence["disks"] = read_disks(evidence["engine"].get("root") or DATA_ROOT)
-    evidence["journal"] = read_journal(host)
+    evidence["full"] = systems.full
+    evidence["journal"] = read_journal(host, evidence["unread"])
     evidence["settings"] = {**read_settings(host), "left_state": _left_state(str(evidence["engine"].get("root") or ""))}
     evidence["listening"] = [*listening()]
     evidence.update(_from_kernel(host, evidence, names, params["peers"]))
+    evidence.update(_from_requests(evidence))
     evidence["seconds"] = round(time.monotonic() - began, 1)
     return evidence
 
 
-def _from_engine(params: Mapping[str, Any], names: Sequence[str], clock: float, reference: float | None) -> Shown:
+def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileSystems, clock: float, reference: float | None) -> Shown:
     engine: Any = Answers(client.connect(params))
     found = read_cluster(engine, (), reference, settled=False)
     found["engine"] = {**read_engine(engine), "error": ""}
     found["networks"] = read_networks(engine, names)
-    found["containers"] = read_containers(engine)
+    found["containers"] = read_containers(engine, systems)
+    found["ended"] = read_ended(engine, systems, clock)
     found["addresses"] = host_addresses(engine)
     if found["membership"]["live_manager"]:
         try:
@@ -90,12 +102,13 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
     gossip = {address for network in networks.values() for address in network["peers"].values()}
     managers = {host_part(address) for address in membership.get("managers") or ()}
     nodes = {node["address"] for node in (evidence["swarm"] or {"nodes": ()})["nodes"] if node["address"]}
-    peers = next_peers({*inventory_peers, *gossip, *managers, *nodes} - {membership.get("node_addr")}, own)
+    windows = {node["address"] for node in (evidence["swarm"] or {"nodes": ()})["nodes"] if node["os"] == WINDOWS}
+    peers = next_peers({*inventory_peers, *gossip, *managers, *nodes} - {membership.get("node_addr"), *windows}, own)
     sent = send_esp(peers) if own else None
     overlay_addresses = {address for network in networks.values() if network["driver"] == "overlay" for address in network["endpoints"]}
     uses_iptables = not str(evidence["engine"].get("firewall") or "").startswith("nftables") and host.has("iptables-save")
     namespaces = read_namespaces(host, names, overlay_addresses, uses_iptables)
-    kernel = {**read_kernel(peers), "rules": read_rules(host)}
+    kernel = {**read_kernel(peers), "rules": read_rules(host, evidence["unread"])}
     overlays = {name: each for name, each in networks.items() if each["driver"] == "overlay"}
     records = resolve_tasks(overlays, namespaces)
     pings = ping_networks(overlays, namespaces)
@@ -105,14 +118,36 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
             for name in names:
                 if name.endswith(f"-{network['id'][:10]}") and name in namespaces:
                     namespaces[name]["denied"] = read_denied(host, name)
+    reached = reach(peers, managers) if own else {}
+    kernel["tables"] = read_tables(host, _lost(reached, pings)[:ROUTES]) if kernel["rules"] else []
     return {
         "namespaces": namespaces,
+        "unread_namespaces": [name for name in names if name not in namespaces and kind_of(name) != CONTAINER and has_namespace(name)],
         "kernel": kernel,
-        "firewall": read_firewall(host, _swarm(evidence, kernel, namespaces, own, peers), uses_iptables),
-        "reach": reach(peers, managers) if own else {},
+        "firewall": read_firewall(host, _swarm(evidence, kernel, namespaces, own, peers), uses_iptables, netlink.nftables_chains()),
+        "reach": reached,
         "pings": pings,
         "dns": records,
         "esp": {"sent": sent, "to": peers, "read": time.time(), "seen": esp_seen(peers, own) if own and ":" not in own else None},
+    }
+
+
+def _lost(reached: Mapping[str, Shown], pings: Sequence[Shown]) -> list[str]:
+    """The addresses of the nodes that have not answered a connection or a ping."""
+    closed = {peer for peer, found in reached.items() if found["7946/tcp"] or found.get("2377/tcp")}
+    return sorted(closed | {ping["vtep"] for ping in pings if not ping["full"]})
+
+
+def _from_requests(evidence: Shown) -> Shown:
+    """The answers of the published ports and of the nameservers."""
+    own = str(evidence["membership"].get("node_addr") or "")
+    if ":" in own:
+        evidence["unread"]["published ports"] = "the routing mesh needs IPv4, and this node has an IPv6 address"
+    wanted = targets(evidence, evidence["namespaces"], own) if own and ":" not in own else ()
+    inherited = [address for container in evidence["containers"] for address in container["inherited"]]
+    return {
+        "requests": request_ports(wanted, evidence["unread"]),
+        "nameservers": ask_nameservers([*host_network.nameservers(), *evidence["settings"].get("dns", ()), *inherited]),
     }
 
 
@@ -137,6 +172,7 @@ def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: C
         gateway=gateway,
         bridges={address: name for name, link in links.items() if link["kind"] == "bridge" for address in link["addresses"]},
         gossip=(node, next((name for name, link in links.items() if node in addresses_of(link)), "")),
+        clients=ring(evidence["networks"], node)[-CLIENTS:],
     )
 
 

@@ -12,25 +12,33 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from .._core.item import Item
+from .._core.item import STACK_LABEL, Item
 from .._core.private import mask
+from .._core.table import dig
 from .._engine.client import Engine
 from .._membership.model import instant
+from .._networks.access import TEAM_LABEL
 from .._networks.capacity import Listing, capacity
 from .._networks.model import read_network, subnets_of
 from .._networks.pools import read_default_pools
 from .._networks.read_overlays import read_endpoints
+from .._nodes.model import platform
 from .._nodes.read import list_nodes, show_node
 from .._services.placement import meets
+from .cluster import CURRENT, ENDED
 from .read_host import STOPPED, process_state
+from .read_mounts import FileSystems
+from .read_tasks import TASK, full_mounts, read_program_ports
 
 Document = Mapping[str, Any]
 Shown = dict[str, Any]
-TASK, SERVICE = "com.docker.swarm.task.name", "com.docker.swarm.service.name"
+SERVICE = "com.docker.swarm.service.name"
 MASQUERADE_OPTION = "com.docker.network.bridge.enable_ip_masquerade"
 RECENT_SECONDS = 3600.0
 """How old the error of a task can be."""
-ERROR_LENGTH = 300
+ERROR_LENGTH = 250
+"""Of the beginning of an error, and of its end, which has the reason."""
+RESTART_DELAY = 5e9
 CGROUPS = ("/sys/fs/cgroup/system.slice/docker-{}.scope", "/sys/fs/cgroup/docker/{}")
 """The control group of a container with the cgroup drivers systemd and cgroupfs."""
 
@@ -129,8 +137,8 @@ def _host(address: Any) -> str:
     return str(address).partition("/")[0]
 
 
-def read_containers(engine: Any) -> list[Shown]:
-    """The running containers."""
+def read_containers(engine: Any, systems: FileSystems) -> list[Shown]:
+    """The running containers. `listening` is only read for tasks with ports in host mode, which can be on no overlay network."""
     folder = f"{engine.get('/info').get('DockerRootDir')}/containers"
     return [
         {
@@ -146,10 +154,22 @@ def read_containers(engine: Any) -> list[Shown]:
                 str(name): str(network.get("IPAddress") or "")
                 for name, network in ((each.get("NetworkSettings") or {}).get("Networks") or {}).items()
             },
-            "nameservers": _nameservers(f"{folder}/{each['Id']}/resolv.conf"),
+            **_nameservers(f"{folder}/{each['Id']}/resolv.conf"),
+            "labels": _owners(each.get("Labels")),
+            "full": full_mounts(engine, each, systems),
+            "listening": read_program_ports(engine, each["Id"]) if _publishes(each) else None,
         }
         for each in engine.get("/containers/json") or ()
     ]
+
+
+def _owners(labels: Document | None) -> dict[str, str]:
+    """The labels with the team and the stack."""
+    return {name: str(value) for name, value in (labels or {}).items() if name in (TEAM_LABEL, STACK_LABEL)}
+
+
+def _publishes(container: Document) -> bool:
+    return TASK in (container.get("Labels") or {}) and any(map(_is_public, container.get("Ports") or ()))
 
 
 def _is_suspended(container: str) -> bool:
@@ -164,14 +184,18 @@ def _is_suspended(container: str) -> bool:
     return False
 
 
-def _nameservers(path: str) -> list[str] | None:
-    """The nameservers of a container, from the file that dockerd mounts into it. None if it cannot be read."""
+def _nameservers(path: str) -> Shown:
+    """The `nameservers` of a container, from the file that dockerd mounts into it. None if it cannot be read.
+
+    `inherited` are those that the host had when the container started. Engine 26 and newer lists them in a comment.
+    """
     try:
-        with open(path, encoding="utf-8", errors="replace") as file:
-            lines = [line.split() for line in file]
+        text = Path(path).read_text(encoding="utf-8", errors="replace")
     except OSError:
-        return None
-    return [words[1] for words in lines if len(words) > 1 and words[0] == "nameserver"]
+        return {"nameservers": None, "inherited": []}
+    listed = "" if re.search(r"^# Overrides: .*nameservers", text, re.M) else "".join(re.findall(r"^# ExtServers: \[(.*)\]", text, re.M))
+    inherited = re.sub(r"host\(|\)|%\S+", "", listed).split()
+    return {"nameservers": re.findall(r"^\s*nameserver[ \t]+(\S+)", text, re.M), "inherited": inherited}
 
 
 def _is_public(port: Document) -> bool:
@@ -188,21 +212,17 @@ def read_swarm(engine: Any, clock: float) -> Shown:
     names = {str(each["Id"]): str(each["Name"]) for each in networks}
     pools = read_default_pools(cluster)
     listing, items = Listing(services, tasks, nodes), list_nodes(engine)
-    service_names = {str(each["ID"]): str(each["Spec"]["Name"]) for each in services}
+    specs = {str(each["ID"]): each["Spec"] for each in services}
     return {
         "data_path_port": int(cluster.get("DataPathPort") or 4789),
         "pools": [*pools.subnets],
         "subnet_size": pools.size,
+        "history": dig(cluster, ("Spec", "Orchestration", "TaskHistoryRetentionLimit")),
         "root_rotation": bool(cluster.get("RootRotationInProgress")),
-        "nodes": [show_node(node) for node in items],
+        "nodes": [{**show_node(node), "os": platform(node)} for node in items],
         "networks": [_swarm_network(each, listing) for each in networks],
         "services": [_service(each, names, items) for each in services],
-        "tasks": [
-            _task(each, service_names, clock)
-            for each in tasks
-            if each.get("ServiceID") in service_names
-            and (each.get("DesiredState") in ("running", "complete") or _failed_recently(each, clock))
-        ],
+        "tasks": [_task(each, specs[each["ServiceID"]], clock) for each in _relevant(tasks, clock) if each.get("ServiceID") in specs],
     }
 
 
@@ -225,7 +245,11 @@ def _swarm_network(document: Document, listing: Listing) -> Shown:
 
 
 def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[Item]) -> Shown:
-    """A service. `suitable` has the IDs of the nodes that meet its placement constraints, and is None without constraints."""
+    """A service. `failed_task` is the ID of the task that has stopped its update.
+
+    `suitable` has the IDs of the nodes that meet its placement constraints, and is None without constraints. `unmet` are the
+    constraints that no node meets.
+    """
     spec: Document = document["Spec"]
     template: Document = spec.get("TaskTemplate") or {}
     endpoint: Document = document.get("Endpoint") or {}
@@ -235,6 +259,11 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "name": str(spec["Name"]),
         "updated": instant(str(document.get("UpdatedAt") or "")) or 0.0,
         "updating": str((document.get("UpdateStatus") or {}).get("State") or ""),
+        "labels": _owners(spec.get("Labels")),
+        "failed_task": "".join(re.findall(r"of task (\w+)$", str(dig(document, ("UpdateStatus", "Message")) or ""))),
+        "restart_delay": (template.get("RestartPolicy") or {}).get("Delay", RESTART_DELAY) / 1e9,
+        "constraints": [str(each) for each in constraints],
+        "unmet": [str(each) for each in constraints if not any(meets(str(each), node) for node in nodes)],
         "mode": next(iter(spec.get("Mode") or {"Replicated": {}})).lower(),
         "replicas": int(((spec.get("Mode") or {}).get("Replicated") or {}).get("Replicas") or 0),
         "networks": [networks.get(str(each.get("Target")), str(each.get("Target"))) for each in attached],
@@ -252,24 +281,37 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
     }
 
 
-def _failed_recently(task: Document, clock: float) -> bool:
-    status: Document = task["Status"]
-    return status["State"] in ("failed", "rejected") and clock - (instant(str(status.get("Timestamp") or "")) or 0.0) < RECENT_SECONDS
+def _relevant(tasks: Sequence[Document], clock: float) -> list[Document]:
+    """The tasks that must run, those that have ended recently, and the last one of each slot, which can be why no other one runs."""
+    last: dict[tuple[Any, Any], Document] = {}
+    for task in sorted(tasks, key=lambda each: instant(str(each.get("CreatedAt") or "")) or 0.0):
+        last[task.get("ServiceID"), task.get("Slot") or task.get("NodeID")] = task
+    ids = {task["ID"] for task in last.values()}
+    return [
+        task
+        for task in tasks
+        if task.get("DesiredState") in CURRENT
+        or task["ID"] in ids
+        or (task["Status"]["State"] in ENDED and clock - (instant(str(task["Status"].get("Timestamp") or "")) or 0.0) < RECENT_SECONDS)
+    ]
 
 
-def _task(task: Document, services: Mapping[str, str], clock: float) -> Shown:
-    """A task. `age` is how long it is in its state, in seconds."""
+def _task(task: Document, service: Document, clock: float) -> Shown:
+    """A task. `age` is how long it is in its state, in seconds. It is `outdated` if its service has changed since. `ports` are for TCP."""
     status: Document = task["Status"]
-    error = str(mask(str(status.get("Err") or "")))
+    error = " ".join(str(mask(str(status.get("Err") or ""))).split())
+    ports = (status.get("PortStatus") or {}).get("Ports") or ()
     return {
         "id": str(task["ID"]),
-        "service": services[str(task["ServiceID"])],
+        "service": str(service["Name"]),
+        "outdated": any(dig(task, ("Spec", key)) != dig(service, ("TaskTemplate", key)) for key in ("ContainerSpec", "Resources")),
+        "ports": sorted({int(port["PublishedPort"]) for port in ports if port.get("PublishedPort") and port.get("Protocol") == "tcp"}),
         "slot": int(task.get("Slot") or 0),
         "node": str(task.get("NodeID") or ""),
         "state": str(status["State"]),
         "wanted": str(task.get("DesiredState") or ""),
         "age": round(clock - (instant(str(status.get("Timestamp") or "")) or clock), 1),
-        "error": " ".join(error.split())[:ERROR_LENGTH],
+        "error": error if len(error) <= 2 * ERROR_LENGTH else f"{error[:ERROR_LENGTH]} ... {error[-ERROR_LENGTH:]}",
         "addresses": {
             str(each["Network"]["Spec"]["Name"]): _host(each["Addresses"][0])
             for each in task.get("NetworksAttachments") or ()

@@ -16,11 +16,12 @@ from .._core.errors import CommandFailed
 from .._system.host import Host
 from .cluster import GWBRIDGE
 from .iptables import FORWARDED, INCOMING, IPSEC_MARK, OUTGOING, Packet, Ruleset, Verdict, inside, parse
-from .nftables import parse as parse_nftables
+from .read_nftables import read_nftables
 
 Shown = dict[str, Any]
 LEGACY_TABLES = Path("/proc/net/ip_tables_names")
 BACKENDS = {True: "iptables-legacy-save", False: "iptables-nft-save"}
+IPTABLES = "rules of iptables"
 SOMEWHERE = "192.0.2.1"
 """An address outside of the swarm (RFC 5737)."""
 
@@ -45,6 +46,8 @@ class Swarm:
     """The names of the bridges by their addresses, with prefix lengths."""
     gossip: tuple[str, str] = ("", "")
     """The address and interface for 7946 and 2377."""
+    clients: Sequence[str] = ()
+    """The nodes that send connections to the published ports of this host."""
 
     def ports(self) -> Iterator[tuple[str, Packet]]:
         """The packets between the nodes, each with the name of its port."""
@@ -56,14 +59,23 @@ class Swarm:
         yield f"{self.data_path_port}/udp after decryption", Packet("udp", self.data_path_port, sent_by_program=False, ipsec=True)
 
 
-def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool) -> Shown:
-    """What the rules of the host do with the packets of the swarm. If Docker `uses_iptables`, also what its own rules do."""
-    rulesets = {**(_iptables(host) if uses_iptables else {}), **_nftables(host)}
+def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> Shown:
+    """What the rules of the host do with the packets of the swarm. If Docker `uses_iptables`, also what its own rules do.
+
+    `chains` are those of nftables in the kernel. `unread` has the reason for each kind of rules that is missing in the result.
+    """
+    unread: dict[str, str] = {}
+    if not uses_iptables:
+        unread[IPTABLES] = "Docker uses nftables" if host.has("iptables-save") else "the program iptables-save is missing"
+    rulesets = {**(_iptables(host, unread) if uses_iptables else {}), **read_nftables(host, chains, unread)}
+    if ":" in swarm.address:
+        unread["firewall rules for IPv6"] = "only those for IPv4 are checked"
     denied = [*_denied(rulesets, swarm)] if rulesets else []
     if not uses_iptables or "iptables" not in rulesets:
-        return {"denied": denied}
+        return {"denied": denied, "unread": unread}
     return {
         "denied": denied,
+        "unread": unread,
         # the Engine of a worker does not show the protocols
         "published": {
             f"{port}/{protocol}": _published(rulesets, swarm, port, protocol)
@@ -75,34 +87,27 @@ def read_firewall(host: Host, swarm: Swarm, uses_iptables: bool) -> Shown:
     }
 
 
-def _nftables(host: Host) -> dict[str, Ruleset]:
-    """The rules of nftables that iptables does not show."""
-    if not host.has("nft"):
-        return {}
-    try:
-        ruleset = host.output(Command(("nft", "-j", "list", "ruleset")))
-        if not any(f'"{action}"' in ruleset for action in ("drop", "reject", "dnat", "redirect")):
-            return {}
-        return {"nft": parse_nftables(ruleset, host.output(Command(("nft", "-a", "list", "ruleset"))))}
-    except CommandFailed:
-        return {}
-
-
-def _iptables(host: Host) -> dict[str, Ruleset]:
+def _iptables(host: Host, unread: dict[str, str]) -> dict[str, Ruleset]:
     """The rules of iptables, and those of its other backend if that has any. Packets must pass both."""
     try:
         saved = host.output(Command(("iptables-save",)))
         sets = host.output(Command(("ipset", "save"))) if "--match-set" in saved and host.has("ipset") else ""
-    except CommandFailed:
+    except CommandFailed as error:
+        unread[IPTABLES] = str(error)
         return {}
+    if "--match-set" in saved and not host.has("ipset"):
+        unread["sets of iptables"] = "the program ipset is missing"
     found = {"iptables": parse(saved, sets)}
     nftables = "(nf_tables)" in saved.partition("\n")[0]
     other = BACKENDS[nftables]
-    if (nftables and not _has_legacy_tables()) or not host.has(other):
+    if (nftables and not _has_legacy_tables()) or (not nftables and not host.has(other)):
         return found
     try:
         text = host.output(Command((other,)))
-    except CommandFailed:
+    except CommandFailed as error:
+        # iptables-nft-save also fails if the kernel does not support nftables
+        if nftables:
+            unread["rules of iptables-legacy"] = str(error)
         return found
     return {**found, other.replace("-save", ""): parse(text, sets)} if "\n-A " in text or " DROP " in text else found
 
@@ -166,16 +171,28 @@ def _between(packet: Packet, source: str, destination: str, **places: Any) -> Pa
 
 
 def _published(rulesets: Mapping[str, Ruleset], swarm: Swarm, port: int, protocol: str) -> Shown:
-    """Where a rule forwards a published port ("" if none does), and the rule that denies it on the way. REDIRECT gives ":PORT"."""
+    """Where a rule forwards a published port ("" if none does), and the rule that denies it on the way. REDIRECT gives ":PORT".
+
+    `exempt` is a rule that keeps the packets from the one that would forward them. `limit` is one that denies the `clients` only.
+    """
     packet = Packet(protocol, port, destination=swarm.address, incoming=swarm.interface)
     found = _translate(rulesets, packet, "PREROUTING")
     address, _colon, target = found.to.partition(":")
+    if not found.target:
+        return {"to": "", "rule": "", "denied": "", "exempt": _exemption(rulesets, packet, "PREROUTING")}
     if found.target != "DNAT" or not address or "-" in found.to:
-        return {"to": f":{target or found.to}" if found.target else "", "rule": found.rule, "denied": ""}
+        return {"to": f":{target or found.to}", "rule": found.rule, "denied": ""}
     bridge = next((name for subnet, name in swarm.bridges.items() if inside(address, subnet)), GWBRIDGE)
     sent = replace(packet, destination=address, port=int(target or port), outgoing=bridge, to_host=False, original=(swarm.address, port))
     verdict, rule = _follow(rulesets, sent, FORWARDED)
-    return {"to": f"{address}:{sent.port}", "rule": found.rule, "denied": rule if verdict.denied else ""}
+    clients = (_follow(rulesets, replace(sent, source=client), FORWARDED) for client in swarm.clients if protocol == "tcp")
+    limit = next((text for each, text in clients if each.denied), "")
+    return {"to": f"{address}:{sent.port}", "rule": found.rule, "denied": rule if verdict.denied else "", "limit": limit}
+
+
+def _exemption(rulesets: Mapping[str, Ruleset], packet: Packet, hook: str) -> str:
+    found = ((name, ruleset.exemption(packet, hook)) for name, ruleset in rulesets.items())
+    return next((f"{name}: {rule}" for name, rule in found if rule), "")
 
 
 def _egress(rulesets: Mapping[str, Ruleset], swarm: Swarm) -> Shown:
@@ -184,7 +201,9 @@ def _egress(rulesets: Mapping[str, Ruleset], swarm: Swarm) -> Shown:
         return {}
     packet = Packet("tcp", 443, swarm.gateway, SOMEWHERE, GWBRIDGE, swarm.interface, to_host=False)
     verdict, rule = _follow(rulesets, packet, FORWARDED)
-    return {"translated": bool(_translate(rulesets, packet, "POSTROUTING").target), "denied": rule if verdict.denied else ""}
+    translated = bool(_translate(rulesets, packet, "POSTROUTING").target)
+    exempt = "" if translated else _exemption(rulesets, packet, "POSTROUTING")
+    return {"translated": translated, "denied": rule if verdict.denied else "", "exempt": exempt}
 
 
 def _encryption(rulesets: Mapping[str, Ruleset], swarm: Swarm, vni: int) -> Shown:

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import os
+import re
 import time
 from collections.abc import Iterable, Mapping
 from pathlib import Path
@@ -66,6 +67,7 @@ def read_units(host: Host) -> dict[str, Shown]:
                 "restarts": int(unit.get("NRestarts") or 0),
                 "stopped": process_state(process) == STOPPED,
                 "uptime": _process_age(process),
+                "without_iptables": "--iptables=false" in _arguments(process),
             }
     return found
 
@@ -74,6 +76,13 @@ def _process_fields(process: int) -> list[str]:
     """The fields of /proc/PID/stat after the name of the program, which can contain spaces."""
     try:
         return Path(f"/proc/{process}/stat").read_text(encoding="ascii", errors="replace").rpartition(")")[2].split()
+    except OSError:
+        return []
+
+
+def _arguments(process: int) -> list[str]:
+    try:
+        return Path(f"/proc/{process}/cmdline").read_text(encoding="ascii", errors="replace").split("\0")
     except OSError:
         return []
 
@@ -101,7 +110,13 @@ def read_settings(host: Host) -> Shown:
     except SwarmError as error:
         # without the line, which can contain the password of a proxy
         return {"error": str(error).partition(": ")[0], "live_restore": False, "without_iptables": False}
-    return {"error": "", "live_restore": settings.get("live-restore") is True, "without_iptables": settings.get("iptables") is False}
+    servers = settings.get("dns")
+    return {
+        "error": "",
+        "live_restore": settings.get("live-restore") is True,
+        "without_iptables": settings.get("iptables") is False,
+        "dns": [str(each) for each in servers] if isinstance(servers, list) else [],
+    }
 
 
 def read_disks(root: str = DATA_ROOT) -> list[Shown]:
@@ -126,11 +141,12 @@ def _percent(free: int, size: int) -> float:
     return round(100 * free / size, 1) if size else 100.0
 
 
-def read_journal(host: Host) -> dict[str, Shown]:
+def read_journal(host: Host, unread: dict[str, str]) -> dict[str, Shown]:
     """The known errors of dockerd and of the kernel in the last hour."""
     try:
         output = host.output(Command((*JOURNAL, *JOURNAL_SOURCES)))
-    except CommandFailed:
+    except CommandFailed as error:
+        unread["journal"] = str(error)
         return {}
     return classify(output.splitlines())
 
@@ -145,14 +161,28 @@ def read_kernel(addresses: Iterable[str]) -> Shown:
         "parameters": _parameters(links),
         "neighbors": {address: mac for address, mac in netlink.neighbors(permanent=False).items() if address in known},
         "ipsec": _ipsec(),
+        "reverse_path_drops": _reverse_path_drops(),
     }
 
 
-def read_rules(host: Host) -> list[str]:
+def _reverse_path_drops() -> int:
+    """How many packets rp_filter has dropped since the boot."""
+    names, values = (line.split() for line in Path("/proc/net/netstat").read_text(encoding="ascii").splitlines()[:2])
+    return int(dict(zip(names, values)).get("IPReversePathFilter", 0))
+
+
+def read_tables(host: Host, peers: Iterable[str]) -> list[str]:
+    """The routing tables other than main that have the routes to these addresses."""
+    answers = (host.run(Command(("ip", "route", "get", peer))).output for peer in peers)
+    return sorted({table for answer in answers for table in re.findall(r" table (\S+)", answer)})
+
+
+def read_rules(host: Host, unread: dict[str, str]) -> list[str]:
     """The rules for routing (`ip rule`) that the kernel does not create itself."""
     try:
         lines = host.output(Command(("ip", "rule", "show"))).splitlines()
-    except CommandFailed:
+    except CommandFailed as error:
+        unread["rules for routing"] = str(error)
         return []
     rules = [" ".join(line.partition(":")[2].split()) for line in lines]
     return [rule for rule in rules if rule not in DEFAULT_RULES]

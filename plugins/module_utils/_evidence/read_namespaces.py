@@ -59,7 +59,7 @@ def read_namespaces(host: Host, names: Collection[str], overlay_addresses: Colle
         try:
             state = _read_namespace(host, name, overlay_addresses, iptables)
         except (SwarmError, OSError):
-            # the container has stopped in the meantime
+            # usually the container has stopped in the meantime
             continue
         if state is not None:
             found[name] = state
@@ -77,7 +77,7 @@ def _read_namespace(host: Host, name: str, overlay_addresses: Collection[str], i
         elif not _has_address(state, overlay_addresses):
             return None
         else:
-            state.update(_container_rules(_ruleset(host), state) if iptables else {}, listening=_listening())
+            state.update(_container_rules(_ruleset(host), state) if iptables else {}, listening=program_ports())
         return {"kind": kind, **state}
 
 
@@ -103,7 +103,7 @@ def _has_address(state: Mapping[str, Any], addresses: Collection[str]) -> bool:
     return any(own.partition("/")[0] in addresses for link in state["links"].values() for own in link["addresses"])
 
 
-def _listening() -> dict[str, list[str]]:
+def program_ports() -> dict[str, list[str]]:
     """The ports of the programs in a container, without those of the DNS server that dockerd runs in its namespace."""
     found = {port: [each for each in addresses if each != EMBEDDED_DNS] for port, addresses in listening().items()}
     return {port: addresses for port, addresses in found.items() if addresses}

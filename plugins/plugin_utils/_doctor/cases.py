@@ -23,7 +23,11 @@ FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK = (
     "tasks",
     "network",
 )
-EVERYTHING = frozenset((NODE, CONNECT, GOSSIP, PATH, SIZE, ESP, FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK))
+NAMES, REQUEST = "names", "request"
+"""Nameservers, and connections to published ports. What causes a PORT or a PATH to fail also explains a REQUEST."""
+EVERYTHING = frozenset(
+    (NODE, CONNECT, GOSSIP, PATH, SIZE, ESP, FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK, NAMES)
+)
 UNDERLAY = frozenset((NODE, CONNECT, GOSSIP, PATH, SIZE, ESP, FORWARDING, TUNNEL, TASKS))
 """What a node without a connection to the others shows."""
 
@@ -34,7 +38,7 @@ class Case:
 
     `kind` is what it is, and `causes` are the kinds of findings that it can explain. `hosts` are the hosts with the problem: two for a
     connection. `scopes` are the sets of hosts for which it explains others; by default `hosts`. An empty set means all hosts or all
-    `networks`. A `minor` case is reported only if it explains another one.
+    `networks`. A `minor` case is reported only if it explains another one. No other case explains one whose cause is `proven`.
     """
 
     finding: Finding
@@ -44,10 +48,13 @@ class Case:
     causes: frozenset[str] = frozenset()
     scopes: tuple[frozenset[str], ...] = ()
     minor: bool = False
+    proven: bool = False
 
     def explains(self, other: Case) -> bool:
         """Whether this case is the cause of another one."""
-        if other.kind not in self.causes or (self.networks and other.networks and not self.networks & other.networks):
+        # failed requests are too little evidence for a minor case
+        kinds = (PORT, PATH) if other.kind == REQUEST and not self.minor else (other.kind,)
+        if other.proven or self.causes.isdisjoint(kinds) or (self.networks and other.networks and not self.networks & other.networks):
             return False
         return not other.hosts or any(scope <= other.hosts for scope in self.scopes or (self.hosts,))
 

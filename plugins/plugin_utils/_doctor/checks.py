@@ -16,12 +16,14 @@ from . import (
     checks_encryption,
     checks_gwbridge,
     checks_hosts,
+    checks_nameservers,
     checks_networks,
     checks_nodes,
     checks_overlay,
     checks_paths,
+    checks_published,
     checks_routes,
-    checks_services,
+    checks_tasks,
 )
 from .cases import Case, fold
 from .model import Finding
@@ -34,6 +36,7 @@ CAUSES: tuple[Check, ...] = (
     checks_nodes.check_members,
     checks_nodes.check_membership,
     checks_networks.check_leftovers,
+    checks_networks.check_bypass,
     checks_containers.check_shaping,
     checks_hosts.check_ports,
     checks_routes.check_duplicate_addresses,
@@ -54,7 +57,7 @@ CAUSES: tuple[Check, ...] = (
     checks_hosts.check_parameters,
     checks_overlay.check_stale_interfaces,
     checks_overlay.check_interfaces,
-    checks_services.check_listeners,
+    checks_published.check_listeners,
     checks_hosts.check_docker_rules,
     checks_encryption.check_tunnels,
 )
@@ -71,8 +74,11 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_nodes.check_nodes,
     checks_nodes.check_hostnames,
     checks_nodes.check_gossip_keys,
-    checks_services.check_services,
-    checks_services.check_programs,
+    checks_nameservers.check_nameservers,
+    checks_tasks.check_tasks,
+    checks_tasks.check_mounts,
+    checks_published.check_programs,
+    checks_published.check_requests,
 )
 BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
 BETWEEN_CONTAINERS: tuple[Check, ...] = (checks_paths.check_pings,)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, Document, HostState, addresses_of
+from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, WAITING_SECONDS, Cluster, Document, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._secrets.use import IN_PROGRESS
 from .cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
@@ -27,6 +27,7 @@ PARAMETERS: Mapping[str, tuple[str, str, str]] = {
 """Parameters with their value (moby, libnetwork/osl/sandbox_linux.go and service_linux.go), with the ID and the impact."""
 STARTING_SECONDS = 120.0
 """For about a minute after its start, an Engine can know services that it has not added (seen with Engine 26.1)."""
+UNHEALTHY_SECONDS = 600.0
 Deviation = tuple[str, tuple[Arguments, ...]]
 """What is wrong, and the commands that correct it."""
 Running = Mapping[tuple[str, str], bool]
@@ -42,8 +43,10 @@ def check_balancers(cluster: Cluster) -> Iterator[Case]:
         if task["state"] == task["wanted"] == "running"
         for address in task["addresses"].values()
     }
+    changing = _changing(cluster)
     ingress = any(network["ingress"] for network in cluster.networks)
-    for host in cluster.active:
+    # a namespace that was not read is not missing
+    for host in (each for each in cluster.active if not each.evidence.get("unread_namespaces")):
         if not _has_sandbox(host) and (ingress or any(each["ingress"] for each in host.networks.values())):
             yield _without_sandbox(host)
         for name, network in host.overlay_networks:
@@ -61,19 +64,28 @@ def check_balancers(cluster: Cluster) -> Iterator[Case]:
             if _has_unbound_service(network, state):
                 yield from _unbound(host, name)
             elif state.get("ipvs") is not None or state.get("marks"):
-                yield from _services(host, name, network, namespace, state, running)
+                steady = {key: each for key, each in network["services"].items() if key not in changing}
+                yield from _services(host, name, {**network, "services": steady}, namespace, state, running)
+
+
+def _changing(cluster: Cluster) -> set[str]:
+    """The services whose tasks start or end now, or become unhealthy. The Engines and kernels are read at different moments."""
+    return {task["service"] for task in cluster.tasks if task["age"] < WAITING_SECONDS} | {
+        task["service"] for task in cluster.tasks if task["age"] < UNHEALTHY_SECONDS and cluster.ending(task).get("failed_check")
+    }
 
 
 def check_dns(cluster: Cluster) -> Iterator[Case]:
     """Addresses that only the DNS server of an Engine still has. Without a live manager, new tasks would look the same."""
     used = {address for task in cluster.tasks if task["wanted"] != "shutdown" for address in task["addresses"].values()}
+    changing = _changing(cluster)
     for host in cluster.active if cluster.live else ():
         known = {address for network in host.networks.values() for each in network["services"].values() for address in each["tasks"]}
         stale = [
             f"tasks.{record['service']} on network {record['network']} returns {address}"
             for record in host.evidence.get("dns") or ()
             for address in record["addresses"]
-            if address not in used and address not in known
+            if address not in used and address not in known and record["service"] not in changing
         ]
         if stale:
             finding = Finding(
@@ -130,7 +142,7 @@ def _without_sandbox(host: HostState) -> Case:
         subject="ingress sandbox",
         seen="the namespace ingress_sbox is missing",
         expected="each node has it, for the routing mesh",
-        cause="dockerd could not create it, for example after a power failure or while the swarm had no ingress network",
+        cause="dockerd creates it only when it starts or gets an ingress network, and does not try again",
         impact="ports that services publish do not answer on this node",
         fix="Run the playbook site, or restart Docker on this node",
         repair=RESTART,

@@ -13,7 +13,7 @@ from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_S
 from ...module_utils._membership.addresses import overlap
 from .cases import INTERFACE, PATH, PORT, SIZE, TASKS, Case
 from .checks_overlay import short_name
-from .model import Finding, Repair
+from .model import UNKNOWN, Finding, Repair
 from .repairs import link_mtu, link_up, repair, text
 
 EMBEDDED_DNS = "127.0.0.11"
@@ -28,7 +28,7 @@ def check_containers(cluster: Cluster) -> Iterator[Case]:
         for port in service["ports"]
         if port["mode"] == "ingress" and port["published"]
     }
-    connected = {task["id"]: task["addresses"] for task in cluster.tasks}
+    connected = {task["id"]: task["addresses"] for task in cluster.tasks if task["wanted"] == "running"}
     for host in cluster.active:
         gateway = set(addresses_of(host.links.get(GWBRIDGE, {})))
         for container in host.evidence["containers"]:
@@ -230,7 +230,9 @@ def check_shaping(cluster: Cluster) -> Iterator[Case]:
                     subject=f"interface {name}" + (f" in {namespace}" if namespace else ""),
                     seen="filters of tc can drop its packets" if filters else f"its queue ({kind}) delays or drops packets",
                     expected="a usual queue, such as fq_codel or noqueue",
-                    cause="a test with `tc` was not reverted, or a program limits the traffic",
+                    cause=f"{UNKNOWN}. Packets are lost, and the doctor does not read filters"
+                    if filters
+                    else "a program or user added the queue",
                     impact="connections through this interface are slow, or fail",
                     fix=text(change, f"Run `tc qdisc del dev {name} {kind if filters else 'root'}`"),
                     repair=None if filters else change,

@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
+from .._hosts.engine_versions import has_other_spi
 from .cases import PATH, SIZE, TUNNEL, Case
 from .model import Finding, Repair
 from .repairs import REMOVE, RESTART, RESTART_FIX, repair, text
@@ -88,19 +90,19 @@ def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everythi
 
 
 def _not_accepted(host: HostState, other: HostState, names: frozenset[str], has_states: bool) -> Case:
-    versions = {each.engine.get("version") for each in (host, other)}
     change = _replace_containers(other, names)
     finding = Finding(
-        id="F72" if not has_states else "F50" if len(versions) > 1 else "F47",
+        id="F47" if has_states else "F72",
         host=other.name,
         subject=f"IPsec for network {', '.join(sorted(names))}",
         seen=f"the kernel has no IPsec state for packets from {host.name}" + (" with its current key" if has_states else ""),
         expected="three incoming states for each node on the network: the previous, the current and the next key",
-        cause=f"the nodes run different versions of Docker ({', '.join(sorted(map(str, versions)))})"
-        if has_states and len(versions) > 1
-        else "another program removed them, or this node missed the rotation of the keys",
+        cause="another program removed them, or this node missed the rotation of the keys",
         impact=f"this node drops all packets of the network from {host.name}",
         fix=text(change, RESTART_FIX),
         repair=change,
     )
+    if has_states and has_other_spi(host.version) != has_other_spi(other.version):
+        cause = f"Docker {host.engine['version']} and {other.engine['version']} derive different IPsec states from the same key"
+        finding = replace(finding, id="F50", cause=cause, fix="Upgrade Docker to 29.2.1 or newer", repair=None)
     return Case(finding, TUNNEL, frozenset((host.name, other.name)), names, frozenset((PATH, SIZE)))

@@ -23,9 +23,9 @@ RECREATE = "Set `swarm_gwbridge` with another subnet or MTU, and run the playboo
 
 def _case(host: HostState, identity: str, seen: str, expected: str, cause: str, impact: str, change: Repair | None, fix: str = "") -> Case:
     finding = Finding(identity, host.name, GWBRIDGE, seen, expected, cause, impact, text(change, fix), change)
-    return Case(
-        finding, SIZE if identity == "F08" else INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS))
-    )
+    if identity == "F08":
+        return Case(finding, SIZE, frozenset((host.name,)))
+    return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS)))
 
 
 def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
@@ -68,7 +68,10 @@ def _surroundings(host: HostState, mtu: int, subnets: Sequence[str]) -> Iterator
     for route in routes:
         subnet, interface = route["subnet"], route["interface"]
         if interface != GWBRIDGE and subnet not in DEFAULT_ROUTES and any(overlap(subnet, each) for each in subnets):
-            seen, cause = f"its subnet {', '.join(subnets)} overlaps the route to {subnet} on {interface}", "the route was added later"
+            seen, cause = (
+                f"its subnet {', '.join(subnets)} overlaps the route to {subnet} on {interface}",
+                "Docker checks the routes only when it creates the bridge",
+            )
             impact = "containers or this host do not reach these addresses"
             yield _case(host, "F20", seen, "a subnet that no route uses", cause, impact, None, RECREATE)
 
@@ -86,7 +89,7 @@ def check_bridge_ports(cluster: Cluster) -> Iterator[Case]:
                         subject=f"bridge {names[bridge]}" + (f" in {namespace}" if namespace else ""),
                         seen=f"{count} interfaces are connected to it",
                         expected=f"fewer than {MAX_PORTS}, since a Linux bridge has 1024 ports",
-                        cause="the host has too many containers, or another program added interfaces",
+                        cause=f"each container needs a port, and the host runs {len(host.evidence['containers'])}",
                         impact="new containers on this host do not start, or have no network",
                         fix="Run fewer containers on this host: add a node, or set `placement.replicas_max_per_node`",
                     )

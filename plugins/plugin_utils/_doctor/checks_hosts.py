@@ -18,6 +18,8 @@ from .repairs import RESTART, RESTART_FIX, encryption_rules, parameter, repair, 
 MINIMUM_NEIGHBORS = 4096
 FULL = 0.95
 OURS = "meshwork.swarm"
+DOCKER_POLICY = "iptables: the policy of the chain FORWARD is DROP"
+"""Docker sets this policy, and its own rules accept the packets of containers. They cannot overrule any other policy."""
 OWN_TABLES = ("meshwork_swarm", "firewalld")
 """The tables of nftables that the playbook `site` and firewalld manage."""
 PORT_IDS: Mapping[str, str] = {"esp": "F04", "7946/udp": "F03"}
@@ -69,7 +71,7 @@ def _tables(host: HostState, found: Mapping[str, str]) -> Iterator[Case]:
     if limit and count >= FULL * limit:
         key, larger = "net/netfilter/nf_conntrack_max", max(2 * limit, 65536)
         seen, impact = f"{count} of {limit} connections", "new connections of all containers and of this host fail at random"
-        change, cause = parameter(key, str(larger), str(limit)), "many connections, or a low limit"
+        change, cause = parameter(key, str(larger), str(limit)), "the number of connections has reached net.netfilter.nf_conntrack_max"
         yield _case(host, "F32", "connection table (conntrack)", seen, "free space", cause, impact, change, causes=UNDERLAY)
     key = "net/ipv4/neigh/default/gc_thresh3"
     neighbors = sum(len(state.get("neighbors") or ()) for state in host.namespaces.values())
@@ -216,16 +218,15 @@ def check_docker_rules(cluster: Cluster) -> Iterator[Case]:
             found = host.firewall["published"].get(port)
             if found is None or not own:
                 continue
-            if _is_foreign(found):
-                rules.append((f"port {port}", found["rule"]))
+            if _is_foreign(found) or found.get("exempt"):
+                rules.append((f"port {port}", found["rule"] or found["exempt"]))
             elif found["to"].partition(":")[0] not in own:
                 missing.append(f"the one that forwards port {port} of {service}")
             elif found["denied"]:
                 rules.append((f"port {port}", found["denied"]))
         missing += [f"the one that forwards port {port}" for port in _host_mode(host, rules)]
         missing += [*_egress(host, rules), *_encryption(host)]
-        if any("the policy" in rule for _port, rule in rules):
-            missing += [f"the one that accepts {what}" for what, rule in rules if "the policy" in rule]
+        missing += [f"the one that accepts {what}" for what, rule in rules if rule == DOCKER_POLICY]
         if missing:
             yield _missing_rules(host, missing, cluster.data_path_port)
         yield from _blocking(host, rules)
@@ -241,8 +242,8 @@ def _host_mode(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:
     for container in host.evidence["containers"]:
         for port in container["ports"]:
             found = host.firewall["published"].get(port) or {"to": "unknown"}
-            if _is_foreign(found):
-                rules.append((f"port {port}", found["rule"]))
+            if _is_foreign(found) or found.get("exempt"):
+                rules.append((f"port {port}", found["rule"] or found["exempt"]))
             elif found.get("denied") and container["task"]:
                 rules.append((f"port {port}", found["denied"]))
             elif found["to"] == "":
@@ -252,7 +253,10 @@ def _host_mode(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:
 def _egress(host: HostState, rules: list[tuple[str, str]]) -> Iterator[str]:
     found = host.firewall.get("egress") or {}
     if found and not found["translated"] and host.networks.get(GWBRIDGE, {}).get("masquerade"):
-        yield "the one that translates the addresses of containers (MASQUERADE)"
+        if found.get("exempt"):
+            rules.append(("connections of containers to other networks", found["exempt"]))
+        else:
+            yield "the one that translates the addresses of containers (MASQUERADE)"
     if found and found["denied"]:
         rules.append(("connections of containers to other networks", found["denied"]))
 
@@ -280,7 +284,9 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
         subject="rules of Docker in iptables",
         seen=f"{len(missing)} rule{' is' if len(missing) == 1 else 's are'} missing: {'; '.join(missing)}",
         expected="dockerd creates them when it starts",
-        cause="another program or user flushed or replaced the rules of iptables",
+        cause="another program or user deleted them, or put other rules before them"
+        if encryption
+        else "another program or user deleted them",
         impact=impact,
         fix=text(change, RESTART_FIX),
         repair=change,
@@ -289,6 +295,9 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
         cause = '/etc/docker/daemon.json has `"iptables": false`, so a restart of Docker does not create them'
         fix = "Remove the setting with `iptables: null` in engine_daemon, and run the playbook `site`"
         finding = replace(finding, id="F67", cause=cause, fix=fix, repair=None)
+    elif not encryption and ((host.evidence.get("units") or {}).get("docker") or {}).get("without_iptables"):
+        cause, fix = "dockerd runs with `--iptables=false`", "Remove the option from the unit (`systemctl cat docker`), and restart Docker"
+        finding = replace(finding, id="F67", cause=cause, fix=fix, repair=None)
     return Case(finding, RULES, frozenset((host.name,)), causes=frozenset((PORT, PATH, SIZE, TUNNEL, RULES)))
 
 
@@ -296,12 +305,34 @@ def _blocking(host: HostState, rules: Sequence[tuple[str, str]]) -> Iterator[Cas
     """Rules that other programs added, and that deny the traffic of published ports or containers."""
     by_rule: dict[str, list[str]] = {}
     for port, rule in rules:
-        if "the policy" not in rule and OURS not in rule:
+        if rule != DOCKER_POLICY and not is_ours(rule):
             by_rule.setdefault(rule, []).append(port)
     for rule, ports in by_rule.items():
         subject = ", ".join(dict.fromkeys(ports))
         impact = f"{subject}: the packets do not arrive"
         seen, cause = f"a rule drops or redirects them: {rule}", "another program or user added the rule"
-        expected, fix = "the packets are forwarded", f"If this is not intended, remove the rule: `{shlex.join(_removal(rule)) or rule}`"
+        if "the policy" in rule:
+            seen, cause = f"no rule accepts them: {rule}", "packets must pass each chain, and Docker has no rules in this one"
+        elif rule.endswith(("-j ACCEPT", "-j RETURN")):
+            seen = f"a rule keeps them from the rules of Docker that translate their addresses: {rule}"
         # the rule can be intended, so it is not repaired
-        yield _case(host, "F63", subject, seen, expected, cause, impact, None, fix, causes=(PORT,))
+        case = _case(host, "F63", subject, seen, "the packets are forwarded", cause, impact, None, removal_fix(rule), causes=(PORT,))
+        yield replace(case, proven=True)
+
+
+def is_ours(rule: str) -> bool:
+    """Whether the playbook `site` has created a rule."""
+    return OURS in rule or f" {OWN_TABLES[0]} " in rule
+
+
+def removal_fix(rule: str) -> str:
+    """The fix for a rule or a policy that denies forwarded packets."""
+    name, _colon, found = rule.partition(": ")
+    chain = found.removeprefix("the policy of the chain ").removesuffix(" is DROP")
+    if chain == found:
+        return f"If this is not intended, remove the rule: `{shlex.join(_removal(rule)) or rule}`"
+    if name == "nft":
+        rules = " and ".join(f"`nft insert rule {chain} {side} {GWBRIDGE} accept`" for side in ("iifname", "oifname"))
+        return f"Accept the packets of containers in this chain, and in the file that creates it: {rules}"
+    chain, _words, table = chain.partition(" in the table ")
+    return f"If this is not intended, run `{name} -t {table or 'filter'} -P {chain} ACCEPT`"

@@ -10,13 +10,14 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Document, HostState
+from ...module_utils._ingress.names import NAME as BYPASS
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._membership.leftovers import leftovers
 from ...module_utils._networks.address_plan import collect_host_addresses
 from ...module_utils._networks.model import container_mtu, underlay_mtu
 from ...module_utils._networks.pools import DefaultPools
-from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NETWORK, NODE, PATH, PORT, SIZE, TASKS, Case
-from .model import Finding
+from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NAMES, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
+from .model import UNKNOWN, Finding
 from .repairs import RESTART, RESTART_FIX
 
 SWARM = "swarm"
@@ -75,7 +76,7 @@ def _allocation_fault(network: Document, others: Sequence[Document], cluster: Cl
         )
     return (
         "F17",
-        "its subnet conflicts with another one",
+        f"{UNKNOWN}. Only the log of the leader has the reason, such as a subnet that overlaps one from the pools",
         f"Search the log of the leader for `Failed allocation for network {network['id']}`",
     )
 
@@ -106,7 +107,7 @@ def check_addresses(cluster: Cluster) -> Iterator[Case]:
             else "containers on the network do not reach these addresses",
             fix=RECREATE,
         )
-        yield _case(finding, network["name"], TASKS, PATH, SIZE, BALANCER, PORT)
+        yield _case(finding, network["name"], TASKS, PATH, SIZE, BALANCER, PORT, NAMES)
 
 
 def check_names(cluster: Cluster) -> Iterator[Case]:
@@ -136,7 +137,7 @@ def _ingress(cluster: Cluster) -> Iterator[Case]:
             subject="ingress network",
             seen=f"the swarm has {len(ingress) or 'no'} ingress network{'s' if ingress else ''}",
             expected="one",
-            cause="it was removed, or its replacement was interrupted",
+            cause="another ingress network was created" if ingress else "it was removed, and no new one was created",
             impact=f"the published ports of {', '.join(publishing)} do not answer" if publishing else "services cannot publish ports",
             fix="Run the playbook site with `--tags ingress`",
         )
@@ -230,6 +231,24 @@ def check_duplicate_names(cluster: Cluster) -> Iterator[Case]:
                 )
                 impact = "containers can be connected to the wrong network"
                 yield _case(Finding("F82", host.name, f"network {name}", seen, "one network", cause, impact, fix), name, TASKS)
+
+
+def check_bypass(cluster: Cluster) -> Iterator[Case]:
+    """The temporary network and containers that carry the published ports while `site` replaces the ingress network."""
+    hosts = [host.name for host in cluster.active if any(each["name"] == BYPASS for each in host.evidence["containers"])]
+    if hosts or any(network["name"] == BYPASS for network in cluster.networks):
+        finding = Finding(
+            id="F123",
+            host=SWARM,
+            subject="ingress network",
+            seen=f"the temporary {'container' if hosts else 'network'} {BYPASS} exists",
+            expected="the routing mesh forwards the published ports",
+            cause="a replacement of the ingress network is running, or was interrupted",
+            impact="a temporary container on each node forwards the published ports until Docker restarts there",
+            fix="Run the playbook site with `--tags ingress`, which completes the replacement",
+        )
+        # a restart of Docker would stop the only way to these ports
+        yield Case(finding, NETWORK, causes=frozenset((NETWORK, BALANCER, PORT, RULES)))
 
 
 def check_leftovers(cluster: Cluster) -> Iterator[Case]:

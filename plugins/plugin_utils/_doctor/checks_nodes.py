@@ -13,9 +13,10 @@ from typing import Any
 from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._membership import problems
 from ...module_utils._membership.addresses import host_part
+from ...module_utils._nodes.windows import WINDOWS
 from .._hosts import states as compare_hosts
 from .cases import ESP, EVERYTHING, GOSSIP, NETWORK, NODE, TASKS, UNDERLAY, Case
-from .model import Finding, Repair
+from .model import UNKNOWN, Finding, Repair
 from .repairs import RESTART, RESTART_FIX, repair, text
 
 FULL_PERCENT = 2.0
@@ -62,6 +63,16 @@ IMPACTS: Mapping[str, str] = {
     "F43": "the old node stays in the list of nodes",
     "F44": "the tasks of these hosts are restarted again and again",
 }
+SEEN: Mapping[str, str] = {
+    "F10": "its address is not in the network of the other nodes",
+    "F12": "its address has changed",
+    "F14": "its clock is wrong",
+    "F40": "it reaches no leader",
+    "F41": "its certificate is not valid",
+    "F42": "the manager is locked",
+    "F43": "the managers still list an old node of this host",
+    "F44": "these hosts are the same node",
+}
 LOST = "the swarm cannot use this host, and its tasks are started on other nodes"
 HOST_ONLY = frozenset((compare_hosts.CLOCK_SKEWED, compare_hosts.DOWN_DUPLICATE))
 """Problems that do not stop the traffic of a host."""
@@ -71,7 +82,7 @@ def check_engines(cluster: Cluster) -> Iterator[Case]:
     """Hosts that do not answer, and Engines that do not work."""
     for host in cluster.hosts:
         if host.evidence.get("error"):
-            yield _lost_host(host)
+            yield from _lost_host(cluster, host)
         elif host.engine.get("error"):
             yield _engine(host)
         else:
@@ -87,18 +98,17 @@ def _everything(host: HostState, finding: Finding) -> Case:
     return Case(finding, NODE, frozenset((host.name,)), causes=EVERYTHING)
 
 
-def _lost_host(host: HostState) -> Case:
-    finding = Finding(
-        id="F101",
-        host=host.name,
-        subject="host",
-        seen=f"Ansible cannot read it: {host.evidence['error']}",
-        expected="the host answers",
-        cause="the host is down, or SSH does not reach it",
-        impact=LOST,
-        fix="Start the host, and check its network and its ansible_host",
-    )
-    return _everything(host, finding)
+def _lost_host(cluster: Cluster, host: HostState) -> Iterator[Case]:
+    node = cluster.node_of(host) or {"state": "", "os": ""}
+    ready = node["state"] == "ready"
+    if ready and node.get("os") == WINDOWS:
+        return
+    cause, fix = "the host is down, or SSH does not reach it", "Start the host, and check its network and its ansible_host"
+    if not host.evidence.get("unreachable", True):
+        cause, fix = "SSH works, but the module fails there", "Correct what the error names, and run again"
+    impact = "the managers list its node as ready, but the doctor has not checked it" if ready else LOST
+    seen = f"Ansible cannot read it: {host.evidence['error']}"
+    yield _everything(host, Finding("F101", host.name, "host", seen, "the host answers", cause, impact, fix))
 
 
 def _engine(host: HostState) -> Case:
@@ -151,15 +161,15 @@ def _unit(host: HostState) -> Iterator[Case]:
     if unit and unit["restarts"] >= MANY_RESTARTS and (unit["uptime"] or 0.0) < STABLE_SECONDS:
         seen, expected = f"systemd has restarted it {unit['restarts']} times, the last time {unit['uptime']:.0f} s ago", "it keeps running"
         cause, fix = "dockerd ends again and again", "Read `journalctl -u docker`. If the kernel ends it, read `dmesg`"
-        impact = "the containers of this host are restarted, and its node is down now and then"
+        impact, causes = "the containers of this host are restarted, and its node is down now and then", TASKS_ONLY
     elif unit and not unit["enabled"]:
         seen, expected = "docker.service does not start at boot", "it starts at boot"
         cause, fix = "it was disabled", "Run `systemctl enable docker`"
-        impact = "after a reboot, the node stays down"
+        impact, causes = "after a reboot, the node stays down", frozenset()
     else:
         return
     yield Case(
-        Finding("F102", host.name, "Docker Engine", seen, expected, cause, impact, fix), NODE, frozenset((host.name,)), causes=TASKS_ONLY
+        Finding("F102", host.name, "Docker Engine", seen, expected, cause, impact, fix), NODE, frozenset((host.name,)), causes=causes
     )
 
 
@@ -197,10 +207,17 @@ def _restart_needed(host: HostState) -> Iterator[Case]:
     yield Case(finding, NODE, frozenset((host.name,)), causes=frozenset((TASKS,)))
 
 
+def has_full_disk(host: HostState) -> bool:
+    """Whether a disk of Docker has a finding."""
+    return any(any(_disk(host, disk)) for disk in host.evidence.get("disks") or ())
+
+
 def _disk(host: HostState, disk: Mapping[str, Any]) -> Iterator[Case]:
     space, files = disk["free_space"], disk["free_files"]
     if not disk["read_only"] and min(space, files) >= FULL_PERCENT:
         return
+    lacks, option = ("space", "-xh") if space <= files else ("inodes", "-x --inodes")
+    fix = f"`du {option} $(stat -c %m {disk['path']}) | sort -h | tail` shows what uses it, and `docker system df` the part of Docker"
     seen = "the file system is read-only" if disk["read_only"] else f"{space} % of the space and {files} % of the files are free"
     finding = Finding(
         id="F104",
@@ -208,9 +225,9 @@ def _disk(host: HostState, disk: Mapping[str, Any]) -> Iterator[Case]:
         subject=f"disk of {disk['path']}",
         seen=seen,
         expected=f"at least {FULL_PERCENT:g} % are free",
-        cause="a disk error, or a mount option" if disk["read_only"] else "images, volumes or logs of containers use the disk",
+        cause=f"{UNKNOWN}. `dmesg` shows errors of the disk" if disk["read_only"] else f"the file system has almost no free {lacks}",
         impact="containers fail, and a manager cannot save the state of the swarm",
-        fix="Run `dmesg`, and repair the disk" if disk["read_only"] else "Run `docker system df`, then `docker system prune`",
+        fix="Run `dmesg`, and repair the disk" if disk["read_only"] else f"Delete what you do not need. {fix}",
     )
     yield Case(finding, NODE, frozenset((host.name,)), causes=frozenset((TASKS, NODE)))
 
@@ -299,9 +316,9 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
             id=identity,
             host=found.host,
             subject="node",
-            seen=cause,
+            seen=SEEN.get(identity, "it does not work as a node of this swarm"),
             expected="the host is a working node of the swarm",
-            cause=found.state.replace("_", " "),
+            cause=cause,
             impact=IMPACTS.get(identity, LOST),
             fix=found.fix,
         )
@@ -351,7 +368,7 @@ def check_hostnames(cluster: Cluster) -> Iterator[Case]:
                 subject="hostname",
                 seen=f"{', '.join(sorted(hosts))} have the hostname {hostname}",
                 expected="each node has its own hostname",
-                cause="the host was cloned, or its hostname was changed",
+                cause="Docker does not refuse a node with the hostname of another one",
                 impact="placement constraints with node.hostname select several nodes",
                 fix="Run `hostnamectl set-hostname NAME` on this host, then restart Docker",
             )

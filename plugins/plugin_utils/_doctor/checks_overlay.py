@@ -50,7 +50,8 @@ def check_interfaces(cluster: Cluster) -> Iterator[Case]:
         for name, network in host.overlay_networks:
             found = host.network_namespace(network)
             if found is None:
-                yield _missing(host, name, "the network namespace of the network is missing")
+                if not host.evidence.get("unread_namespaces"):
+                    yield _missing(host, name, "the network namespace of the network is missing")
                 continue
             namespace, state = found
             links = state["links"]
@@ -119,7 +120,7 @@ def _states(host: HostState, network: str, namespace: str, links: Mapping[str, A
             subject=f"network {network}",
             seen=f"interface {name} in namespace {namespace} is {state}",
             expected=f"it is up and in the bridge {BRIDGE}",
-            cause="another program changed the interface, such as systemd-networkd or NetworkManager",
+            cause="another program or user changed the interface",
             impact=_link_impact(network, link),
             fix=text(found, RESTART_FIX),
             repair=found,

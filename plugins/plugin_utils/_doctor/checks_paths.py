@@ -16,7 +16,7 @@ from typing import Any
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from ...module_utils._evidence.journal import RECENT
 from .cases import CONNECT, ESP, GOSSIP, PATH, SIZE, UNDERLAY, Case
-from .model import Finding
+from .model import UNKNOWN, Finding, listed
 
 ESP_SECONDS = 5.0
 """The clocks of the hosts can differ by this, and a packet needs a moment."""
@@ -179,9 +179,9 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
     ports.discard(NO_ROUTE)
     others = sorted({other for pair in pairs for other in pair if other != host})
     shown = "all other nodes" if len(others) == len(cluster.active) - 1 and len(others) > 1 else ", ".join(others)
-    listed = "all packets" if everything else ", ".join(sorted(ports))
+    lost = "all packets" if everything else ", ".join(sorted(ports))
     identity, impact = "F01", "containers on these nodes do not reach each other"
-    fix = f"Open {listed} between the nodes in both directions, in each firewall and security group between them"
+    fix = f"Open {lost} between the nodes in both directions, in each firewall and security group between them"
     if everything:
         identity, fix = "F01", "Check the network between these hosts: cables, switches, routes, and firewalls"
     elif ports == {LARGE}:
@@ -195,10 +195,10 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
     finding = Finding(
         id=identity,
         host=host,
-        subject=listed,
-        seen=f"{listed} between {host} and {shown} {'is' if listed == 'ESP' else 'are'} lost",
+        subject=lost,
+        seen=f"{lost} between {host} and {shown} {'is' if lost == 'ESP' else 'are'} lost",
         expected="the nodes reach each other on all ports of the swarm",
-        cause="something between the hosts drops them, such as a security group or a router. The iptables rules of the hosts allow them",
+        cause=_loss_cause(cluster, [host, *others]),
         impact=impact,
         fix=fix,
     )
@@ -206,6 +206,13 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
         finding = _interruption(host, shown, impact)
     scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)
     return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes)
+
+
+def _loss_cause(cluster: Cluster, names: Sequence[str]) -> str:
+    unread = [f"{subject} on {name}" for name in names for subject in cluster.by_name[name].firewall.get("unread") or ()]
+    if unread:
+        return f"{UNKNOWN}. The doctor has not read the {listed(unread)}"
+    return "no rule or route of the hosts explains it, so they are lost between the hosts, where the doctor cannot look"
 
 
 def _was_interrupted(cluster: Cluster, names: Sequence[str]) -> bool:
@@ -222,7 +229,7 @@ def _interruption(host: str, others: str, impact: str) -> Finding:
         subject="peers of overlay networks",
         seen=f"{host} and {others} reach each other, but do not know all networks of each other",
         expected="each node knows the others on its networks",
-        cause="a node did not answer for some seconds, for example during a reload of its firewall, and the others removed it",
+        cause="the journals show that a node did not answer for some seconds, so the others removed it",
         impact=impact,
         fix="The nodes compare their state every 30 seconds. If the problem remains after two minutes, restart Docker on this node",
     )

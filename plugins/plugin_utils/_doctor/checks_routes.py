@@ -13,11 +13,12 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
-from .cases import BALANCER, NETWORK, TUNNEL, UNDERLAY, Case
+from .cases import BALANCER, NAMES, NETWORK, TUNNEL, UNDERLAY, Case
 from .model import Finding, Repair
 from .repairs import link_up, parameter, repair, text
 
 CAUSES = UNDERLAY | {TUNNEL}
+OTHER = "the network configuration of this host differs from that of the others"
 IPV4 = re.compile(r"(\d+\.){3}\d+(/\d+)?")
 REJECTED = ("blackhole", "unreachable", "prohibit")
 STRICT, LOOSE = "1", "2"
@@ -49,7 +50,9 @@ def check_host_interfaces(cluster: Cluster) -> Iterator[Case]:
             continue
         change, impact = link_up(host.interface), "this host and the other nodes do not reach each other"
         subject, cause = f"interface {host.interface}", "another program or user set it down"
-        finding = Finding("F105", host.name, subject, "it is down", "it is up", cause, impact, text(change, "Set it up"), change)
+        finding = Finding(
+            "F105", host.name, subject, "it is down", "it is up", cause, impact, text(change, "Set it up"), change, outside_docker=True
+        )
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {NETWORK})
 
 
@@ -120,8 +123,10 @@ def check_rules(cluster: Cluster) -> Iterator[Case]:
                 impact="packets of this host or of its containers are lost, or take another way",
                 fix=f"If this is not intended, run `ip rule del {rule}`",
             )
-            minor = not (affects and rule.endswith(REJECTED))
-            yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES, minor=minor)
+            rejects = rule.endswith(REJECTED) and "fwmark" not in rule
+            # the rules of a VPN select other packets
+            if affects or rejects or rule.rpartition(" lookup ")[2] in (host.kernel.get("tables") or ()) or " dport " in rule:
+                yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES, minor=not (affects and rejects))
 
 
 def check_default_routes(cluster: Cluster) -> Iterator[Case]:
@@ -137,8 +142,8 @@ def check_default_routes(cluster: Cluster) -> Iterator[Case]:
             continue
         seen, impact = "the host has none", "its containers and published ports do not reach other networks"
         fix = "Run `ip route add default via GATEWAY`, and correct the network configuration of the host"
-        finding = Finding("F13", host.name, "default route", seen, "one, as on the other hosts", "it was deleted", impact, fix)
-        yield Case(finding, NETWORK, frozenset((host.name,)))
+        finding = Finding("F13", host.name, "default route", seen, "one, as on the other hosts", OTHER, impact, fix)
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
 
 
 def _other_gateways(hosts: Sequence[HostState], subnets: Mapping[str, str]) -> Iterator[Case]:
@@ -158,8 +163,8 @@ def _other_gateways(hosts: Sequence[HostState], subnets: Mapping[str, str]) -> I
         seen, expected = f"it leads to {own}", f"{usual}, as on the other hosts"
         impact = "its containers and published ports can fail to reach other networks"
         fix = f"Run `ip route replace default via {usual}`, and correct the network configuration of the host"
-        finding = Finding("F13", host.name, "default route", seen, expected, "it was changed", impact, fix)
-        yield Case(finding, NETWORK, frozenset((host.name,)))
+        finding = Finding("F13", host.name, "default route", seen, expected, OTHER, impact, fix)
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
 
 
 def check_routes(cluster: Cluster) -> Iterator[Case]:
@@ -251,15 +256,18 @@ def check_filters(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         found = host.kernel.get("parameters") or {}
         strict = [key for key, value in found.items() if key.endswith("/rp_filter") and value == STRICT]
-        if strict:
+        drops = host.kernel.get("reverse_path_drops")
+        cards = [link for link in host.links.values() if link["kind"] not in ("veth", "bridge") and link["addresses"]]
+        # lo is one of them
+        if strict and drops and len(cards) > 2:
             change = parameter(strict[0], LOOSE, STRICT)
             finding = Finding(
                 id="F13",
                 host=host.name,
                 subject=strict[0].replace("/", "."),
-                seen=STRICT,
+                seen=f"{STRICT}, and it has dropped {drops} packets",
                 expected=f"{LOOSE} on hosts with several interfaces",
-                cause="packets of another node arrive on another interface than the replies would take, so the kernel drops them",
+                cause="packets arrive on another interface than the replies would take, so the kernel drops them",
                 impact="other nodes do not reach this host",
                 fix=text(change, "") + ". Set `host_rp_filter: 2` to keep it",
                 repair=change,

@@ -13,8 +13,11 @@ from .repairs import REMOVE
 
 Finding = Mapping[str, Any]
 Result = Mapping[str, Any]
-RECREATED = frozenset(["F21", "F28", "F29", "F33", "F34", "F47", "F49", "F54", "F61", "F71", "F72", "F73", "F105", "F106", "F107", "F114"])
-"""Findings about state that dockerd creates when it starts. If the commands do not help, a restart of Docker does."""
+RECREATED = frozenset(["F21", "F47", "F49", "F54", "F61", "F71", "F72", "F73", "F105", "F106", "F107", "F114"])
+"""Findings about state that dockerd creates when it starts. If the commands do not help, a restart of Docker does.
+
+Kernel parameters are not among them: dockerd would write the same value as the command.
+"""
 
 
 def plan_repairs(findings: Sequence[Finding]) -> dict[str, Any]:
@@ -88,7 +91,7 @@ def check_repairs(
     restarts = {
         finding["host"]: reason(finding)
         for finding in reversed(after["findings"])
-        if finding["repair"] and (not finding["repair"]["commands"] or finding["id"] in RECREATED)
+        if finding["repair"] and (not finding["repair"]["commands"] or (finding["id"] in RECREATED and not finding.get("outside_docker")))
     }
     return {"undo": undo, "restarts": restarts, "summary": summary}
 

@@ -7,12 +7,16 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 Arguments = tuple[str, ...]
 """A program and its arguments, without a shell."""
+UNKNOWN = "not known"
+"""The beginning of a cause for which there is no evidence."""
+NOT_CHECKED, HINT = "not_checked", "hint"
+LISTED = 5
 
 
 @dataclass(frozen=True)
@@ -40,6 +44,7 @@ class Finding:
 
     `id` is its row in docs/diagnose.md, `host` the host to repair (or "swarm"), and `subject` the object with the problem. `fix` is a
     command for this host, or an option of this collection. `explains` lists the other observations that have the same cause.
+    If the problem is `outside_docker`, a restart of Docker does not repair it.
     """
 
     id: str
@@ -52,11 +57,7 @@ class Finding:
     fix: str
     repair: Repair | None = None
     explains: tuple[str, ...] = ()
-
-    @property
-    def key(self) -> tuple[str, str, str]:
-        """What identifies the same finding in another diagnosis."""
-        return self.id, self.host, self.subject
+    outside_docker: bool = False
 
     def shown(self) -> dict[str, Any]:
         """The finding as JSON."""
@@ -64,6 +65,31 @@ class Finding:
         if self.repair:
             shown["repair"] = {name: _lists(commands) for name, commands in vars(self.repair).items()}
         return shown
+
+
+def same_problem(finding: Mapping[str, Any]) -> tuple[str, ...]:
+    """What identifies a finding in another diagnosis. Tasks that fail can move to other nodes between them."""
+    moves = finding["subject"].startswith(("service ", "published ports"))
+    return finding["id"], "" if moves else finding["host"], finding["subject"]
+
+
+@dataclass(frozen=True)
+class Note:
+    """Something that was `NOT_CHECKED`, or a `HINT`. `host` can list several hosts."""
+
+    kind: str
+    host: str
+    subject: str
+    text: str
+
+    def shown(self) -> dict[str, str]:
+        """The note as JSON."""
+        return dict(vars(self))
+
+
+def listed(names: Sequence[str]) -> str:
+    """The first names, and the number of the others."""
+    return ", ".join(names[:LISTED]) + (f" and {len(names) - LISTED} more" if len(names) > LISTED else "")
 
 
 def _lists(commands: Sequence[Arguments]) -> list[list[str]]:

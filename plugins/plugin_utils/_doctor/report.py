@@ -12,27 +12,34 @@ from typing import Any
 from ...module_utils._evidence.cluster import read_cluster
 from .._preflight.checks import Result
 from ..text_table import Line, text_table, wrapped
-from .model import Finding
+from .model import NOT_CHECKED, Finding, Note
 
 WIDTH = 120
 ANY_HOST = ("swarm", "")
 MAX_HOSTS = 3
 
 
-def render(findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], details: bool = False) -> list[Line]:
+def render(
+    findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], details: bool = False, notes: Sequence[Note] = ()
+) -> list[Line]:
     """The report. `details` also lists what each finding explains."""
     lines: list[Line] = []
     for finding in findings:
         lines += [("", ""), *_finding(finding, details)]
-    return [*lines, ("", ""), (summary(findings, evidence), "red" if findings else "green")]
+    lines += [("", "")] if notes else []
+    for note in notes:
+        label = "not checked" if note.kind == NOT_CHECKED else "hint"
+        lines += [(line, "purple") for line in wrapped(f"{note.host}: {note.subject}: {note.text}", WIDTH, f"{label:<13}")]
+    return [*lines, ("", ""), (summary(findings, evidence, notes), "red" if findings else "green")]
 
 
-def summary(findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]]) -> str:
+def summary(findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], notes: Sequence[Note] = ()) -> str:
     """The last line of the report."""
     cluster = read_cluster(evidence)
     if not findings:
         parts = [(len(cluster.hosts), "host"), (len(cluster.networks), "network"), (len(cluster.services), "service")]
-        return f"No problems found: {', '.join(_count(number, name) for number, name in parts)}."
+        incomplete = " Not everything was checked." if any(note.kind == NOT_CHECKED for note in notes) else ""
+        return f"No problems found: {', '.join(_count(number, name) for number, name in parts)}.{incomplete}"
     hosts = {finding.host for finding in findings if finding.host not in ANY_HOST}
     where = f" on {', '.join(sorted(hosts))}" if 0 < len(hosts) <= MAX_HOSTS else ""
     return f"{_count(len(findings), 'problem')} found{where}."

@@ -99,7 +99,7 @@ def service_names(cluster: Cluster) -> set[str]:
 def find_task(cluster: Cluster, word: str) -> Document | None:
     """The newest task with a name such as "web.1"."""
     tasks = [task for task in cluster.tasks if word in (f"{task['service']}.{task['slot']}", task["id"])]
-    return min(tasks, key=lambda task: (task["wanted"] != "running", task["age"]), default=None)
+    return min(tasks, key=lambda task: (task["wanted"] != "running", not task["error"], task["age"]), default=None)
 
 
 def find_sources(cluster: Cluster, word: str) -> tuple[Source, ...]:

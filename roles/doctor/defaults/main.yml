@@ -5,3 +5,4 @@
 ---
 doctor_fail: true
 doctor_report_path: ""
+doctor_junit_path: ""

@@ -18,3 +18,8 @@ argument_specs:
         description: A file on the controller for the findings, in JSON. Its directory must exist. If empty, the role writes no file.
         type: path
         default: ""
+      doctor_junit_path:
+        description: A file on the controller for the findings as JUnit XML. Its directory must exist. If empty, the role writes no file.
+        type: path
+        default: ""
+        version_added: 1.2.0

@@ -13,5 +13,6 @@
     last: "{{ __doctor_last | default(false) }}"
     fail: "{{ doctor_fail | bool }}"
     path: "{{ doctor_report_path or omit }}"
+    junit: "{{ doctor_junit_path or omit }}"
   register: doctor_diagnosis
   run_once: true

@@ -9,6 +9,7 @@
 - name: Compare all hosts
   meshwork.swarm.diagnosis:
     path: "{{ doctor_report_path or omit }}"
+    junit: "{{ doctor_junit_path or omit }}"
   register: doctor_diagnosis
   run_once: true
 

@@ -5,6 +5,7 @@
   vars:
     doctor_fail: false
     doctor_report_path: ""
+    doctor_junit_path: ""
 
 - name: Test the swarm again
   ansible.builtin.include_tasks: test.yml

@@ -10,6 +10,7 @@ from unittest.mock import MagicMock
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.action import diagnosis
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from fakes.evidence import recorded
 
 
@@ -17,6 +18,7 @@ def test_a_problem_that_has_changed_its_name_gets_a_third_diagnosis(monkeypatch:
     hosts = recorded()
     hosts["node2"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
     monkeypatch.setattr(diagnosis, "all_evidence", lambda _variables: hosts)
+    monkeypatch.setattr(diagnosis, "current_run", MagicMock(side_effect=SwarmError("swarm_networks is not a list")))
 
     def run(**options: Any) -> dict[str, Any]:
         return diagnosis.ActionModule(MagicMock(args=options, async_val=0), *(MagicMock() for _argument in range(4))).run()
@@ -25,4 +27,9 @@ def test_a_problem_that_has_changed_its_name_gets_a_third_diagnosis(monkeypatch:
     second = run(confirm=other, last=False)
     assert not second["confirmed"]
     assert run(confirm=second["findings"]) == {"failed": True, "msg": "1 problem found on node2."}
-    assert run(confirm=other) == {"findings": [], "confirmed": True}
+    last = run(confirm=other)
+    assert (last["findings"], last["confirmed"]) == ([], True)
+    assert [(note["kind"], note["text"]) for note in last["notes"]] == [
+        ("not_checked", "swarm_networks is not a list"),
+        ("hint", "only the last diagnosis found: 0"),
+    ]

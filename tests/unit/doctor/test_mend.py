@@ -62,9 +62,13 @@ def test_another_problem_that_remains_does_not_revert_a_repair() -> None:
 
 
 def test_a_repair_that_does_not_help_is_reverted_before_docker_restarts() -> None:
-    checked = check([False, True], [False, True], finding("F28", "node1", FORWARD))
+    checked = check([False, True], [False, True], finding("F28", "node1", FORWARD), finding("F49", "node2", FORWARD))
     assert checked["undo"] == {"node1": [{"name": "revert F28 node1: it", "commands": FORWARD["undo"], "undo": []}]}
-    assert checked["restarts"] == {"node1": "F28: it"}
+    assert checked["restarts"] == {"node2": "F49: it"}, "dockerd would only write the same kernel parameter"
+
+
+def test_docker_does_not_restart_for_an_interface_of_the_host() -> None:
+    assert check([False, True], [False, True], {**finding("F105", "node1", FORWARD), "outside_docker": True})["restarts"] == {}
 
 
 def test_a_repair_that_breaks_a_test_is_reverted() -> None:

@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads what only the node of a task knows: why its container has ended, its full mounts, and the ports of its program."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from .._core.errors import EngineError, SwarmError
+from .._kernel.namespaces import in_namespace
+from .._membership.model import instant
+from .read_mounts import FileSystems
+from .read_namespaces import program_ports
+
+Document = Mapping[str, Any]
+Shown = dict[str, Any]
+TASK_ID, TASK = "com.docker.swarm.task.id", "com.docker.swarm.task.name"
+MAX_ENDED, FOR_EACH_SLOT = 48, 2
+"""Each container needs one call of the Engine."""
+RETRIES = 3
+"""The default of `--health-retries`."""
+
+
+def read_ended(engine: Any, systems: FileSystems, clock: float) -> dict[str, Shown]:
+    """The newest containers that have ended, by the ID of their task."""
+    slots: Counter[str] = Counter()
+    found: dict[str, Shown] = {}
+    # the Engine lists the newest one first
+    for each in engine.get("/containers/json", {"filters": {"status": ["exited"], "label": [TASK_ID]}}) or ():
+        slot = str(each["Labels"].get(TASK) or "").rpartition(".")[0]
+        slots[slot] += 1
+        if slots[slot] <= FOR_EACH_SLOT and len(found) < MAX_ENDED:
+            # the swarm can have removed it in the meantime
+            with suppress(EngineError):
+                container = engine.get(f"/containers/{each['Id']}/json")
+                found[each["Labels"][TASK_ID]] = {**ending(container, clock), "full": full_mounts(engine, container, systems)}
+    return found
+
+
+def ending(container: Document, clock: float) -> Shown:
+    """How a container has ended, how many seconds it `ran`, and how many ago. The output of its health check can be secret."""
+    state: Document = container["State"]
+    health: Document = state.get("Health") or {}
+    retries = ((container.get("Config") or {}).get("Healthcheck") or {}).get("Retries") or RETRIES
+    began, ended = (instant(str(state.get(key) or "")) or clock for key in ("StartedAt", "FinishedAt"))
+    # Docker sets the status of each stopped container to unhealthy, so only the failed checks count
+    unhealthy = int(health.get("FailingStreak") or 0) >= retries
+    return {
+        "exit_code": int(state.get("ExitCode") or 0),
+        "out_of_memory": bool(state.get("OOMKilled")),
+        "memory_limit": int((container.get("HostConfig") or {}).get("Memory") or 0),
+        "failed_check": next((int(each["ExitCode"]) for each in reversed(health.get("Log") or ()) if unhealthy and each["ExitCode"]), 0),
+        "ran": round(ended - began, 1),
+        "age": round(clock - ended, 1),
+    }
+
+
+def full_mounts(engine: Any, container: Document, systems: FileSystems) -> dict[str, str]:
+    """The writable mounts of a container on full file systems: the mount point on the host, by the path in the container."""
+    mounts = [each for each in container.get("Mounts") or () if systems.full and each.get("RW")]
+    found = {str(each["Destination"]): systems.full_at(_source(engine, each)) for each in mounts}
+    return {path: place for path, place in found.items() if place}
+
+
+def _source(engine: Any, mount: Document) -> str:
+    """The path of a mount on the host. A volume with options is mounted only while a container runs."""
+    if mount.get("Type") != "volume":
+        return str(mount.get("Source") or "")
+    try:
+        volume = engine.get(f"/volumes/{mount['Name']}") if mount.get("Driver") == "local" else {}
+    except EngineError:
+        return ""
+    options, path = volume.get("Options") or {}, str(volume.get("Mountpoint") or "")
+    if "bind" in str(options.get("o") or ""):
+        return str(options.get("device") or "")
+    return path if not options or (options.get("type") == "tmpfs" and os.path.ismount(path)) else ""
+
+
+def read_program_ports(engine: Any, container: str) -> dict[str, list[str]] | None:
+    """The ports on which the programs of a container listen. None if it has stopped in the meantime."""
+    try:
+        with in_namespace(engine.get(f"/containers/{container}/json")["NetworkSettings"]["SandboxKey"]):
+            return program_ports()
+    except SwarmError:
+        return None

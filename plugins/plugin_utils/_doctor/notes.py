@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a diagnosis says besides its findings: what it has not checked, and what is worth a look. Notes never fail a run."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from ...module_utils._evidence.cluster import Cluster
+from ...module_utils._nodes.windows import untested_nodes
+from .checks_nameservers import nameserver_hints
+from .checks_published import untested_ports
+from .checks_tasks import accepts, is_paused, runs_as_defined
+from .model import HINT, NOT_CHECKED, Note, listed
+
+
+def find_notes(cluster: Cluster) -> tuple[Note, ...]:
+    """All notes, from those about what was not checked."""
+    sources = (_nodes, _unread, untested_ports, nameserver_hints, _updates, _empty_nodes)
+    return tuple(note for source in sources for note in source(cluster))
+
+
+def _nodes(cluster: Cluster) -> Iterator[Note]:
+    if not cluster.live:
+        yield Note(NOT_CHECKED, "swarm", "services, tasks and published ports", "no host of this run is a live manager")
+    if cluster.swarm.get("history") in (0, 1):
+        yield Note(NOT_CHECKED, "swarm", "tasks that have ended", "the swarm keeps none. Set task_history_retention_limit to 3 or more")
+    # a host that does not answer has a finding
+    failed = (cluster.node_of(host) for host in cluster.hosts if host.evidence.get("error"))
+    tested = [*cluster.by_node, *(node["id"] for node in failed if node and node.get("os") != "windows")]
+    groups: dict[str, list[str]] = {}
+    for each in untested_nodes([node for node in cluster.nodes if node["state"] == "ready"], tested):
+        groups.setdefault(each["reason"], []).append(each["node"])
+    yield from (Note(NOT_CHECKED, ", ".join(names), "node", reason) for reason, names in groups.items())
+
+
+def _unread(cluster: Cluster) -> Iterator[Note]:
+    groups: dict[tuple[str, str], list[str]] = {}
+    for host in cluster.active:
+        unread = {**host.unread, **(host.firewall.get("unread") or {})}
+        unread.update({f"namespace {name}": "the module cannot read it" for name in host.evidence.get("unread_namespaces") or ()})
+        if host.kernel.get("ipsec") is None and any(network["encrypted"] for _name, network in host.overlay_networks):
+            unread["IPsec"] = "the kernel does not list its states"
+        for entry in unread.items():
+            groups.setdefault(entry, []).append(host.name)
+    yield from (Note(NOT_CHECKED, listed(hosts), subject, reason) for (subject, reason), hosts in groups.items())
+
+
+def _updates(cluster: Cluster) -> Iterator[Note]:
+    for service in cluster.services:
+        subject = f"service {service['name']}"
+        if is_paused(service) and runs_as_defined(cluster, service):
+            yield Note(HINT, "swarm", subject, "its update is paused, but all tasks run with the current definition")
+        elif service["updating"] == "rollback_completed":
+            yield Note(HINT, "swarm", subject, "its last update was rolled back, so it runs with the earlier definition")
+
+
+def _empty_nodes(cluster: Cluster) -> Iterator[Note]:
+    """Active nodes without a task of a replicated service, while another node has several that could run there."""
+    services = [service for service in cluster.services if service["mode"] == "replicated"]
+    counts = {service["name"]: Counter(task["node"] for task in cluster.running(service["name"])) for service in services}
+    load = sum(counts.values(), Counter())
+    used = {task["node"] for service in services for task in cluster.tasks_of[service["name"]] if task["wanted"] == "running"}
+    idle = cluster.available - {task["node"] for task in cluster.tasks if task["wanted"] == "running"}
+    groups: dict[str, list[str]] = {}
+    for node in sorted(cluster.available - used, key=cluster.host_name):
+        movable = [counts[service["name"]] for service in services if accepts(cluster, service, node)]
+        if any(count > 1 for each in movable for count in each.values()):
+            groups.setdefault("Run the playbook rebalance", []).append(cluster.host_name(node))
+        # the scheduler counts the tasks of global services, too
+        elif any(load[other] > (1 if node in idle else 2) for each in movable for other in each):
+            groups.setdefault("`docker service update --force SERVICE` moves them", []).append(cluster.host_name(node))
+    text = "it runs no task of a replicated service, while other nodes run several. Docker does not move running tasks"
+    yield from (Note(HINT, listed(names), "node", f"{text}. {fix}") for fix, names in groups.items())
