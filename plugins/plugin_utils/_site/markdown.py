@@ -18,8 +18,8 @@ from ...module_utils._core.table import Json
 from .plan import SitePlan, places_text
 from .table import CREATE, REMOVE, shown_changes, sign_of, summary, unlisted_text
 
-MAX_CHARACTERS = 12_000
-"""For each of the five blocks. GitHub refuses a comment with more than 65,536 characters."""
+OF_CHANGES, OF_OTHERS = 32_000, 8_000
+"""The characters of the block of changes, and of each of the four others. GitHub refuses a comment with more than 65,536 characters."""
 
 
 def markdown(plan: SitePlan, diffs: Sequence[Json] = ()) -> str:
@@ -29,7 +29,7 @@ def markdown(plan: SitePlan, diffs: Sequence[Json] = ()) -> str:
     if plan.problems or unplanned:
         parts += ["**Problems**", _block([*plan.problems, *unplanned])]
     if plan.changes:
-        parts.append(_block(_changes(plan), "diff"))
+        parts.append(_block(_changes(plan), "diff", OF_CHANGES))
     if plan.warnings:
         parts += ["**Warnings**", _block(plan.warnings)]
     if plan.unlisted:
@@ -63,13 +63,13 @@ def _diff(diff: Json) -> str:
     return "\n".join(lines)
 
 
-def _block(lines: Iterable[str], language: str = "text") -> str:
+def _block(lines: Iterable[str], language: str = "text", limit: int = OF_OTHERS) -> str:
     """A code block that no text can end. A line break in a text cannot begin a line that looks like a change."""
     kept: list[str] = []
     size, left = 0, [" ".join(line.splitlines()) for line in lines]
     for line in left:
         size += len(line) + 1
-        if size > MAX_CHARACTERS:
+        if size > limit:
             break
         kept.append(line)
     text = "\n".join(kept)
