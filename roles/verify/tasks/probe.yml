@@ -7,8 +7,14 @@
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
   vars:
-    live_manager_gather: [swarm, nodes, networks, services, tasks]
+    live_manager_gather: [swarm, nodes, networks, services, tasks, _endpoints]
     live_manager_needs: [swarm, manager]
+
+- name: Plan the tests of isolation
+  meshwork.swarm._decide:
+    what: verify_plan
+  register: __verify_plan
+  run_once: true
 
 - name: Test the swarm with traffic from every host
   meshwork.swarm.probe:
@@ -17,4 +23,5 @@
     limited_ports: "{{ swarm_published | default([]) | meshwork.swarm._limited_ports }}"
     retry_for: "{{ verify_retry_for }}"
     deadline: "{{ verify_deadline }}"
+    _attempts: "{{ __verify_plan.attempts[inventory_hostname] }}"
   register: verify_probe

@@ -6,11 +6,30 @@
 - name: Test the swarm with traffic
   ansible.builtin.import_tasks: probe.yml
 
+# If such a host does not answer, the report lists its tests as not tested.
+- name: Test the firewalls from hosts outside of the swarm
+  meshwork.swarm.probe:
+    facts: {}
+    deadline: "{{ verify_deadline }}"
+    _attempts: "{{ __verify_plan.attempts[item] }}"
+    _outside: true
+  loop: "{{ __verify_plan.outside }}"
+  delegate_to: "{{ item }}"
+  become: false
+  run_once: true
+  ignore_unreachable: true
+  failed_when: false
+  register: __verify_outside
+
 - name: Combine the results of all hosts
+  meshwork.swarm._decide:
+    what: verify_report
+  register: __verify_combined
+  run_once: true
+
+- name: Keep the report
   ansible.builtin.set_fact:
-    verify_report: >-
-      {{ ansible_play_hosts | map('extract', hostvars, 'verify_probe') | list
-      | meshwork.swarm.verify_report(ansible_play_hosts_all | difference(ansible_play_hosts), hostvars[live_manager_host].live_manager_info) }}
+    verify_report: "{{ __verify_combined.report }}"
   run_once: true
 
 - name: Write the report to the controller
