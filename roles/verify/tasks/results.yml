@@ -6,7 +6,7 @@
 - name: Test the swarm with traffic
   ansible.builtin.import_tasks: probe.yml
 
-# If such a host does not answer, the report lists its tests as not tested.
+# If such a host does not answer, the report lists its tests as not tested. With run_once, it would end the play for all hosts.
 - name: Test the firewalls from hosts outside of the swarm
   meshwork.swarm.probe:
     facts: {}
@@ -16,7 +16,7 @@
   loop: "{{ __verify_plan.outside }}"
   delegate_to: "{{ item }}"
   become: false
-  run_once: true
+  when: inventory_hostname == ansible_play_batch[0]
   ignore_unreachable: true
   failed_when: false
   register: __verify_outside

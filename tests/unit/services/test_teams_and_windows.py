@@ -10,6 +10,7 @@ import copy
 from typing import Any
 
 import pytest
+from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import load_stacks
@@ -58,12 +59,14 @@ def test_encrypted_network_and_windows(run_module: Runner, engine: FakeEngine, a
     assert (result["msg"] if result["failed"] else "") == (PROBLEM + fix if fix else "")
 
 
-def test_a_windows_node_that_joins_later_stops_the_plan_but_not_scaling(run_module: Runner, engine: FakeEngine, capfd) -> None:
+def test_a_windows_node_that_joins_later_stops_the_plan_but_not_scaling(run_module: Runner, engine: FakeEngine, monkeypatch) -> None:
+    warnings: list[str] = []
+    monkeypatch.setattr(AnsibleModule, "warn", lambda _module, warning: warnings.append(warning))
     assert not run_module("services", engine, {"services": [ON_BACK]})["failed"]
     join_windows(engine)
     assert run_module("services", engine, {"services": [ON_BACK]})["msg"] == PROBLEM + LINUX
     scaled = run_module("services", engine, {"services": [{"name": "web", "replicas": 2}], "wait": False})
-    assert not scaled["failed"] and "Windows" in str(scaled.get("warnings") or capfd.readouterr().err)
+    assert not scaled["failed"] and PROBLEM + LINUX in warnings
 
 
 @pytest.mark.parametrize(("name", "encrypted"), [("new", True), ("front", True), ("back", False)])
