@@ -4,7 +4,7 @@
 
 """Services on an encrypted network that Docker can schedule on a Windows node.
 
-Windows has no encryption of overlay networks. Docker starts such a task without an error, but it reaches no other task of the network.
+Windows has no encryption of overlay networks. Docker starts such a task without an error, but it reaches no task on Linux.
 """
 
 from __future__ import annotations

@@ -35,6 +35,8 @@ Row = dict[str, Any]
 # These tests have one row for the whole cluster. The others have one row for each subject.
 ONE_ROW = (NODES, TASKS, DNS)
 MAX_NAMES = 3
+LEAKS = (ISOLATION, INTERNAL, CLOSED_PORTS)
+MAX_LEAKS = 20
 
 
 def report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: Mapping[str, Any]) -> dict[str, Any]:
@@ -65,9 +67,15 @@ def report(probed: Sequence[Mapping[str, Any]], untested: Sequence[str], facts: 
 
 
 def message(shown: Mapping[str, Any], excluded: Sequence[str], findings: Sequence[Any], details: bool) -> list[str]:
-    """The last lines of a run, from its report. One finding of the doctor can make dozens of tests fail, so it replaces their lines."""
+    """The last lines of a run, from its report. One finding of the doctor can make dozens of tests fail, so it replaces their lines.
+
+    It seldom explains traffic that must not arrive, so the first of these lines stay.
+    """
+    if shown["failed"] and findings and shown["incomplete"] and not details:
+        leaks = [each["detail"] for each in shown.get("results", ()) if each["test"] in LEAKS and not each["ok"]]
+        return [*shown["incomplete"], *leaks[:MAX_LEAKS]]
     if shown["failed"]:
-        return list(shown["incomplete"] if findings and shown["incomplete"] and not details else shown["failed"])
+        return list(shown["failed"])
     # a Windows node has a skipped result
     others = [each for each in shown.get("untested_nodes", ()) if each["os"] != WINDOWS and not excluded]
     untested = [*shown["skipped"], *(f"{name}: this node is excluded from the run" for name in excluded)]

@@ -195,6 +195,11 @@ def test_traffic_that_arrives_is_a_failure(host: str, leak: Json, text: str) -> 
     assert failed and all(text in line for line in failed)
 
 
+def test_a_finding_of_the_doctor_does_not_hide_a_leak() -> None:
+    shown = Lab().report(lambda _host, each: each.expected or each.container == "safe1")
+    assert any("has only internal networks" in line for line in message(shown, [], [{"id": "F28"}], False))
+
+
 def test_nothing_passes_if_everything_is_down() -> None:
     results = with_client().report(lambda _host, _attempt: False)["results"]
     assert {each["test"] for each in results} == {"isolation", "internal", "closed_ports"}
