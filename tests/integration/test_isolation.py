@@ -124,14 +124,16 @@ def test_verify_proves_isolation_and_sends_nothing_outside(
         done, results = verify(ansible, tmp_path, *outsider)
     done.succeeded()
     figures.append(f"verify with {len(results)} proofs of isolation: {done.seconds:.1f} s")
-    assert [each for each in results if each["skipped"]] == []
+    assert all("the routing mesh publishes 8080/tcp" in each["detail"] for each in results if each["skipped"])
+    agent = gateway_address(tenants, "node2", task(tenants, "agent", "node2"))
+    assert fetches(tenants, "node2", "story-a", f"{agent}:8080") is done.shows("the routing mesh publishes 8080/tcp")
     assert {(each["test"], each["subject"]) for each in results} == {
         ("containers", SHOP),
         *(("isolation", subject) for subject in ("by name", "by address")),
         ("internal", VAULT),
         *(("closed_ports", subject) for subject in ("unpublished", "swarm", "limited")),
     }
-    assert all(each["control"] for each in results if each["test"] != "containers")
+    assert all(each["control"] for each in results if each["test"] != "containers" and not each["skipped"])
     assert capture.count("udp port 4789") > 0, "the capture works"
     assert capture.count("port 53 or not dst net 10.97.0.0/24") == 0
     assert not any(open_paths(tenants).values())

@@ -31,7 +31,7 @@ class Border:
         self._outsiders = outsiders
         self._data_path_port = cluster.data_path_port
         mesh = [(service, port) for service in cluster.services for port in service.ports if (port.mode, port.protocol) == ("ingress", TCP)]
-        self._published = {port.published for _service, port in mesh}
+        self.mesh_ports = {port.published for _service, port in mesh}
         self._answering = sorted(port.published for service, port in mesh if port.published and service.running)
 
     def proofs(self) -> Iterator[Proof]:
@@ -78,7 +78,7 @@ class Border:
 
     def _unpublished(self, host: Host, client: str) -> Iterator[Proof]:
         """A port with the number of a published port, or of a program of the host, is open for that reason."""
-        members = {port: each for each in host.members for port in each.ports if port not in host.ports and port not in self._published}
+        members = {port: each for each in host.members for port in each.ports if port not in host.ports and port not in self.mesh_ports}
         for port, member in sorted(members.items())[:LIMIT]:
             problem = f"{port}/tcp of {label(member)} is not published, but it answers at the address of {host.name} from {client}"
             fix = f"Look for a rule that forwards it: `iptables -t nat -S` or `nft list ruleset` on {host.name}."
@@ -89,7 +89,7 @@ class Border:
         """Only TCP has a control that the port is open for an allowed client."""
         for (protocol, port), allowed in sorted(host.limited.items())[:LIMIT]:
             is_peer = any(each.name == client and each.address in allowed for each in self._hosts)
-            if protocol == TCP and not is_peer and (port in host.ports or port in self._published):
+            if protocol == TCP and not is_peer and (port in host.ports or port in self.mesh_ports):
                 problem = f"swarm_published limits {port}/tcp, but {client} reaches it on {host.name}"
                 yield self._closed(LIMITED, host, client, Attempt(TCP, host.address, port), host, problem, allowed)
 

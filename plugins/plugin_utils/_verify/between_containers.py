@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import islice
 
 from ...module_utils._probe.attempts import ICMP, NAME, TCP, Attempt
@@ -42,7 +43,7 @@ def one_of_each_kind(members: Iterable[Member]) -> list[Member]:
     return list({(member.networks, member.internal): member for member in members if member.managed}.values())
 
 
-def isolation(hosts: Sequence[Host]) -> Iterator[Proof]:
+def isolation(hosts: Sequence[Host], mesh_ports: Collection[int]) -> Iterator[Proof]:
     """Members without a common network reach each other neither by name nor by address."""
     kinds = {host.name: one_of_each_kind(host.members) for host in hosts}
     on_overlays: dict[frozenset[str], list[Member]] = {}
@@ -54,7 +55,8 @@ def isolation(hosts: Sequence[Host]) -> Iterator[Proof]:
         for targets in (kinds[host.name], remote):
             for source, target in islice(_strangers(kinds[host.name], targets, turn), PAIRS):
                 yield from _by_name(source, target)
-                yield from (_by_address(source, target, address) for address in _addresses(host, target, turn))
+                for address in _addresses(host, target, turn):
+                    yield from _by_address(source, target, address, mesh_ports)
 
 
 def _strangers(sources: Sequence[Member], targets: Sequence[Member], turn: int) -> Iterator[tuple[Member, Member]]:
@@ -86,9 +88,13 @@ def _by_name(source: Member, target: Member) -> Iterator[Proof]:
     yield Proof(ISOLATION, BY_NAME, source.host, label(source), label(target), (attempt,), controls, problem, _disconnect(source))
 
 
-def _by_address(source: Member, target: Member, address: Address) -> Proof:
+def _by_address(source: Member, target: Member, address: Address, mesh_ports: Collection[int]) -> Iterator[Proof]:
+    """The chain DOCKER-INGRESS accepts each forwarded packet to a port of the routing mesh, whatever its address is, before the rules
+    that isolate bridges. No setting changes that, so it is reported, but it is no failure.
+    """
     ping = Attempt(ICMP, address.address, container=source.id, contained=True)
-    attempts = (ping, *(ping._replace(kind=TCP, port=port) for port in target.ports[:1]))
+    accepted = [port for port in target.ports if port in mesh_ports and not address.balancer]
+    attempts = (ping, *[ping._replace(kind=TCP, port=port) for port in target.ports if port not in accepted][:1])
     problem = f"{label(source)} reaches {label(target)} over {address.network}, although they have no common network"
     fix = _disconnect(source)
     if not address.balancer:
@@ -96,7 +102,11 @@ def _by_address(source: Member, target: Member, address: Address) -> Proof:
         fix += f"{GATEWAY} must have the option enable_icc=false. " if address.network == GATEWAY else ""
         fix += "If Docker's own rules are missing, restart Docker there."
     controls = (answers(source, source.addresses[0]), answers(target, address))
-    return Proof(ISOLATION, BY_ADDRESS, source.host, label(source), label(target), attempts, controls, problem, fix)
+    proof = Proof(ISOLATION, BY_ADDRESS, source.host, label(source), label(target), attempts, controls, problem, fix)
+    yield proof
+    for port in accepted[:1]:
+        known = f"the routing mesh publishes {port}/tcp, so Docker lets the containers of a node reach each other on this port"
+        yield replace(proof, attempts=(ping._replace(kind=TCP, port=port),), known=known)
 
 
 def _disconnect(member: Member) -> str:

@@ -31,6 +31,7 @@ class Proof:
     """None of the `attempts` on the `host` may arrive, unless they are required: then all must.
 
     `problem` and `fix` are the message of a failure. If the host sends from an address in `allowed`, the proof does not apply.
+    If Docker itself is `known` to let the traffic through, this text replaces the failure.
     """
 
     test: str
@@ -43,6 +44,7 @@ class Proof:
     problem: str
     fix: str
     allowed: tuple[str, ...] = ()
+    known: str = ""
 
 
 def attempts_by_host(proofs: Iterable[Proof]) -> dict[str, list[Attempt]]:
@@ -72,6 +74,8 @@ def judge(proof: Proof, outcomes: Outcomes) -> dict[str, Any]:
     if allowed:
         return result(True, f"the inventory allows {proof.origin} ({allowed})", skipped=True)
     wrong = [(attempt, each) for attempt, each in sent if each.reached is not None and each.reached != attempt.required]
+    if wrong and proof.known:
+        return result(True, proof.known, skipped=True)
     if wrong:
         return result(False, f"{proof.problem} ({_listed(wrong)}). {proof.fix}")
     unknown = [(attempt, each) for attempt, each in sent if each.reached is None]

@@ -80,10 +80,11 @@ def _proofs(run: Run, outsiders: list[str]) -> Iterator[Proof]:
         _host(run, name, info, members) for name, info in reports.items() if ENDPOINTS in info and info["membership"]["node_id"] in ready
     ]
     names = [name for service in cluster.services for name in (service.name, *(alias for _network, alias in service.aliases))]
-    yield from container_names(hosts, names)
-    yield from isolation(hosts)
     # the managers come first, since they have more ports
-    yield from Border(cluster, sorted(hosts, key=lambda host: not host.manager), outsiders).proofs()
+    border = Border(cluster, sorted(hosts, key=lambda host: not host.manager), outsiders)
+    yield from container_names(hosts, names)
+    yield from isolation(hosts, border.mesh_ports)
+    yield from border.proofs()
 
 
 def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Host:

@@ -195,6 +195,13 @@ def test_traffic_that_arrives_is_a_failure(host: str, leak: Json, text: str) -> 
     assert failed and all(text in line for line in failed)
 
 
+def test_a_port_number_that_docker_opens_between_containers_is_reported_once() -> None:
+    shown = Lab().report(lambda _host, each: each.expected or (each.port == 8080 and each.target.startswith("172.18.")))
+    (line,) = shown["skipped"]
+    assert shown["failed"] == [] and line.startswith("isolation by address: the routing mesh publishes 8080/tcp, so Docker lets")
+    assert Lab().report(lambda _host, each: each.expected or (each.port == 8080 and each.target.startswith("10.20.")))["failed"]
+
+
 def test_a_finding_of_the_doctor_does_not_hide_a_leak() -> None:
     shown = Lab().report(lambda _host, each: each.expected or each.container == "safe1")
     assert any("has only internal networks" in line for line in message(shown, [], [{"id": "F28"}], False))
