@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-from .._core.item import JOURNAL
+from .._networks.parallel import BYPASS_LABEL
 
 NAME = "meshwork-ingress-bypass"
 """The container and its image on each node, and the network that exists from the first step of the bypass until the last one."""
-LABEL = JOURNAL + "ingress-bypass"
+LABEL = BYPASS_LABEL
 """The label of the container and of the temporary networks."""
 CHAIN = "MESHWORK-INGRESS"
 """The chain in the table nat of each node."""

@@ -144,6 +144,15 @@ def test_the_networks_stay_while_a_node_still_runs_the_bypass(run_module: Runner
     assert f"the container {NAME} still runs on node1" in result["msg"] and engine.done == []
 
 
+def test_the_module_services_keeps_a_service_on_the_network_of_an_interrupted_bypass(run_module: Runner) -> None:
+    engine = with_front(published(), Attachable=False)
+    run_module("ingress_network", engine, options(engine))
+    before = specs(engine)["web"]["TaskTemplate"]["Networks"]
+    result = run_module("services", engine, {"services": [{"name": "web", "stack": "shop", "networks": [{"name": "front"}]}]})
+    assert not result["failed"], result["msg"]
+    assert len(before) == 2 and specs(engine)["web"]["TaskTemplate"]["Networks"] == before
+
+
 def test_the_plan_gives_the_reason_and_the_length_of_each_gap(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
     engine = published()
     service(engine, "web")["Spec"]["UpdateConfig"] = {"Parallelism": 1, "Delay": 20 * 10**9}
