@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import Verdict, judge, read_review, reviewed_plan, write_plan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import RESULT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run, refusal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import planning_run, refusal
 
 
 class ActionModule(ActionBase):
@@ -28,7 +28,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The plan. Fails if it has problems, if it is not the approved one, and on request if it has changes."""
         super().run(tmp, task_vars)
-        run = current_run(self, task_vars or {}, planning=True)
+        run = planning_run(self, task_vars or {})
         plan = reviewed_plan(run)
         # Ansible shows the summary of a failure
         for line, color in render(plan, details=Display().verbosity > 0)[: -1 if plan.problems else None]:

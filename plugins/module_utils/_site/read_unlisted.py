@@ -13,6 +13,7 @@ from .._core.errors import EngineUnreachable, MissingLibrary
 from .._core.item import STACK_LABEL, owned
 from .._core.table import Json
 from .._engine import client
+from .._engine.plain import reading_engine
 
 
 def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> Json:
@@ -24,7 +25,7 @@ def _read_unlisted(kinds: Sequence[str], entries: Sequence[Json], plans: Mapping
     """The objects of these kinds, such as "services", that no entry of `plan_modules` names, and that none of its `plans` removes."""
     hosts = [entry["options"]["docker_host"] for entry in entries if "docker_host" in entry["options"]]
     try:
-        engine = client.connect({"docker_host": (*hosts, client.SOCKET)[0], "timeout": 60})
+        engine = reading_engine({"docker_host": (*hosts, client.SOCKET)[0], "timeout": 60})
     except (EngineUnreachable, MissingLibrary):
         return []
     removed = {step.get("item") for plan in plans.values() for step in plan["steps"] if step["action"] == "remove"}
