@@ -11,7 +11,7 @@ swarm:
       - name: uber-net
       # Docker routes between the subnets of one network. A worker lists a network only while one of its containers uses it.
       - name: prod-net
-        subnets: [10.1.1.0/24, 10.11.1.0/24]
+        subnets: [10.1.1.0/24, 10.1.2.0/24]
     swarm_services:
       - name: test
         image: ubuntu:24.04

@@ -51,6 +51,8 @@ LAN_CONFIG = {
     "driver_opts": {"parent": "eth1"},
 }
 ON_LAN = {**QUICK, "name": "story-sensor", "networks": ["story-lan"]}
+OWN_LAN = {"name": "story-own-lan", "driver": "macvlan", "config_from": "story-lan-config"}
+ON_OWN_LAN = {**ON_LAN, "networks": [{"name": "story-own-lan", "ipv4_address": "10.98.61.40"}]}
 VOLUMES = [
     {"name": "story-data"},
     {"name": "story-bound", "driver_opts": BOUND},
@@ -63,8 +65,8 @@ def play(
     ansible: Ansible, *arguments: str, db: Any = DB, others: Any = (CLIENT, ON_HOST, ON_LAN), volumes: Any = VOLUMES, **more: Any
 ) -> Run:
     """Run site.yml with the database and the volumes on node2, and the other containers on the manager and on node3."""
-    fixed = {**ON_LAN, "networks": [{"name": "story-lan", "ipv4_address": "10.98.61.40"}]}
-    per_host = {"containers": {"node1": [TUNED, fixed], "node2": [db], "node3": others}, "volumes": {"node2": volumes}}
+    per_host = {"containers": {"node1": [TUNED, ON_OWN_LAN], "node2": [db], "node3": others}, "volumes": {"node2": volumes}}
+    per_host["host_local_networks"] = {"node1": [OWN_LAN]}
     variables = {
         **{f"story_{name}": hosts for name, hosts in per_host.items()},
         **{f"swarm_{name}": f"{{{{ story_{name}[inventory_hostname] | default([]) }}}}" for name in per_host},
@@ -91,7 +93,7 @@ def deployed(cluster: Machines, ansible: Ansible) -> Iterator[Run]:
         cluster.everywhere(
             "docker ps -aq --filter name=story- | xargs -r docker rm -fv;"
             "docker volume ls -q --filter name=story- | xargs -r docker volume rm;"
-            f"docker network rm story-bridge; rm -rf {FOLDER} /etc/systemd/system/meshwork-swarm-containers.service"
+            f"docker network rm story-bridge story-own-lan; rm -rf {FOLDER} /etc/systemd/system/meshwork-swarm-containers.service"
             " /etc/systemd/system/docker.service.wants/meshwork-swarm-containers.service",
             check=False,
         )

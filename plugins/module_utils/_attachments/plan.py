@@ -26,6 +26,7 @@ class NetworkInfo:
     """A network. A worker needs this information from a manager: its own Engine lists an overlay network only if a container uses it.
 
     `addresses` has the addresses of standalone containers on the network by the ID of the container. None if no manager was asked.
+    `node_local` is true for a network of the swarm that each node creates for itself, such as one with the driver macvlan.
     """
 
     attachable: bool
@@ -33,6 +34,7 @@ class NetworkInfo:
     subnets: tuple[str, ...] = ()
     addresses: Mapping[str, str] | None = None
     id: str = ""
+    node_local: bool = False
 
 
 @dataclass(frozen=True)
@@ -137,6 +139,10 @@ def network_problems(container: Container, network: str, item: Item, current: At
         fix = "Set `attachable: true` for the network. Docker must recreate an existing network for this"
         return [Problem(item.where, f"network {network} is not attachable", fix)]
     requested = item.values.get("ipv4_address")
+    if info.node_local and (requested or item.values.get("ipv6_address")):
+        # the Engine replaces the address with that of the swarm, which assigns none (moby daemon/container_operations.go)
+        reason = f"Docker ignores a fixed address on network {network}, which belongs to the swarm, but is no overlay network"
+        return [Problem(item.where, reason, "Use a local network with the same driver, in swarm_local_networks")]
     if not requested:
         return []
     if info.subnets and not any(ipaddress.ip_address(requested) in ipaddress.ip_network(subnet) for subnet in info.subnets):
@@ -183,7 +189,7 @@ def _describe_changes(item: Item, container: Container, existing: Item | None, i
 def address_fault(container: Container, endpoint: Mapping[str, Any], info: NetworkInfo | None) -> str | None:
     """What is wrong with the address of a running container on a network of the swarm, None if nothing."""
     address = str(endpoint.get("IPAddress") or "")
-    if not container.running or info is None or not info.swarm or address == NEW:
+    if not container.running or info is None or not info.swarm or info.node_local or address == NEW:
         return None
     if not address:
         return "it has no address"

@@ -10,9 +10,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from .._core.item import Item
 from .._engine.client import Engine
 from .._membership.read import own_membership
-from .._networks.model import read_network, subnets_of
+from .._networks.model import NODE_LOCAL, read_network, subnets_of
 from .._networks.read_containers import show_attachments
 from .plan import NetworkInfo
 
@@ -27,23 +28,22 @@ class NetworkReader:
         self._engine = engine
         self._cluster_info: Mapping[str, Any] = params["cluster_info"] or {}
         self._planned = {name: NetworkInfo(attachable=True, swarm=True) for name in params["planned_networks"] if checking}
-        self._recreated: Mapping[str, Sequence[str]] = params["_recreated_networks"] if checking else {}
+        self._defined: Mapping[str, Mapping[str, Any]] = params["_swarm_networks"] if checking else {}
         self.changed = self.on_manager = False
 
     def read(self) -> tuple[dict[str, NetworkInfo], bool]:
         """The networks by name. True if these are all networks."""
         found, complete = self._existing()
         networks = {**self._planned, **found}
-        for name, subnets in self._recreated.items():
-            if name in networks:
-                networks[name] = replace(networks[name], attachable=True, subnets=tuple(subnets) or networks[name].subnets)
+        for name, each in self._defined.items():
+            if name in networks and (each["recreated"] or name not in found):
+                subnets = tuple(each["subnets"]) or networks[name].subnets
+                networks[name] = replace(networks[name], attachable=True, subnets=subnets, node_local=each["driver"] in NODE_LOCAL)
         return networks, complete
 
     def _existing(self) -> tuple[dict[str, NetworkInfo], bool]:
         items = [read_network(document) for document in self._engine.get("/networks") or ()]
-        local = {
-            item.name: NetworkInfo(_attachable(item.document), swarm_wide(item.document), subnets_of(item), id=item.id) for item in items
-        }
+        local = {item.name: _info(item) for item in items}
         self.on_manager = own_membership(self._engine).live_manager
         if self.on_manager:
             listed = addresses(show_attachments(self._engine))
@@ -59,14 +59,17 @@ class NetworkReader:
                 tuple(str(pool["subnet"]) for pool in each.get("subnets") or ()),
                 None if known is None else known.get(str(each["name"]), {}),
                 str(each.get("id") or ""),
+                each.get("driver") in NODE_LOCAL,
             )
             for each in self._cluster_info["networks"]
         }
         return {**local, **of_swarm}, True
 
 
-def _attachable(document: Mapping[str, Any]) -> bool:
-    return not swarm_wide(document) or (bool(document.get("Attachable")) and not document.get("Ingress"))
+def _info(network: Item) -> NetworkInfo:
+    swarm = swarm_wide(network.document)
+    attachable = not swarm or (network.values["attachable"] and not network.document.get("Ingress"))
+    return NetworkInfo(attachable, swarm, subnets_of(network), id=network.id, node_local=swarm and network.values["driver"] in NODE_LOCAL)
 
 
 def swarm_wide(document: Mapping[str, Any]) -> bool:
@@ -87,5 +90,5 @@ def network_options() -> dict[str, Any]:
     return {
         "cluster_info": {"type": "dict"},
         "planned_networks": {"type": "list", "elements": "str", "default": []},
-        "_recreated_networks": {"type": "dict", "default": {}},
+        "_swarm_networks": {"type": "dict", "default": {}},
     }

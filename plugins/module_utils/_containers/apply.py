@@ -121,10 +121,10 @@ class ContainersWork(Reconciliation[Containers]):
         created.append(answer["Id"])
         for network, settings in endpoints.items():
             self._connect(answer["Id"], network, settings)
-        for ignored in differences(CONTAINER, entry.values, self._containers.one(answer["Id"], entry).values):
-            raise SwarmError(" ".join([f"{entry.where}: Docker has ignored an option: {ignored}.", *(answer.get("Warnings") or ())]))
         if entry.state == "present":
             self._run(answer["Id"], entry)
+        for ignored in differences(CONTAINER, entry.values, self._containers.one(answer["Id"], entry).values):
+            raise SwarmError(" ".join([f"{entry.where}: Docker has ignored an option: {ignored}.", *(answer.get("Warnings") or ())]))
 
     def _connect(self, identity: str, network: str, settings: Json) -> None:
         self.engine.do(Call("POST", f"/networks/{network}/connect", body={"Container": identity, "EndpointConfig": settings}))

@@ -137,8 +137,7 @@ def _plan_state(entry: Item, old: Item, found: Containers) -> tuple[list[Step], 
     container = Container(old.id, old.name, not old.document["State"].get("Restarting"))
     for name, endpoint in _endpoints(old).items():
         fault = address_fault(container, endpoint, known.get(name))
-        # the swarm assigns no addresses on macvlan and bridge networks
-        if fault and known[name].subnets:
+        if fault:
             return [_step("restart", old.name, f": on network {name}, {fault}", call, "it stops and starts again")], after
     return [], old
 

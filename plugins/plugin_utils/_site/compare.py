@@ -19,7 +19,7 @@ from ...module_utils._membership.ports import DATA_PATH_PORT
 from ...module_utils._networks.model import is_encrypted
 from ...module_utils._preflight.peers import list_peers
 from .._hosts.visibility import read_view, show_view
-from .networks import has_containers, names, present, recreated_networks, requested_ingress, stack_networks, swarm_networks
+from .networks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
 from .run import Hosts, Run
 from .volumes import mounting_services
 
@@ -101,7 +101,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         encrypted=bool(nodes.encrypted) or any(map(is_encrypted, networks)),
         data_path_port=next(filter(None, ports), 0) or int(acting.cluster_settings.get("data_path_port") or DATA_PATH_PORT),
         attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
-        recreated=recreated_networks(acting),
+        defined={str(network["name"]): defined_network(network) for network in networks if network.get("attachable")},
         of_stacks=names(stack_networks(acting)),
     )
     if problems:

@@ -174,7 +174,7 @@ def usable_networks(run: Run) -> Json:
         info = {"networks": [], "attachments": []}
     return {
         "planned_networks": [*run.hosts.attachable, *names(present(requested_local(run.own)))],
-        "_recreated_networks": dict(run.hosts.recreated) if run.selects("networks") else {},
+        "_swarm_networks": dict(run.hosts.defined) if run.selects("networks") else {},
         **({"cluster_info": {name: info[name] for name in ("networks", "attachments")}} if "networks" in info else {}),
     }
 
@@ -193,10 +193,10 @@ def attachments(run: Run) -> Json | None:
     }
 
 
-def recreated_networks(own: Variables) -> dict[str, list[str]]:
-    """The attachable networks that are recreated if they differ, with their requested subnets."""
-    networks = [each for each in present(own.networks_list) if each.get("attachable") and each.get("replace", "never") != "never"]
-    return {str(each["name"]): [pool["subnet"] for pool in each.get("subnets") or () if _is_subnet(pool["subnet"])] for each in networks}
+def defined_network(network: Json) -> Json:
+    """What the plan of a container must know about a network of the swarm that the run creates or recreates."""
+    subnets = [pool["subnet"] for pool in network.get("subnets") or () if _is_subnet(pool.get("subnet"))]
+    return {"subnets": subnets, "driver": network.get("driver", "overlay"), "recreated": network.get("replace", "never") != "never"}
 
 
 def _is_subnet(text: str) -> bool:

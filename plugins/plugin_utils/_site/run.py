@@ -26,8 +26,8 @@ class Hosts:
     `manager` changes the swarm: the first live manager, else the one that will create it. `addresses` are those of hosts with only a name.
     `peers` are the addresses that the firewalls allow; they are `complete` if no node can be missing. `unlisted` are the nodes that the
     inventory lacks. Without `address_problems`, all addresses are known. `encrypted` is true if any network is or will be.
-    `attachable` are the networks that containers can use. With `network_problems`, these two can be wrong. `recreated` has the subnets of
-    those that the run may recreate, and `of_stacks` are those that stacks create. `mounts` is true if a service has any.
+    `attachable` are the networks that containers can use. With `network_problems`, these two can be wrong. `defined` has what their
+    plans must know about them before they exist, and `of_stacks` are those that stacks create. `mounts` is true if a service has any.
     """
 
     manager: str = ""
@@ -41,7 +41,7 @@ class Hosts:
     encrypted: bool = False
     data_path_port: int = 0
     attachable: Sequence[str] = ()
-    recreated: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    defined: Mapping[str, Json] = field(default_factory=dict)
     of_stacks: Sequence[str] = ()
     mounts: bool = False
     preflight_peers: Sequence[Json] = ()

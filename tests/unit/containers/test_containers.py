@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._containers import 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import parse_variable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.networks import defined_network
 from fakes import containers
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -239,6 +240,15 @@ def test_a_mistake_gives_one_message_and_changes_nothing(options: dict[str, Any]
     db = {**WEB, "name": "db", "publish": ["80:80"], "networks": [{"name": "front", "ipv4_address": "10.71.0.9"}]}
     (line,) = host.attempt(db, {**WEB, **options})["msg"].splitlines()
     assert line.startswith("containers[1] (") and message in line and not host.names
+
+
+@pytest.mark.parametrize("exists", [True, False])
+def test_a_fixed_address_on_a_macvlan_network_of_the_swarm_is_refused(exists: bool, host: Host) -> None:
+    lan = {"name": "lan", "driver": "macvlan", "attachable": True}
+    assert not exists or host.run("networks", host.engine, {"networks": [lan]})["changed"]
+    planned = {"planned_networks": ["lan"], "_swarm_networks": {"lan": defined_network(lan)}}
+    entry = {**WEB, "networks": [{"name": "lan", "ipv4_address": "192.0.2.9"}]}
+    assert "Docker ignores a fixed address" in host.run("containers", host.engine, {"containers": [entry], **planned}, check=True)["msg"]
 
 
 def test_a_port_of_another_program_is_found_in_the_plan(host: Host) -> None:
