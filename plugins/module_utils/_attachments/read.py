@@ -27,8 +27,8 @@ class NetworkReader:
     def __init__(self, engine: Engine, params: Mapping[str, Any], checking: bool) -> None:
         self._engine = engine
         self._cluster_info: Mapping[str, Any] = params["cluster_info"] or {}
-        self._planned = {name: NetworkInfo(attachable=True, swarm=True) for name in params["planned_networks"] if checking}
         self._defined: Mapping[str, Mapping[str, Any]] = params["_swarm_networks"] if checking else {}
+        self._planned = {name: NetworkInfo(True, swarm=name in self._defined) for name in params["planned_networks"] if checking}
         self.changed = self.on_manager = False
 
     def read(self) -> tuple[dict[str, NetworkInfo], bool]:

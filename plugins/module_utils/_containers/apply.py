@@ -41,7 +41,8 @@ class ContainersWork(Reconciliation[Containers]):
     def __init__(self, module: Any) -> None:
         entries = module.params["containers"]
         recreate = frozenset(entry["name"] for entry in entries if entry["recreate"])
-        self.requested = RequestedContainers(parse_containers(entries), recreate, credentials(module.params["registries"]))
+        logins = credentials(module.params["registries"])
+        self.requested = RequestedContainers(parse_containers(entries), recreate, logins, module.params["_availability"])
         self.engine = client.connect(module.params)
         for item in self.requested.items:
             check_api(CONTAINER, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, self.engine.api, item.where)
@@ -194,4 +195,5 @@ def options() -> dict[str, Any]:
         **network_options(),
         "containers": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
+        "_availability": {"type": "str", "default": "active"},
     }

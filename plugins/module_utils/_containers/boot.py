@@ -22,6 +22,8 @@ _PIPELINE = (
     'xargs -r docker inspect --format "{{if .State.Error}}{{.HostConfig.RestartPolicy.Name}} {{.Name}}{{end}}"',
     'sed -nE "s,^(always|unless-stopped) /,,p"',
     "xargs -r docker start",
+    # after a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others
+    "xargs -r docker restart",
 )
 TEXT = f"""\
 # Managed by the Ansible collection meshwork.swarm.
@@ -33,7 +35,7 @@ StartLimitIntervalSec=1d
 StartLimitBurst=720
 
 [Service]
-ExecStart=/bin/sh -c '{" | ".join(_PIPELINE)}'
+ExecStart=/bin/bash -o pipefail -c '{" | ".join(_PIPELINE)}'
 Restart=on-failure
 RestartSec=10
 

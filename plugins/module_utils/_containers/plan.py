@@ -47,11 +47,15 @@ class Containers:
 
 @dataclass(frozen=True)
 class RequestedContainers:
-    """The entries. `recreate` has the containers that can be replaced although this collection has not created them."""
+    """The entries. `recreate` has the containers that can be replaced although this collection has not created them.
+
+    `availability` is that of this node, if the caller knows it.
+    """
 
     items: tuple[Item, ...]
     recreate: frozenset[str] = frozenset()
     credentials: Mapping[str, str] = field(default_factory=dict, repr=False)
+    availability: str = "active"
 
 
 @dataclass(frozen=True)
@@ -100,6 +104,7 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     starting = [after[step.name] for step in steps if step.action in ("create", "replace", "start") and is_running(after[step.name])]
     problems += [problem for item in new for problem in _network_problems(item, found)]
     problems += [problem for item in starting for problem in _conflicts(item, starting, after, found)]
+    problems += _availability_problems(requested.availability, steps, after, found)
     images = dict.fromkeys(item.values["image"] for item in new if item.values["image"])
     pulls = [pull_step(image, requested.credentials) for image in images if listed_as(image) not in found.images]
     ours = [item for item in after.values() if owned(_labels(item))]
@@ -215,6 +220,17 @@ def _network_problems(item: Item, found: Containers) -> Iterator[Problem]:
         if name not in PREDEFINED:
             yield from network_problems(container, name, attachment, found.networks, released)
             yield from ambiguous_name(attachment, container, name, found.networks)
+
+
+def _availability_problems(availability: str, steps: Sequence[Step], after: Mapping[str, Item], found: Containers) -> Iterator[Problem]:
+    """The swarm attaches no container on a drained or paused node (moby/moby#33303). One that stops there could not start again."""
+    networks = found.networks.networks
+    for step in steps if availability != "active" else ():
+        item = after.get(step.name)
+        blocked = [name for name in _endpoints(item) if name in networks and networks[name].swarm] if item and is_running(item) else []
+        if item and blocked:
+            reason = f"the availability of this node is {availability}, so Docker cannot start the container on network {blocked[0]}"
+            yield Problem(item.where, reason, "Set `swarm_availability: active`, or run with `--skip-tags containers`")
 
 
 def _shared(ours: Values, theirs: Values) -> str:

@@ -76,8 +76,8 @@ def container_problems(replacement: Replacement, stage: Stage, current: UsedNetw
     if not new_network.values["attachable"]:
         return [Problem(where, f"the new network is not attachable, but has containers: {names}", "Remove them from the network first")]
     outside = {each["container_id"] for each in current.attachments if each["node_id"] not in (current.container_nodes or ())} & moving
-    reason = f"the hosts of these containers are not in this run: {', '.join(_short(outside))}. All containers: {names}"
-    return [Problem(where, reason, "Run without --limit, when all hosts answer")] if outside else []
+    reason = f"the nodes of these containers are not in this run, or are not active: {', '.join(_short(outside))}. All: {names}"
+    return [Problem(where, reason, "Run without --limit, when their nodes answer and are active")] if outside else []
 
 
 def container_warnings(replacement: Replacement, stage: Stage, current: UsedNetworks) -> list[str]:

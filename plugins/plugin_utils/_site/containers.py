@@ -9,7 +9,7 @@ from __future__ import annotations
 from ...module_utils._core.table import Json
 from .._inventory.variables import locate
 from . import access
-from .networks import names, present, usable_networks
+from .networks import availability, names, present, usable_networks
 from .run import Run
 
 
@@ -30,7 +30,8 @@ def _options(run: Run, late: bool) -> Json | None:
     if not entries:
         return None
     registries = own.containers_registries or run.site[run.hosts.manager or run.host].containers_registries
-    return {"containers": entries, "registries": registries, **usable_networks(run), **own.options("containers", "wait_timeout")}
+    options = {"containers": entries, "registries": registries, "_availability": availability(run, run.host)}
+    return {**options, **usable_networks(run), **own.options("containers", "wait_timeout")}
 
 
 def problems(run: Run) -> list[str]:

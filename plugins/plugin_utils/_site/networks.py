@@ -95,7 +95,8 @@ def networks(run: Run) -> Json | None:
         return None
     later = _networks_of_services(own) if _services_follow(run) and absent(own.networks_list) else {}
     options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "exclusive", "wait_timeout")}
-    nodes = [run.info_of(name).get("membership", {}).get("node_id") for name in run.active]
+    rolling = run.active if any(each.get("replace", "never") != "never" for each in own.networks_list) else ()
+    nodes = [listed_node(run, name).get("id") for name in rolling if availability(run, name) == "active"]
     return {**options, **host_addresses(run), "_container_nodes": [*filter(None, nodes)]}
 
 
@@ -155,6 +156,19 @@ def compare_local_networks(run: Run, variable: str) -> list[str]:
     except SwarmError as error:
         # the plan of the networks reports an option that is not valid
         return [] if run.planning else [str(error)]
+
+
+def listed_node(run: Run, host: str) -> Json:
+    """The node of a host as the live manager has listed it, {} if it has none."""
+    identity = run.info_of(host).get("membership", {}).get("node_id")
+    listed = run.info_of(run.live_manager).get("nodes") or () if run.live_manager else ()
+    return next((each for each in listed if each["id"] == identity), {})
+
+
+def availability(run: Run, host: str) -> str:
+    """The availability of the node of a host after the role `nodes`."""
+    requested = run.site[host].nodes_availability if run.selects("nodes") and (run.planning or run.in_site) else ""
+    return str(requested or listed_node(run, host).get("availability") or "active")
 
 
 def has_containers(run: Run) -> bool:

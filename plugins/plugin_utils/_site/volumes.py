@@ -12,7 +12,7 @@ from ...module_utils._core.table import Json
 from ...module_utils._core.values import labels
 from ...module_utils._networks.address_plan import list_names
 from .._inventory.variables import parse_variable
-from .networks import absent, names, present
+from .networks import absent, availability, listed_node, names, present
 from .run import Run
 from .variables import Variables
 
@@ -41,10 +41,10 @@ def volumes(run: Run) -> Json | None:
     if not run.planning:
         return _options(run, present(own.volumes_list), {})
     entries = own.volumes_list if run.selects("volumes") else present(own.volumes_list)
-    node = _node(run) if run.hosts.mounts and any(map(run.selects, ("services", "stacks", "volumes"))) else {}
-    users = _users("service", mounting_services(run.site[run.hosts.manager])) if node and node["availability"] != "drain" else []
+    deploys = run.hosts.mounts and any(map(run.selects, ("services", "stacks", "volumes"))) and availability(run, run.host) != "drain"
+    users = _users("service", mounting_services(run.site[run.hosts.manager])) if deploys else []
     users += _users("container", present(own.containers_list))
-    return _options(run, entries, {"users": users, "node": node} if users else {})
+    return _options(run, entries, {"users": users, "node": _node(run)} if users else {})
 
 
 def absent_volumes(run: Run) -> Json | None:
@@ -63,14 +63,11 @@ def _users(kind: str, entries: Iterable[Json]) -> list[Json]:
 
 def _node(run: Run) -> Json:
     """The node of this host, as the role `nodes` will leave it."""
-    own, identity = run.own, run.info["membership"]["node_id"]
-    listed = run.info_of(run.live_manager).get("nodes") or () if run.live_manager else ()
-    current: Json = next((each for each in listed if each["id"] == identity), {})
-    kept = current.get("labels", {}) if own.value("nodes_merge_labels") or not own.source("nodes_labels") else {}
+    own = run.own
+    kept = listed_node(run, run.host).get("labels", {}) if own.value("nodes_merge_labels") or not own.source("nodes_labels") else {}
     return {
         "role": own.nodes_role or ("manager" if run.host in run.site.groups.managers else "worker"),
         "labels": labels({**kept, **own.nodes_labels}),
-        "availability": own.nodes_availability or current.get("availability"),
     }
 
 

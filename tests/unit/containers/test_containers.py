@@ -251,6 +251,17 @@ def test_a_fixed_address_on_a_macvlan_network_of_the_swarm_is_refused(exists: bo
     assert "Docker ignores a fixed address" in host.run("containers", host.engine, {"containers": [entry], **planned}, check=True)["msg"]
 
 
+def test_a_drained_node_keeps_its_container_since_no_new_one_could_start(host: Host) -> None:
+    host.apply({**WEB, "networks": ["front"]})
+
+    def attempt(**options: Any) -> dict[str, Any]:
+        return host.run("containers", host.engine, {"containers": [{**WEB, **options}], "_availability": "drain"})
+
+    assert not attempt()["failed"]
+    assert "the availability of this node is drain" in attempt(user="1")["msg"]
+    assert not attempt(networks=[{"name": "bridge"}])["failed"]
+
+
 def test_a_port_of_another_program_is_found_in_the_plan(host: Host) -> None:
     host.engine.on_this_host = True
     with socket.create_server(("127.0.0.1", 0)) as server:
