@@ -46,7 +46,8 @@ def test_drift_fails_and_is_no_error(ansible: Ansible, folder: Path) -> None:
     assert (broken.returncode, broken.plan["status"], "Drift" in broken.output) == (2, "error", False), broken.output
     drift = site(ansible, folder, inventory(), *options)
     assert (drift.refused().partition(":")[0], drift.plan["status"]) == ("Drift", "changes")
-    assert drift.shows("In the swarm, but not in the inventory: services agent, api, web."), drift.output
+    assert drift.shows("In the swarm, but not in the inventory: services agent, api, web"), drift.output
+    assert not {"front", "back", "ingress"} & {each["name"] for each in drift.plan["unlisted"]}
     (folder / "plan.json").write_text(json.dumps(drift.plan))
     text = (folder / "plan.md").read_text()
     assert "+ swarm: create service review" in text and '"PASSWORD": "(hidden)"' in text
