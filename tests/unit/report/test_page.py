@@ -92,8 +92,11 @@ def test_no_option_that_can_be_a_secret_is_on_the_page() -> None:
 
 
 def test_without_a_live_manager_the_page_has_the_hosts() -> None:
-    sources = replace(recorded(), info={}, verify={}, diagnosis={})
+    sources = replace(
+        recorded(), info={}, verify={}, diagnosis={"notes": [{"kind": "not_checked", "host": "swarm", "subject": "tasks", "text": "t"}]}
+    )
     sources.evidence["node3"] = {}
     page, summary = render_page(sources)
     assert (summary, "no manager has a majority" in page) == ("Needs attention", True)
+    assert "Not checked: <b>swarm, tasks:</b> t" in page
     assert [(node.name, node.notes) for node in draw(sources).nodes] == [("node1", []), ("node2", []), ("node3", ["no answer"])]
