@@ -22,7 +22,7 @@ CHECKOUT = Path(__file__).resolve().parents[2]
 LIST = CHECKOUT / "tests" / "unit" / "released" / "names.txt"
 COLLECTION = "meshwork.swarm."
 PLAYBOOK_VARIABLES = re.compile(
-    r"\b(?:rotate_secrets|scale_services|site_plan_path|site_plan_markdown_path|site_fail_on_changes|site_approved_plan)\b"
+    r"\b(?:adopt_path|rotate_secrets|scale_services|site_plan_path|site_plan_markdown_path|site_fail_on_changes|site_approved_plan)\b"
 )
 """Variables that no role and no schema describes. They count while a playbook or an action plugin names them."""
 
