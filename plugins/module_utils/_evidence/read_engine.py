@@ -39,6 +39,8 @@ RECENT_SECONDS = 3600.0
 ERROR_LENGTH = 250
 """Of the beginning of an error, and of its end, which has the reason."""
 RESTART_DELAY = 5e9
+"""The default, in nanoseconds."""
+DEFINITION = ("ContainerSpec", "Resources", "Placement")
 CGROUPS = ("/sys/fs/cgroup/system.slice/docker-{}.scope", "/sys/fs/cgroup/docker/{}")
 """The control group of a container with the cgroup drivers systemd and cgroupfs."""
 
@@ -304,7 +306,7 @@ def _task(task: Document, service: Document, clock: float) -> Shown:
     return {
         "id": str(task["ID"]),
         "service": str(service["Name"]),
-        "outdated": any(dig(task, ("Spec", key)) != dig(service, ("TaskTemplate", key)) for key in ("ContainerSpec", "Resources")),
+        "outdated": any(dig(task, ("Spec", key)) != dig(service, ("TaskTemplate", key)) for key in DEFINITION),
         "ports": sorted({int(port["PublishedPort"]) for port in ports if port.get("PublishedPort") and port.get("Protocol") == "tcp"}),
         "slot": int(task.get("Slot") or 0),
         "node": str(task.get("NodeID") or ""),

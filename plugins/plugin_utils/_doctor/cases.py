@@ -52,8 +52,7 @@ class Case:
 
     def explains(self, other: Case) -> bool:
         """Whether this case is the cause of another one."""
-        # failed requests are too little evidence for a minor case
-        kinds = (PORT, PATH) if other.kind == REQUEST and not self.minor else (other.kind,)
+        kinds = (PORT, PATH) if other.kind == REQUEST else (other.kind,)
         if other.proven or self.causes.isdisjoint(kinds) or (self.networks and other.networks and not self.networks & other.networks):
             return False
         return not other.hosts or any(scope <= other.hosts for scope in self.scopes or (self.hosts,))
@@ -68,7 +67,9 @@ def fold(cases: Iterable[Case]) -> list[Case]:
     kept: list[Case] = []
     explained: dict[int, list[Case]] = {}
     for case in cases:
-        cause = next((index for index, each in enumerate(kept) if each.explains(case)), None)
+        # failed requests alone are too little evidence for a minor case
+        possible = ((index, each) for index, each in enumerate(kept) if case.kind != REQUEST or not each.minor or index in explained)
+        cause = next((index for index, each in possible if each.explains(case)), None)
         if cause is None:
             kept.append(case)
         else:

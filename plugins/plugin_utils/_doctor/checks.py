@@ -78,7 +78,6 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_tasks.check_tasks,
     checks_tasks.check_mounts,
     checks_published.check_programs,
-    checks_published.check_requests,
 )
 BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
 BETWEEN_CONTAINERS: tuple[Check, ...] = (checks_paths.check_pings,)
@@ -99,5 +98,5 @@ def find_causes(cluster: Cluster) -> tuple[Case, ...]:
     # what no state of a host explains was lost between the hosts
     unexplained = [case for case in (*fold([*causes, *underlay]), *fold([*causes, *states, *overlay])) if not case.finding.id]
     lost = checks_paths.losses(cluster, unexplained)
-    found = fold([*causes, *lost, *states, *run(CONSEQUENCES), *underlay, *overlay])
+    found = fold([*causes, *lost, *states, *run(CONSEQUENCES), *underlay, *overlay, *checks_published.check_requests(cluster)])
     return tuple(case for case in found if case.finding.id)

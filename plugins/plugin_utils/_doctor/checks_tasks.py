@@ -102,10 +102,11 @@ def _troubles(cluster: Cluster, service: Document) -> Iterator[Trouble]:
         if stuck:
             yield Trouble("a task does not start" if stuck[0]["node"] else "a task has no node", stuck)
         elif not current:
-            if missing and ended and ended[0] is tasks[0] and (ended[0]["error"] or cluster.ending(ended[0])["failed_check"]):
+            if missing and ended and ended[0] is tasks[0] and (ended[0]["error"] or cluster.ending(ended[0]).get("failed_check")):
                 yield Trouble("a task has failed, and the restart policy allows no other one", ended)
         elif _repeats(cluster, ended, current):
-            yield Trouble("tasks are rejected again and again" if ended[0]["state"] == "rejected" else "tasks end again and again", ended)
+            again = "tasks are rejected again and again" if ended[0]["state"] == "rejected" else "tasks end again and again"
+            yield Trouble(again if len(ended) > 1 else "a task has failed, and the next one has not run longer yet", ended)
 
 
 def _is_stuck(task: Document) -> bool:
@@ -128,7 +129,10 @@ def _has_failed(cluster: Cluster, service: Document, task: Document) -> bool:
 
 
 def _repeats(cluster: Cluster, ended: Sequence[Document], current: Sequence[Document]) -> bool:
-    """Whether several tasks have failed, and the current one has not yet run for much longer than the last of them."""
+    """Whether several tasks have failed, and the current one has not yet run for much longer than the last of them.
+
+    One is enough if Docker or the kernel has stopped it soon after its start.
+    """
     if any(task["state"] == task["wanted"] == "complete" for task in current):
         return False
     age = max((task["age"] for task in current if task["state"] == "running"), default=0.0)
@@ -137,6 +141,8 @@ def _repeats(cluster: Cluster, ended: Sequence[Document], current: Sequence[Docu
     failures = 1 if cluster.swarm.get("history") in (1, 2) else FAILURES
     if len(endings) >= failures:
         return bool(age <= WAITING_SECONDS + 2 * endings[0]["ran"])
+    if endings and (endings[0]["out_of_memory"] or endings[0]["failed_check"]) and endings[0]["ran"] < STARTING_SECONDS:
+        return bool(age <= WAITING_SECONDS + endings[0]["ran"])
     return sum(task["age"] < RECENT_SECONDS for task in ended) >= failures and age <= WAITING_SECONDS
 
 

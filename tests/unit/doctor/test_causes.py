@@ -226,7 +226,14 @@ def test_usual_settings_are_not_blamed_for_lost_packets(hosts: Hosts) -> None:
     lose_esp(hosts)
     assert only(hosts).id == "F04"
     hosts["node2"]["kernel"]["tables"] = ["52"]
+    close(hosts, "node2")
     assert "from all lookup 52" in only(hosts).seen
+
+
+def test_failed_requests_alone_do_not_blame_a_filter(hosts: Hosts) -> None:
+    hosts["node2"]["kernel"]["shaped"]["eth0"] = "clsact"
+    close(hosts, "node2")
+    assert only(hosts).id == "F118"
 
 
 @pytest.mark.parametrize(("version", "identity"), [("28.5.2", "F47"), ("29.1.0", "F50")])

@@ -81,6 +81,13 @@ def test_a_task_must_run_much_longer_than_those_that_became_unhealthy(hosts: Hos
     assert bool(found and "health check" in found.cause) is reported
 
 
+@pytest.mark.parametrize(("seconds", "reported"), [(20.0, True), (60.0, False)])
+def test_one_unhealthy_task_counts_until_the_next_one_runs_longer(hosts: Hosts, seconds: float, reported: bool) -> None:
+    hosts["node1"]["swarm"]["tasks"].remove(max(tasks(hosts, "flap"), key=lambda task: float(task["age"])))
+    next(task for task in tasks(hosts, "flap") if task["wanted"] == "running")["age"] = seconds
+    assert ("flap" in findings(hosts)) is reported
+
+
 def test_failures_before_a_change_or_a_restart_of_docker_do_not_count(hosts: Hosts) -> None:
     for task in tasks(hosts, "hungry"):
         task["outdated"] = task["state"] == "failed"
