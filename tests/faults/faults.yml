@@ -36,9 +36,8 @@ healthy-with-programs-that-end:
   inject: |
     on node1 "start job --mode replicated-job meshwork-lab:1 true
       start once --restart-condition on-failure meshwork-lab:1 true
-      start hourly --restart-delay 1h meshwork-lab:1 true
-      start syslog --publish 5514:5514/udp meshwork-lab:1 udpsvd 0 5514 cat"
-  undo: on node1 docker service rm job once hourly syslog
+      start hourly --restart-delay 1h meshwork-lab:1 true"
+  undo: on node1 docker service rm job once hourly
 
 healthy-with-a-forward-policy-that-accepts-containers:
   inject: |

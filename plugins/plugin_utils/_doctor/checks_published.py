@@ -90,15 +90,17 @@ def _closed_ports(cluster: Cluster) -> dict[str, list[tuple[str, Document, str]]
 
 
 def _single_ports(service: Document, sockets: Mapping[str, Sequence[str]] | None = None) -> list[Document]:
-    """The ports of a service that must always be open. Ranges count only if the `sockets` show no program at all."""
+    """The ports of a service that must always be open. Ranges and UDP count only if the `sockets` have none of its ports."""
     ports = [port for port in service["ports"] if port["protocol"] != "sctp"]
+    if sockets is not None and not any(f"{port['target']}/{port['protocol']}" in sockets for port in ports):
+        return ports
     known = {(port["protocol"], port["target"]) for port in ports}
 
     def in_range(port: Document) -> bool:
         starts = range(port["target"] - RANGE + 1, port["target"] + 1)
         return any(all((port["protocol"], first + step) in known for step in range(RANGE)) for first in starts)
 
-    return ports if sockets == {} else [port for port in ports if not in_range(port)]
+    return [port for port in ports if port["protocol"] == "tcp" and not in_range(port)]
 
 
 def _not_listening(host: HostState, container: Document, port: Document, sockets: Mapping[str, Sequence[str]]) -> str:
@@ -186,7 +188,7 @@ def _failures(cluster: Cluster) -> Iterator[tuple[list[Failure], str]]:
     for service in cluster.services:
         running = cluster.running(service["name"])
         for port in _single_ports(service) if running and service["name"] not in closed else ():
-            if port["protocol"] != "tcp" or port["published"] not in failed:
+            if port["published"] not in failed:
                 continue
             nodes = {task["node"] for task in running}
             hosts = [host for host in cluster.active if port["mode"] == "ingress" or host.node_id in nodes]
@@ -229,7 +231,7 @@ def untested_ports(cluster: Cluster) -> Iterator[Note]:
             yield Note(NOT_CHECKED, "swarm", f"port {failures[0].name} of {failures[0].service['name']}", excuse)
     for service in cluster.services:
         single = _single_ports(service)
-        ports = [f"{port['published']}/{port['protocol']}" for port in service["ports"] if port["protocol"] != "tcp" or port not in single]
+        ports = [f"{port['published']}/{port['protocol']}" for port in service["ports"] if port not in single]
         if ports:
             text = "the doctor tests only single TCP ports with real connections"
             yield Note(NOT_CHECKED, "swarm", f"port {listed(ports)} of {service['name']}", text)

@@ -163,6 +163,13 @@ def test_where_the_program_listens(hosts: Hosts, sockets: dict[str, list[str]], 
     assert only(hosts).cause == cause
 
 
+@pytest.mark.parametrize(("protocol", "targets", "found"), [("tcp", [443], ["F110"]), ("udp", [443], []), ("tcp", [21, 22, 23], [])])
+def test_ranges_and_udp_can_be_closed_beside_an_open_port(hosts: Hosts, protocol: str, targets: list[int], found: list[str]) -> None:
+    web = next(each for each in hosts["node1"]["swarm"]["services"] if each["name"] == "web")
+    web["ports"] += [{"protocol": protocol, "target": port, "published": port, "mode": "host"} for port in targets]
+    assert ([each.id for each in diagnose(hosts)], len(notes(hosts))) == (found, 0 if found else 1)
+
+
 def test_real_connections_are_counted() -> None:
     with socket.create_server(("127.0.0.1", 0)) as server, socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
