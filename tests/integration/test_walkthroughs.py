@@ -38,11 +38,12 @@ class Examples(Ansible):
 
 
 @pytest.fixture(scope="module")
-def swarm(machines: Machines, bare: None) -> Machines:
+def swarm(machines: Machines, bare: None) -> Iterator[Machines]:
     changes = "--change 'CMD [\"/serve\"]' --change 'ENV PORT=80 DRAIN=0'"
     tags = "; ".join(f"docker tag {IMAGES[0]} {name}" for name in IMAGES[1:])
     machines.everywhere(f"docker import {changes} /usr/share/meshlab/container.tar {IMAGES[0]}; {tags}")
-    return machines
+    yield machines
+    machines.everywhere(f"docker rmi --force {' '.join(IMAGES)}", check=False)
 
 
 @pytest.fixture
