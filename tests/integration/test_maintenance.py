@@ -74,16 +74,19 @@ def test_a_backup_loses_no_request(swarm: Machines, play: Ansible, figures: list
 
 
 def test_a_reboot_loses_no_request(swarm: Machines, play: Ansible, figures: list[str]) -> None:
-    boots = "journalctl --list-boots --quiet | wc -l"
+    boots = "cat /proc/sys/kernel/random/boot_id"
     before = swarm.everywhere_stripped(boots)
     leader = swarm.shell(swarm.manager, "docker node ls --format '{{.ManagerStatus}} {{.Hostname}}' | grep ^Leader").split()[1]
     with counted(swarm) as traffic:
         killed = play.playbook("reboot.yml", managers=3, kill_when=lambda: len(traffic.drained()) == 2, timeout=600)
+        first = swarm.everywhere_stripped(boots, traffic.drained()[:1])
         second = play.playbook("reboot.yml", managers=3, timeout=900).succeeded()
     figures.append(f"reboot, {killed.seconds:.0f} + {second.seconds:.0f} s: {traffic}; tasks on the nodes: {tasks_by_node(swarm)}")
     assert killed.returncode == -9 and traffic.drained()[-1] == leader
     assert traffic.failed() == []
-    assert swarm.everywhere_stripped(boots) == {node: str(int(count) + 1) for node, count in before.items()}, "each host once"
+    after = swarm.everywhere_stripped(boots)
+    assert not set(before.values()) & set(after.values())
+    assert first.items() <= after.items(), "the second run skips the host that is done"
     assert_nothing_is_left(swarm)
 
 

@@ -112,6 +112,7 @@ def one_restart(run: Run, config: Mapping[str, Any]) -> Json:
     found = {"node_id": node_id, "manager": other_manager(run, run.host), "availability": saved or current, "drain": drain}
     return {
         **found,
+        "drained": current == "drain",
         "batches": [[node_id]] if drain else [],
         "services": running_services(run.info_of(run.live_manager).get("services", ())),
     }
@@ -131,5 +132,6 @@ def backup_restart(run: Run) -> Json:
     """The stop of Docker for a backup."""
     found = one_restart(run, run.result("backup_engine"))
     found = found if run.own.value("backup_drain") else {**found, "drain": False, "batches": []}
-    impact = "its tasks move to other nodes" if found["drain"] else "its tasks stop and start again"
+    staying = "it is already drained" if found["drained"] else "its tasks stop and start again"
+    impact = "its tasks move to other nodes" if found["drain"] else staying
     return {**found, "summary": [f"{run.host}: stop Docker, create the archive, and start Docker ({impact})"]}
