@@ -159,8 +159,10 @@ def test_the_inventory_plugin_asks_the_next_manager(swarm: Machines, adopted: Ad
     assert (groups["swarm_leader"]["hosts"], leader["swarm_node"]["engine_version"], warnings) == ([shown[0]], shown[1], "")
     assert groups["_meta"]["hostvars"]["node1"]["swarm_node"]["labels"] == swarm.inspect("node", "node1")["Spec"]["Labels"]
 
-    swarm.shell("node1", "docker node promote node3")
-    eventually(lambda: swarm.inspect("node", "node3").get("ManagerStatus"), bool, 60, "node3 is a manager")
+    # three managers tolerate the loss of one
+    hosts = adopted.folder / "hosts.yml"
+    hosts.write_text(hosts.read_text().replace("    swarm_workers:\n      hosts:\n", ""))
+    adopted.site("--tags", "firewall,nodes")
     swarm.fault("partition", "node2", "--controller")
     try:
         groups, warnings = listed()
