@@ -154,7 +154,8 @@ def faults(tenants: Machines) -> Iterator[None]:
     pid = "$(docker inspect --format '{{.State.Pid}}' $each)"
     deaf = f"for each in story-b {task(tenants, VAULT, 'node3')}; do nsenter -n -t {pid} sysctl net.ipv4.icmp_echo_ignore_all=$deaf; done"
     try:
-        tenants.shell("node1", f"docker network connect {SHOP} {vault}")
+        # the swarm allocates no address for a task that is connected manually, and the node can choose one that is in use
+        tenants.shell("node1", f"docker network connect --ip 10.20.32.200 {SHOP} {vault}")
         tenants.shell("node3", f"deaf=1; {deaf}")
         for node, rule in rules:
             tenants.shell(node, f"iptables -I {rule}")
@@ -168,8 +169,8 @@ def faults(tenants: Machines) -> Iterator[None]:
 
 @pytest.mark.usefixtures("faults")
 def test_each_proof_fails_with_its_fault(tenants: Machines, ansible: Ansible, outsider: tuple[str, ...], tmp_path: Path) -> None:
-    assert [name for name, answers in open_paths(tenants).items() if not answers] == []
     done, results = verify(ansible, tmp_path, *outsider)
+    assert [name for name, answers in open_paths(tenants).items() if not answers] == []
     assert done.returncode
     failed = [each for each in results if not each["ok"]]
     assert {(each["test"], each["subject"], each["to"] if each["test"] == "closed_ports" else each["node"]) for each in failed} == {
