@@ -182,7 +182,7 @@ def test_each_proof_fails_with_its_fault(tenants: Machines, ansible: Ansible, ou
         ("closed_ports", "unpublished", "node3"),
         ("closed_ports", "limited", "node3"),
     }
-    for path in ("over docker_gwbridge", f"over {SHOP}", "over story-"):
+    for path in ("over docker_gwbridge", f"over {SHOP}", "over story-right of node2"):
         assert any(path in each["detail"] for each in failed), path
     assert done.shows("has only internal networks, but reaches node2")
     (deaf,) = [each for each in results if (each["test"], each["node"]) == ("internal", "node3")]

@@ -29,6 +29,8 @@ SECONDS = 3.0
 BLOCKED_SECONDS = 1.2
 """A healthy host waits this long for the packets that it drops. It is enough to send each of them twice."""
 PAUSE_SECONDS = 1.0
+CONCURRENT = 256
+"""Most attempts only wait for their timeout, so they should do it together."""
 Started = tuple[Request, Callable[[], Outcome]]
 
 
@@ -125,7 +127,7 @@ def send_attempts(engine: Engine | None, attempts: Sequence[Attempt], retry_seco
     """The outcome of each attempt, by its key. No request is sent after `seconds`."""
     outcomes: dict[Attempt, Outcome] = {}
     began = time.monotonic()
-    with closing(_Sender(engine)) as sender, closing(RequestLoop(Listener())) as loop:
+    with closing(_Sender(engine)) as sender, closing(RequestLoop(Listener(), concurrent=CONCURRENT)) as loop:
         while attempts:
             started: dict[Attempt, Started] = {}
             for attempt in attempts:

@@ -66,7 +66,8 @@ class Listener:
 class RequestLoop:
     """Runs requests, and reads a listener at the same time."""
 
-    def __init__(self, listener: Listener, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, listener: Listener, clock: Callable[[], float] = time.monotonic, concurrent: int = CONCURRENT) -> None:
+        self._concurrent = concurrent
         self._listener = listener
         self._clock = clock
         self._selector = selectors.DefaultSelector()
@@ -74,7 +75,7 @@ class RequestLoop:
             self._selector.register(each, selectors.EVENT_READ)
 
     def run(self, requests: Iterable[Request], until: float) -> None:
-        """Run all requests, at most `CONCURRENT` at a time. Ends those that are not done at the deadline `until`."""
+        """Run all requests, at most `concurrent` at a time. Ends those that are not done at the deadline `until`."""
         waiting: deque[Request] = deque(requests)
         running: list[Request] = []
         while waiting or running:
@@ -82,9 +83,9 @@ class RequestLoop:
             if now >= until:
                 self._end_all([*running, *waiting])
                 return
-            while waiting and len(running) < CONCURRENT:
+            while waiting and len(running) < self._concurrent:
                 running.append(waiting.popleft())
-                self._call(running[-1], lambda each, now=now: each.start(now))  # type: ignore[misc]
+                self._call(running[-1], lambda each: each.start(self._clock()))
             # a request can end at once, for example without a route: then start the next one without a wait
             self._select(now if any(each.done for each in running) else min(until, *(each.timeout_at for each in running)))
             now = self._clock()

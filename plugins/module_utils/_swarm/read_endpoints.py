@@ -33,7 +33,7 @@ def read_endpoints(engine: Engine) -> Json:
     gateway = (engine.get(f"/networks/{networks[GATEWAY]['Id']}").get("Containers") or {}) if GATEWAY in networks else {}
     listed = sorted(engine.get("/containers/json") or (), key=container_name)
     published = {port["PublicPort"] for each in listed for port in each.get("Ports") or () if port.get("PublicPort")}
-    chosen = {(each.get("Labels") or {}).get(SERVICE_LABEL) or each["Id"]: each for each in reversed(listed) if each["State"] == "running"}
+    chosen = {_kind(each): each for each in reversed(listed) if each["State"] == "running"}
     containers = [_container(each, gateway.get(each["Id"]) or {}) for each in reversed(list(chosen.values()))]
     for container in [each for each in containers if each["service"] or each["owned"]][:INSPECTED]:
         container["ports"] = _container_ports(engine, container["id"])
@@ -42,6 +42,12 @@ def read_endpoints(engine: Engine) -> Json:
         "networks": {name: _network(each) for name, each in networks.items()},
         "ports": sorted({*published, *_tcp_ports(listening())}),
     }
+
+
+def _kind(document: Document) -> tuple[str, ...]:
+    """One task stands for those of its service with the same networks."""
+    networks = (document.get("NetworkSettings") or {}).get("Networks") or {}
+    return ((document.get("Labels") or {}).get(SERVICE_LABEL) or document["Id"], *sorted(networks))
 
 
 def _network(document: Document) -> Json:

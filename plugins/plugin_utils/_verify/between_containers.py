@@ -17,7 +17,7 @@ from .members import GATEWAY, Address, Host, Member
 from .proofs import Control, Proof
 
 BY_NAME, BY_ADDRESS = "by name", "by address"
-PAIRS = 12
+PAIRS = 24
 """Each node tests this many pairs on the node, and as many with other nodes. In larger clusters, the nodes share the pairs."""
 NAMES = 50
 
@@ -40,7 +40,7 @@ def _resolves(member: Member) -> Control:
 
 def one_of_each_kind(members: Iterable[Member]) -> list[Member]:
     """Members with the same networks have the same rules, so one stands for all. Foreign containers can have rules of their own."""
-    return list({(member.networks, member.internal): member for member in members if member.managed}.values())
+    return list({(member.networks, member.extra, member.internal): member for member in members if member.managed}.values())
 
 
 def isolation(hosts: Sequence[Host], mesh_ports: Collection[int]) -> Iterator[Proof]:
@@ -60,12 +60,17 @@ def isolation(hosts: Sequence[Host], mesh_ports: Collection[int]) -> Iterator[Pr
 
 
 def _strangers(sources: Sequence[Member], targets: Sequence[Member], turn: int) -> Iterator[tuple[Member, Member]]:
-    """All pairs without a common network. Each source has one pair before any has two, and each node begins with others."""
+    """All pairs without a common network. Each source has one pair before any has two, and each node begins with others.
+
+    A task that was connected manually is the most likely leak, so its pairs come first.
+    """
+    for source in filter(lambda each: each.extra, sources):
+        yield from ((source, each) for each in targets if source.extra & each.networks and source.networks.isdisjoint(each.networks))
     first = turn * PAIRS % max(1, len(sources))
     for distance in range(len(targets)):
         for number, source in enumerate([*sources[first:], *sources[:first]]):
             target = targets[(number + distance + turn) % len(targets)]
-            if source is not target and source.networks.isdisjoint(target.networks):
+            if source is not target and target.networks.isdisjoint(source.networks | source.extra):
                 yield source, target
 
 

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -29,9 +29,9 @@ class Address(NamedTuple):
 class Member:
     """A task or a standalone container.
 
-    `networks` are those that it should have, without the ingress network: a task that was connected manually has more. The name of a
-    local network has its host in it. `addresses` are those on overlay networks, then on bridges. `name` resolves to the `records`, and
-    is empty if the container has no network with DNS. `internal` is true if all its networks are.
+    `networks` are those that it should have, without the ingress network: a task that was connected manually also has `extra` ones.
+    The name of a local network has its host in it. `addresses` are those on overlay networks, then on bridges. `name` resolves to the
+    `records`, and is empty if the container has no network with DNS. `internal` is true if all its networks are.
     """
 
     host: str
@@ -45,6 +45,7 @@ class Member:
     internal: bool = False
     task: bool = False
     managed: bool = True
+    extra: frozenset[str] = frozenset()
 
     @property
     def overlays(self) -> tuple[Address, ...]:
@@ -104,7 +105,8 @@ class Members:
             host=host,
             id=container["id"][:SHORT_ID],
             label=task.label if task else container["name"],
-            networks=frozenset(name if name in self._overlays else _local(name, host) for name in own),
+            networks=self._unique(own, host),
+            extra=self._unique(set(container["addresses"]) - names, host),
             addresses=addresses,
             name=service or (container["name"] if set(own) - {DEFAULT_BRIDGE} and _fits_dns(container["name"]) else ""),
             records=tuple(sorted(self._records[service] if service else filter(None, map(container["addresses"].get, own)))),
@@ -113,6 +115,9 @@ class Members:
             task=bool(task),
             managed=bool(task or container["owned"]),
         )
+
+    def _unique(self, networks: Iterable[str], host: str) -> frozenset[str]:
+        return frozenset(name if name in self._overlays else _local(name, host) for name in networks)
 
     def _addresses(self, host: str, container: Document, names: list[str], networks: Mapping[str, Document]) -> Iterator[Address]:
         found = [(name, container["addresses"][name]) for name in names if container["addresses"][name]]

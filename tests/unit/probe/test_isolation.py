@@ -27,7 +27,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._probe.model import
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe.plan import plan_probes
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe.send_attempts import send_attempts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify import role
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify import between_containers, role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import message
 from fakes.site import report, run_of, site
 
@@ -220,11 +220,12 @@ def test_a_control_on_another_host_counts() -> None:
     }
 
 
-def test_a_task_that_was_connected_manually_is_still_a_stranger() -> None:
+def test_a_task_that_was_connected_manually_is_a_stranger_and_comes_first(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(between_containers, "PAIRS", 1)
     lab = Lab()
     lab.infos["m1"]["_endpoints"]["containers"][3]["addresses"]["front"] = "10.20.1.99"
     shown = lab.report()
-    assert ("safe.1 on m1", "cdn.1 on m1") in pairs(shown, "isolation", "by name")
+    assert ("safe.1 on m1", "web.1 on m1") in pairs(shown, "isolation", "by name")
     assert ("safe.1 on m1", "w2") in pairs(shown, "internal", "vault")
 
 
