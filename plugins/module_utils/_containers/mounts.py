@@ -31,7 +31,7 @@ def _from_bind(text: str) -> Json:
         return {"Type": "volume", "Target": source}
     options = words.split(",")
     found: Json = {"Type": "bind" if source.startswith("/") else "volume", "Source": source, "Target": target, "ReadOnly": "ro" in options}
-    found.update({"BindOptions": {"Propagation": each} for each in options if each in mounts.PROPAGATIONS})
+    found.update(("BindOptions", {"Propagation": each}) for each in options if each in mounts.PROPAGATIONS)
     return {**found, "VolumeOptions": {"NoCopy": True}} if "nocopy" in options else found
 
 
