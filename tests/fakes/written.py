@@ -173,6 +173,7 @@ FILES = {"target": st.none(), "uid": st.just("33"), "gid": st.just("33"), "mode"
 BY_OPTION: dict[str, st.SearchStrategy[Any]] = {
     "networks": entry_lists("name", ["front", "back", "store"], aliases=st.lists(WORD, max_size=2, unique=True), driver_opts=MAPPING),
     "mounts": mount_lists(),
+    "init": st.booleans(),
     "team": st.sampled_from(["", "bank", "web-2"]),
     "limits.pids": st.integers(-1, 10**6),
     "limits.swap": st.sampled_from(["-1", "0", "512M"]),
