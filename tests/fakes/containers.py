@@ -156,7 +156,8 @@ def start(engine: FakeEngine, name: str) -> None:
     """POST /containers/{name}/start: the container gets its addresses. With the command `false`, it exits at once."""
     container = _find(engine, name)
     if container["Config"].get("Cmd") == ["false"]:
-        stop(engine, name, 1)
+        again = container["HostConfig"]["RestartPolicy"]["Name"] != "no"
+        container["State"].update(Running=again, Restarting=again, ExitCode=1)
         return
     container["State"].update(Status="running", Running=True, Error="")
     for network, endpoint in container["NetworkSettings"]["Networks"].items():
@@ -210,10 +211,10 @@ def _volumes(engine: FakeEngine, config: Json, host: Json) -> list[Json]:
     return [{"Type": "volume", "Name": volume["Name"], "Destination": target} for target, volume in created.items()]
 
 
-def stop(engine: FakeEngine, name: str, code: int = 0) -> None:
+def stop(engine: FakeEngine, name: str) -> None:
     """POST /containers/{name}/stop: the swarm releases its addresses."""
     container = _find(engine, name)
-    container["State"].update(Status="exited", Running=False, ExitCode=code)
+    container["State"].update(Status="exited", Running=False, Restarting=False)
     if engine.swarm is not None:
         tasks = engine.swarm.attachments
         engine.swarm.attachments = [each for each in tasks if each["Spec"]["NetworkAttachmentSpec"]["ContainerID"] != container["Id"]]
@@ -226,6 +227,8 @@ def rename(engine: FakeEngine, name: str, new: str) -> None:
 
 def update(engine: FakeEngine, name: str, body: Json) -> None:
     """POST /containers/{name}/update."""
+    if _find(engine, name)["State"].get("Restarting"):
+        raise Refusal(500, f"Cannot update container {name}: cannot update a stopped container: unknown")
     _find(engine, name)["HostConfig"].update(body)
 
 

@@ -102,8 +102,9 @@ class ContainersWork(Reconciliation[Containers]):
         """Bring back the old container, and return the result as text. The new one stays for its log, until the next run."""
         try:
             for identity in created:
-                self.engine.do(Call("POST", f"/containers/{identity}/update", body={"RestartPolicy": {"Name": "no"}}))
+                # Docker can refuse to update a container while it restarts it
                 self._post(identity, "stop", t=1)
+                self.engine.do(Call("POST", f"/containers/{identity}/update", body={"RestartPolicy": {"Name": "no"}}))
                 self._post(identity, "rename", name=aside(entry.name, FAILED, identity))
             self._post(old.id, "rename", name=entry.name)
             if is_running(old) or (old.name != entry.name and entry.state == "present"):
