@@ -188,6 +188,7 @@ def test_a_container_starts_when_its_host_boots_before_the_manager_answers(clust
 
 @pytest.mark.usefixtures("deployed")
 def test_only_absent_removes_a_volume(cluster: Machines, ansible: Ansible) -> None:
+    cluster.shell("node2", "docker exec story-db touch /bound/kept")
     run = play(ansible, db={"name": "story-db", "state": "absent"}, volumes=[{"name": "story-bound", "state": "absent"}]).succeeded()
     assert {place for change in run.plan["changes"] for place in change["where"]} == {"node2"}
     left = cluster.shell("node2", f"docker ps -aq -f name=story-db; docker volume ls -q -f name=story-; ls {FOLDER}/bound")
