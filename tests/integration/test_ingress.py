@@ -7,15 +7,16 @@ from __future__ import annotations
 
 import json
 import shlex
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
-from stories.datagrams import echoed
+from stories.datagrams import Datagrams, echoed
 from stories.machines import Machines, eventually
 from stories.playing import Ansible, Run
-from stories.watching import polled
+from stories.watching import Answers, polled
 
 IMAGE = "meshwork-lab:1"
 PORTS = {"story-web": 8085, "story-agent": 8086}
@@ -51,10 +52,10 @@ print("killed", len(killed))
 """
 
 
-# Answers each datagram, also for three seconds after SIGTERM. The image of the lab has no such program, so it runs the Python of the node
+# Answers each datagram, also for six seconds after SIGTERM. The image of the lab has no such program, so it runs the Python of the node
 ECHO = """
 import signal, socket
-signal.signal(signal.SIGTERM, lambda *_: signal.alarm(3))
+signal.signal(signal.SIGTERM, lambda *_: signal.alarm(6))
 signal.signal(signal.SIGALRM, lambda *_: exit())
 server = socket.socket(type=socket.SOCK_DGRAM)
 server.bind(("", 7))
@@ -62,7 +63,7 @@ open("/ready", "w")
 while True:
     server.sendto(*server.recvfrom(100))
 """
-WEB, UDP = 8080, 8007
+TCP, UDP = 8088, 8007
 OF_INVENTORY = "10.20.0.0/24"
 # The last line finds addresses of the temporary networks, which are at the end of the default address pool
 LEFT = """
@@ -76,17 +77,25 @@ for each in /var/run/docker/netns/*; do nsenter --net=$each ip -o address 2>/dev
 
 @pytest.fixture(scope="module")
 def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
-    """Beside web, which is on an attachable network: a service that publishes a UDP port and has no network."""
+    """A TCP port of a service on an attachable network, and a UDP port of one without a network.
+
+    Both can update without lost requests. web cannot: it has no health check, so its new tasks get requests before they listen.
+    """
     mounts = " ".join(f"--mount type=bind,src={folder},dst={folder},ro" for folder in ("/usr", "/lib", "/lib64"))
+    create = (
+        "docker service create --quiet --no-resolve-image --update-order start-first --update-monitor 1s"
+        " --health-interval 5s --health-start-period 60s"
+    )
     cluster.shell(
         cluster.manager,
-        f"docker service create --quiet --no-resolve-image --name story-echo --publish {UDP}:7/udp --update-order start-first {mounts}"
-        " --update-monitor 1s --health-cmd 'test -e /ready' --health-interval 3s --health-start-period 60s"
+        f"{create} --name story-shop --publish {TCP}:8080 --network front --env DRAIN=6"
+        f" --health-cmd 'wget -q -O /dev/null http://127.0.0.1:8080/' {IMAGE} &&"
+        f"{create} --name story-echo --publish {UDP}:7/udp {mounts} --health-cmd 'test -e /ready'"
         f" --entrypoint /usr/bin/python3 {IMAGE} -c {shlex.quote(ECHO)}",
-        timeout=120,
+        timeout=180,
     )
     yield cluster
-    cluster.shell(cluster.manager, "docker service rm story-echo")
+    cluster.shell(cluster.manager, "docker service rm story-shop story-echo")
     if ingress_subnet(cluster) != OF_INVENTORY:
         replace_by_role(ansible, OF_INVENTORY, ingress_bypass=False).succeeded()
 
@@ -104,18 +113,18 @@ def replace_by_role(ansible: Ansible, subnet: str, kill_when: Any = None, **more
 @pytest.mark.parametrize("kill", [False, True], ids=["whole", "killed"])
 def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: Ansible, figures: list[str], kill: bool) -> None:
     subnet = "10.20.9.0/24" if ingress_subnet(echo) == OF_INVENTORY else OF_INVENTORY
-    before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-echo")}
-    with polled(echo, [WEB]) as answers, echoed(echo, UDP) as datagrams:
+    before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-shop", "story-echo")}
+    with polled(echo, [TCP]) as answers, echoed(echo, UDP) as datagrams:
         if kill:
             assert replace_by_role(ansible, subnet, lambda: ingress_subnet(echo) in ("", subnet)).returncode == -9
-            assert SUSPENDED_PORTS in echo.inspect("service", "web")["Spec"]["Labels"], "killed too late"
+            assert SUSPENDED_PORTS in echo.inspect("service", "story-shop")["Spec"]["Labels"], "killed too late"
             limits_apply(echo, ansible)
         run = replace_by_role(ansible, subnet).succeeded()
     figures.append(
         f"ingress replaced by the role{' after kill -9' if kill else ''} in {run.seconds:.0f} s: {answers.failed} of {answers.total}"
-        f" requests failed, {datagrams.lost} of {datagrams.sent} datagrams lost, a lasting UDP flow paused for {datagrams.pause:.1f} s"
+        f" requests failed, {len(datagrams.failures)} of {datagrams.sent} datagrams lost, one UDP flow paused for {datagrams.pause:.1f} s"
     )
-    assert (answers.failed, datagrams.lost) == (0, 0), figures[-1]
+    assert not failures(answers, datagrams), f"{figures[-1]}. Failed: {failures(answers, datagrams)}"
     # Docker's load balancer keeps such a flow on its task until that task has ended, as in any update
     assert datagrams.pause < 10
     assert ingress_subnet(echo) == subnet
@@ -123,14 +132,22 @@ def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: A
     eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 30, "nothing is left of the bypass")
 
 
+def failures(answers: Answers, datagrams: Datagrams) -> list[str]:
+    """The time of each failure, for a comparison with the journals of the nodes."""
+    failed = [(at, url) for url, requests in answers.requests.items() for at, answered in requests if not answered]
+    start = time.time() - time.monotonic()
+    failed += [(at, f"{address}/udp") for at, address in datagrams.failures]
+    return [f"{time.strftime('%X', time.localtime(start + at))} {where}" for at, where in sorted(failed)]
+
+
 def limits_apply(cluster: Machines, ansible: Ansible) -> None:
     """While only the bypass serves the port, a client in the second network of the lab reaches it only until it is limited."""
     node, peers = cluster.workers[0], list(cluster.addresses.values())
-    url = f"http://{cluster.addresses[node].replace('.0.', '.1.')}:{WEB}/"
+    url = f"http://{cluster.addresses[node].replace('.0.', '.1.')}:{TCP}/"
     firewall = {"role": "worker", "peers": peers, "encrypted": True, "exclusive": False, "block_local_vxlan": True}
     assert cluster.curl(url)
     try:
-        ansible.module(node, "firewall", {**firewall, "published": [{"port": WEB, "sources": ["10.97.0.0/24"]}]}).succeeded()
+        ansible.module(node, "firewall", {**firewall, "published": [{"port": TCP, "sources": ["10.97.0.0/24"]}]}).succeeded()
         assert cluster.curl(url) is None
     finally:
         ansible.module(node, "firewall", {**firewall, "published": []}).succeeded()

@@ -10,7 +10,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from .machines import Machines
 
@@ -35,7 +35,7 @@ def new_flows(address):
             return
         with socket.socket(type=socket.SOCK_DGRAM) as client:
             client.bind(("", port))
-            results.append(ask(client, address))
+            results.append((time.monotonic(), address, ask(client, address)))
 def one_flow(address):
     client, last = socket.socket(type=socket.SOCK_DGRAM), time.monotonic()
     while not stopped.wait(0.5):
@@ -49,16 +49,19 @@ sys.stdin.read()
 stopped.set()
 for thread in threads:
     thread.join()
-print(json.dumps([len(results), results.count(False), max(pauses)]))
+print(json.dumps([len(results), [each[:2] for each in results if not each[2]], max(pauses)]))
 """
 
 
 @dataclass
 class Datagrams:
-    """`sent` and `lost` count datagrams from new source ports. `pause` is the longest time without an answer for a port that stays."""
+    """`sent` counts datagrams from new source ports, and `failures` has the time and the address of those without an answer.
+
+    `pause` is the longest time without an answer for a source port that stays.
+    """
 
     sent: int = 0
-    lost: int = 0
+    failures: list[tuple[float, str]] = field(default_factory=list)
     pause: float = 0
 
 
@@ -71,4 +74,4 @@ def echoed(machines: Machines, port: int) -> Iterator[Datagrams]:
         try:
             yield found
         finally:
-            found.sent, found.lost, found.pause = json.loads(client.communicate(timeout=30)[0])
+            found.sent, found.failures, found.pause = json.loads(client.communicate(timeout=30)[0])
