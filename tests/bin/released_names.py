@@ -25,6 +25,8 @@ PLAYBOOK_VARIABLES = re.compile(
     r"\b(?:adopt_path|rotate_secrets|scale_services|site_plan_path|site_plan_markdown_path|site_fail_on_changes|site_approved_plan)\b"
 )
 """Variables that no role and no schema describes. They count while a playbook or an action plugin names them."""
+PARSED_AS = {"host_gwbridge": "swarm_gwbridge", "ingress_network": "swarm_ingress"}
+"""Variables of roles whose keys are those of a variable of the inventory. Their argument specs do not repeat them."""
 
 
 def load(text: str) -> Any:
@@ -92,7 +94,10 @@ def names(root: Path = CHECKOUT) -> set[str]:
     """The public names of a checkout, each after its kind: "option firewall.peers"."""
     found = {*plugins(root, "module", "modules"), *plugins(root, "filter", "filter"), *roles(root)}
     for path in root.glob("docs/inventory.schema.json"):
-        found.update(f"variable {name}" for name in json.loads(path.read_text())["properties"])
+        variables = json.loads(path.read_text())["properties"]
+        found.update(f"variable {name}" for name in variables)
+        for name, source in PARSED_AS.items():
+            found.update(f"variable {name}.{key}" for form in variables[source].get("anyOf", ()) for key in form.get("properties", ()))
     for path in (*root.glob("playbooks/*.yml"), *root.glob("plugins/action/*.py"), *root.glob("plugins/plugin_utils/_site/review.py")):
         found.update(f"variable {name}" for name in PLAYBOOK_VARIABLES.findall(path.read_text()))
     for path in public(root, "playbooks/*.yml"):

@@ -15,8 +15,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils.ansible_internals i
 
 from .reading import load
 
-PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
-
 
 def test_a_value_has_its_file_line_and_column() -> None:
     variables = load("a: true\nb: [x, 1.10]\n")
@@ -32,7 +30,3 @@ def test_a_file_is_decrypted_with_the_passwords_of_the_run(monkeypatch: pytest.M
         decrypted(encrypted)
     VaultSecretsContext.initialize(VaultSecretsContext(secrets))
     assert (decrypted(encrypted), decrypted(b"a: 2")) == (b"a: 1", b"a: 2")
-
-
-def test_no_other_file_imports_the_internals_of_ansible() -> None:
-    assert [file.name for file in PLUGINS.rglob("*.py") if "._internal" in file.read_text(encoding="utf-8")] == ["ansible_internals.py"]

@@ -270,5 +270,5 @@ def test_the_message_of_a_module_gets_the_place_of_its_entry(problem: str, place
 def test_every_variable_of_the_roles_is_checked() -> None:
     files = [*CHECKOUT.glob("roles/*/defaults/*.yml"), *CHECKOUT.glob("roles/*/tasks/*.yml"), CHECKOUT / "docs" / "inventory.md"]
     used = {name for file in files for name in re.findall(r"(?<![\w./])swarm_[a-z_]+", file.read_text(encoding="utf-8"))}
-    groups, plumbing = {"swarm_managers", "swarm_workers"}, {"swarm_view", "swarm_containers"}
+    groups, plumbing = {"swarm_managers", "swarm_workers"}, {"swarm_view"}
     assert used - groups - plumbing == set(VARIABLES)

@@ -95,7 +95,7 @@ def test_one_subnet_excludes_the_list(options: str) -> None:
         ("publish: ['80:80/tpc']", "publish[0]"),
         ("mounts: ['./data:/data']", "mounts[0]: the source is a relative path."),
         ("mounts: ['data:/data:readonly']", "mounts[0]: the mount option readonly is unknown."),
-        ("mounts: ['/srv:/data:Z']", "mounts[0]: a swarm does not support the mount options z and Z."),
+        ("mounts: ['/srv:/data:Z']", "mounts[0]: the mount options z and Z are not supported."),
         ("env: [A]", "env[0]: this entry has no name or no value. Write NAME=value."),
         ("env: [A: 1]", "env[0]: must be a single value, not a mapping. Write NAME=value"),
         ("networks: {front: {}}", "networks: must be a list, not a mapping."),

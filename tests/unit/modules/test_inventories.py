@@ -23,7 +23,9 @@ LISTS = ("networks", "secrets", "configs", "services")
 def test_a_second_run_of_an_example_changes_nothing(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     engine, run = FakeEngine(), Runner(monkeypatch)
     written: dict[str, Any] = yaml.safe_load(file.read_text())
-    parsed = {name: parse_variable(name, value, lambda unevaluated: unevaluated) for name, value in written.items()}
+    parsed = {
+        name: parse_variable(name, value, lambda unevaluated: unevaluated) for name, value in written.items() if name.startswith("swarm_")
+    }
     assert [message for each in parsed.values() for message in (*each.problems, *each.warnings)] == []
     example = {name: each.value for name, each in parsed.items()}
     tasks = [("cluster", {"advertise_addr": "10.0.0.11", **example["swarm_settings"]})]
