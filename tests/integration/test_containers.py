@@ -62,10 +62,13 @@ VOLUMES = [
 
 
 def play(
-    ansible: Ansible, *arguments: str, db: Any = DB, others: Any = (CLIENT, ON_HOST, ON_LAN), volumes: Any = VOLUMES, **more: Any
+    ansible: Ansible, *arguments: str, db: Any = None, others: Any = (CLIENT, ON_HOST, ON_LAN), volumes: Any = None, **more: Any
 ) -> Run:
     """Run site.yml with the database and the volumes on node2, and the other containers on the manager and on node3."""
-    per_host = {"containers": {"node1": [TUNED, ON_OWN_LAN], "node2": [db], "node3": others}, "volumes": {"node2": volumes}}
+    per_host = {
+        "containers": {"node1": [TUNED, ON_OWN_LAN], "node2": [db or DB], "node3": others},
+        "volumes": {"node2": volumes or VOLUMES},
+    }
     per_host["host_local_networks"] = {"node1": [OWN_LAN]}
     variables = {
         **{f"story_{name}": hosts for name, hosts in per_host.items()},

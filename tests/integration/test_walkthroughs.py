@@ -124,6 +124,6 @@ def test_services_are_found_by_name_and_answer_on_every_node(swarm: Machines, ap
     assert ipaddress.ip_address(vip) in ipaddress.ip_network("10.0.9.0/24")
     assert len(swarm.lookup(node, task, "api")) == 2 and "encrypted" in swarm.inspect("network", "secure-overlay")["Options"]
     for address in swarm.addresses.values():
-        eventually(lambda a=address: {swarm.curl(f"http://{a}/") for _ in range(6)} - {None}, lambda found: len(found) == 3, 30, "3 tasks")
+        eventually(lambda a=address: {swarm.curl(f"http://{a}/") for _n in range(6)} - {None}, lambda found: len(found) == 3, 30, "3 tasks")
     apply("discovery-and-routing-mesh", "-e", "web_replicas=5", "-e", "web_image=nginx:1.27")
     assert swarm.shell(swarm.manager, "docker service ls -f name=web --format '{{.Replicas}} {{.Image}}'").split() == ["5/5", "nginx:1.27"]

@@ -154,7 +154,7 @@ def options() -> dict[str, Any]:
         "resume_only": {"type": "bool", "default": False},
         "repair_nodes": {"type": "list", "elements": "str", "default": []},
         "replace": {"type": "str", "choices": ["unused", "in_use"], "default": "unused"},
-        "_bypass": {"type": "dict"},
+        "_bypass": {"type": "dict", "no_log": False},
         "_stage": {"type": "str", "choices": [bypass.PREPARE, bypass.REPLACE, bypass.FINISH], "default": bypass.PREPARE},
     }
 

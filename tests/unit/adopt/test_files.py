@@ -70,6 +70,7 @@ def test_the_playbook_encrypts_the_values_of_env_and_shows_none(tmp_path: Path) 
             env={**os.environ, "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg")},
             input="",
             capture_output=True,
+            check=False,
             text=True,
             timeout=120,
         )

@@ -173,7 +173,11 @@ def test_ranges_and_udp_can_be_closed_beside_an_open_port(hosts: Hosts, protocol
 def test_real_connections_are_counted() -> None:
     with socket.create_server(("127.0.0.1", 0)) as server, socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
-        thread = threading.Thread(target=lambda: server.accept()[0].close(), daemon=True)
+
+        def accept_and_close() -> None:
+            server.accept()[0].close()
+
+        thread = threading.Thread(target=accept_and_close, daemon=True)
         thread.start()
         found = request_ports([server.getsockname(), closed.getsockname(), closed.getsockname()], {})
     assert [(each["sent"], each["failed"]) for each in found] == [(1, {}), (2, {"connection refused": 2})]
