@@ -55,9 +55,9 @@ def server_names(nodes: Sequence[Node], listed: Sequence[Node]) -> list[str]:
     return [*ids, *(node["hostname"] for node in listed if node["id"] in ids)]
 
 
-def traffic_seconds(wait_timeout: str, required: object) -> int:
+def traffic_seconds(wait_timeout: str, required: bool) -> int:
     """How long to wait for the routing mesh. A node that works needs a few seconds."""
-    return min(int(wait_timeout), 120 if boolean(required) else 30)
+    return min(int(wait_timeout), 120 if required else 30)
 
 
 def may_restart(engine_restart: str) -> bool:

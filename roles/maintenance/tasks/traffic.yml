@@ -11,17 +11,24 @@
 - name: Wait until the routing mesh and the overlay networks of the node answer
   meshwork.swarm._node_traffic:
     expected: "{{ maintenance_witness.expected }}"
-    seconds: "{{ maintenance_wait_timeout | meshwork.swarm._traffic_seconds(maintenance_require_traffic) }}"
+    seconds: "{{ maintenance_wait_timeout | meshwork.swarm._traffic_seconds(maintenance_require_traffic | bool) }}"
   register: maintenance_traffic
   run_once: true
   delegate_to: "{{ maintenance_host }}"
 
+- name: Stop if the node does not answer
+  ansible.builtin.fail:
+    msg: &silent >-
+      {{ maintenance_host }}: this node is ready, but {{ maintenance_traffic.problems | join(', and ') }}.
+      Run the playbook doctor, which finds the cause.
+  run_once: true
+  when:
+    - maintenance_traffic.problems | length > 0
+    - maintenance_require_traffic | bool
+
 # A restart can be the first of several repairs, so other roles continue.
 - name: Report what does not answer
   ansible.builtin.debug:
-    msg: >-
-      {{ maintenance_host }}: this node is ready, but {{ maintenance_traffic.problems | join(', and ') }}.
-      Run the playbook doctor, which finds the cause.
-  failed_when: maintenance_require_traffic | bool
+    msg: *silent
   run_once: true
   when: maintenance_traffic.problems | length > 0

@@ -305,7 +305,7 @@ def _many(kind: str, count: int) -> dict[str, Any]:
     return {"nodes": [{"id": f"n{number}", "labels": {"zone": "a"}} for number in range(count)]}
 
 
-@pytest.mark.parametrize(("kind", "calls"), [("networks", 6), ("services", 6), ("nodes", 2)])
+@pytest.mark.parametrize(("kind", "calls"), [("networks", 6), ("services", 6), ("nodes", 3)])
 def test_the_number_of_calls_does_not_depend_on_the_number_of_objects(kind: str, calls: int, run_module: Runner) -> None:
     counted = {}
     for count in (1, 10, 100):

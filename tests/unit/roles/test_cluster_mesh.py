@@ -56,7 +56,7 @@ def test_docker_is_restarted_on_a_node_without_a_routing_mesh(play: Play) -> Non
         "ingress_network",
         "cluster_info",
         "daemon_config",
-        "cluster_info swarm nodes services",
+        "cluster_info swarm nodes services overlays",
         "cluster_info nodes",
         *restarted,
         "cluster_info",
@@ -68,13 +68,13 @@ def test_docker_is_restarted_on_a_node_without_a_routing_mesh(play: Play) -> Non
 
 def test_check_mode_shows_the_restart(play: Play) -> None:
     done, output = play(TASKS, answer(False), HERE, check=True, **VARIABLES)
-    assert done == ["ingress_network", "cluster_info", "daemon_config", "cluster_info swarm nodes services"], output
+    assert done == ["ingress_network", "cluster_info", "daemon_config", "cluster_info swarm nodes services overlays"], output
     assert "restart the Engine for its missing routing mesh" in output and "failed=0" in output
 
 
 def test_the_only_manager_is_restarted_only_if_interruptions_are_allowed(play: Play) -> None:
     done, output = play(TASKS, answer(False), HERE, **{**VARIABLES, "engine_allow_interruption": False})
-    assert done == ["ingress_network", "cluster_info", "daemon_config", "cluster_info swarm nodes services"]
+    assert done == ["ingress_network", "cluster_info", "daemon_config", "cluster_info swarm nodes services overlays"]
     assert "one: its Engine must be restarted for its missing routing mesh" in " ".join(output.split())
 
 
