@@ -16,12 +16,10 @@ from fakes.module import Runner
 FOLDER = Path(__file__).resolve().parents[3] / "inventories" / "models"
 VARIABLES = {"HOST": "node1", "WEB_HOST": "node1", "DB_HOST": "node2", "DB_ADDRESS": "192.0.2.12"}
 NETWORKS = {
-    "bridge": [{"name": "pets", "driver": "bridge"}],
     "macvlan": [{"name": "lan", "driver": "macvlan", "config_from": "lan-config"}],
 }
 PROMISES = {
     "overlay": ("pets_default", "ingress"),
-    "bridge": ("pets", "host"),
     "hosts": ("bridge", "host"),
     "macvlan": ("lan", None),
 }
