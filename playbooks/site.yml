@@ -39,16 +39,13 @@
       run_once: true
       delegate_to: "{{ live_manager_host | default(inventory_hostname, true) }}"
 
+    # After end_play, Ansible exits with 0 even if a host has failed. --list-tags shows the tags of this task
     - name: End the run if there is nothing to do
       ansible.builtin.meta: end_play
-      when: site_plan._includes | length == 0
+      when: site_plan._includes | length == 0 and ansible_play_hosts | length == ansible_play_hosts_all | length
+      tags: [attachments, cluster, containers, engine, firewall, host, images, ingress, networks, nodes, preflight, services, stacks, volumes]
 
     - name: Apply the plan
       ansible.builtin.include_role: *phase
       loop: "{{ site_plan._includes }}"
       loop_control: *each
-
-    # --list-tags shows the tags of this task
-    - name: End the run
-      ansible.builtin.meta: end_play
-      tags: [attachments, cluster, containers, engine, firewall, host, images, ingress, networks, nodes, preflight, services, stacks, volumes]

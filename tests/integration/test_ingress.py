@@ -105,6 +105,10 @@ def ingress_subnet(cluster: Machines) -> str:
     return cluster.shell(cluster.manager, f"docker network inspect ingress --format '{shown}'", check=False).strip()
 
 
+def is_suspended(cluster: Machines) -> bool:
+    return SUSPENDED_PORTS in cluster.inspect("service", "story-shop")["Spec"]["Labels"]
+
+
 def replace_by_role(ansible: Ansible, subnet: str, kill_when: Any = None, **more: Any) -> Run:
     variables = {"swarm_ingress": {"subnet": subnet}, "ingress_replace": "in_use", "ingress_wait_timeout": WAIT, **more}
     return ansible.playbook("site.yml", "--tags", "ingress", "-e", json.dumps(variables), kill_when=kill_when, timeout=1200)
@@ -116,8 +120,8 @@ def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: A
     before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-shop", "story-echo")}
     with polled(echo, [TCP]) as answers, echoed(echo, UDP) as datagrams:
         if kill:
-            assert replace_by_role(ansible, subnet, lambda: ingress_subnet(echo) in ("", subnet)).returncode == -9
-            assert SUSPENDED_PORTS in echo.inspect("service", "story-shop")["Spec"]["Labels"], "killed too late"
+            assert replace_by_role(ansible, subnet, lambda: is_suspended(echo)).returncode == -9
+            assert is_suspended(echo), "killed too late"
             limits_apply(echo, ansible)
         run = replace_by_role(ansible, subnet).succeeded()
     figures.append(

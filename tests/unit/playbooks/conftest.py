@@ -51,6 +51,7 @@ class Node:
 
     With an `error`, the module cluster_info fails on the host. `missing` are images that must be copied to it. `answering` are the managers
     that a manager without a leader reaches. `node_id` is that of another host if the inventory has the address of this one twice.
+    The module that the host is `refusing` fails.
     """
 
     role: str = "worker"
@@ -63,6 +64,7 @@ class Node:
     missing: Sequence[str] = ()
     answering: Sequence[str] | None = None
     node_id: str = ""
+    refusing: str = ""
     variables: Mapping[str, Any] = field(default_factory=dict)
 
 
@@ -181,6 +183,7 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
         "nodes": {"steps": []},
         "firewall": {"backend": "nftables"},
         "host_plan": {"*": CHANGED, **plans.get("*", {}), **plans.get(name, {})},
+        node.refusing: {"failed": True, "msg": "The host has refused."},
     }
 
 

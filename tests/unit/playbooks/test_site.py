@@ -235,6 +235,12 @@ def test_each_playbook_has_its_strategy() -> None:
     assert {strategy for _name, strategy in plays} == {"linear"}, plays
 
 
+def test_the_run_fails_if_one_of_its_hosts_fails(play: Play) -> None:
+    done = play("site", {**SITE, "w1": Node(refusing="host")}, plans={**NOTHING, "w1": {"host": CHANGED}})
+    assert "The host has refused." in done.text
+    assert done.returncode == 2, done.output
+
+
 def test_a_host_that_cannot_be_planned_stops_the_run(play: Play) -> None:
     done = play("site", SITE, plans={"w1": {"failed": True, "msg": "Python 3.9 or newer is required."}})
     assert "- w1: Python 3.9 or newer is required." in done.text
