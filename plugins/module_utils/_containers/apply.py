@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from .._attachments.apply import is_temporary, named_error
+from .._attachments.aside import FAILED, REPLACED, aside
 from .._attachments.plan import Attachments
 from .._attachments.read import NetworkReader, network_options
 from .._core.commands import Commands
@@ -26,7 +27,7 @@ from .._services.mounts import without_defaults
 from .._services.registry import credentials, registry_options
 from .._system.host import Host
 from .model import CONTAINER, STATES, parse_containers
-from .plan import FAILED, REPLACED, Change, Containers, RequestedContainers, aside, is_running, plan_containers, unready
+from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, unready
 from .ports import ENDPOINTS
 from .read import ContainerReader
 from .spec import endpoint_settings

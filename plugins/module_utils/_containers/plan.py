@@ -10,19 +10,19 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from .._attachments.aside import REPLACED, aside, entry_name
 from .._attachments.model import Container
 from .._attachments.plan import Attachments, address_fault, ambiguous_name, network_problems
 from .._core.item import Item, owned
 from .._core.plan import Call, Plan, Problem, Step
 from .._core.table import Json, Values, differences, dig
 from .._images.plan import listed_as, pull_step
-from .._networks.model import SHORT_ID, TASK_LABEL
+from .._networks.model import TASK_LABEL
 from .boot import boot_steps
 from .model import CONTAINER
 from .ports import ALONE, ENDPOINTS, PREDEFINED, Binding
 from .spec import new_container
 
-REPLACED, FAILED = "replaced", "failed"
 PARALLEL = re.compile("0-+parallel-to-")
 """The beginning of the name of a network on which containers wait while their own one is recreated."""
 
@@ -65,16 +65,6 @@ class Change(Call):
     entry: Item | None = field(default=None, repr=False)
     old: Item | None = field(default=None, repr=False)
     stale: tuple[str, ...] = ()
-
-
-def aside(name: str, reason: str, identity: str) -> str:
-    """The name of a container that has made room for another one. With its own ID in it, no container of a user has this name."""
-    return f"{name}.{reason}-{identity[:SHORT_ID]}"
-
-
-def entry_name(name: str, identity: str) -> str:
-    """The name that a container had before it was set aside."""
-    return name.removesuffix(aside("", REPLACED, identity)).removesuffix(aside("", FAILED, identity))
 
 
 def is_running(item: Item) -> bool:

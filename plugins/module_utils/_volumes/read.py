@@ -16,6 +16,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from .._attachments.aside import entry_name
 from .._core.item import STACK_LABEL, Item
 from .._engine.client import Engine
 from .._networks.read_containers import container_name
@@ -57,8 +58,10 @@ def read_holders(engine: Engine) -> dict[str, list[Holder]]:
         labels = each.get("Labels") or {}
         owners = tuple(f"{kind} {labels[label]}" for kind, label in (("service", SERVICE_LABEL), ("stack", STACK_LABEL)) if label in labels)
         ended = SERVICE_LABEL in labels and each["State"] in ("exited", "dead", "created")
+        # a container that was set aside goes with its entry
+        owners = owners or (f"container {entry_name(container_name(each), each['Id'])}",)
         for mount in each.get("Mounts") or ():
-            found.setdefault(mount.get("Name"), []).append(Holder(each["Id"], owners or (f"container {container_name(each)}",), ended))
+            found.setdefault(mount.get("Name"), []).append(Holder(each["Id"], owners, ended))
     return found
 
 

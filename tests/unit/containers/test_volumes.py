@@ -9,9 +9,11 @@ from __future__ import annotations
 import json
 import os
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._volumes.read import read_holders
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import containers as site_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import volumes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.host_plans import requested_plans
@@ -158,3 +160,9 @@ def test_a_container_has_its_networks_in_one_place() -> None:
     variables = {"swarm_containers": [{"name": "db", "networks": ["a"]}], "swarm_attachments": [{"container": "db", "network": "b"}]}
     (problem,) = site_containers.problems(run_of(HOSTS, "w1", variables))
     assert "container db is in swarm_containers" in problem
+
+
+def test_a_container_that_failed_holds_its_volumes_for_its_entry() -> None:
+    failed = {"Id": "a" * 64, "Names": [f"/db.failed-{'a' * 12}"], "State": "exited", "Mounts": [{"Name": "data"}]}
+    (holder,) = read_holders(SimpleNamespace(get=lambda *_query: [failed]))["data"]
+    assert holder.owners == ("container db",)
