@@ -11,6 +11,7 @@ import socket
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from .._attachments.aside import entry_name
 from .._core.errors import EngineError
 from .._core.item import Item, owned
 from .._engine.client import Engine
@@ -19,7 +20,7 @@ from .._networks.read import NOT_FOUND
 from .._networks.read_containers import container_name, without_automatic_addresses
 from .._system.host import Host
 from . import boot
-from .plan import Containers, entry_name, is_running
+from .plan import Containers, is_running
 from .ports import Binding
 from .spec import read_container
 
