@@ -144,3 +144,112 @@ releases:
       release_summary: Inventories, playbooks, backups and hosts of every earlier release keep working. ``docs/upgrading.md`` lists
         the old names and the stored formats.
     release_date: '2026-12-26'
+  1.2.0:
+    changes:
+      bugfixes:
+        - The plan of ``site`` refuses each restart of Docker that would cost the majority of the managers, also for repairs, ``docker_gwbridge``
+          and firewalld.
+        - With ``engine_restart=never``, Docker was restarted on a host outside a swarm that had networks of an earlier swarm. The modules
+          ``cluster`` and ``membership`` have the option ``restart_docker`` for this.
+        - '``site --check`` and ``cluster_info`` read a running Docker also on a host without the Python library ``docker``. The plan
+          took such a host for a new one.'
+        - doctor - a drop policy in nftables or in another table of iptables, and a rule before those of Docker in the table nat, are
+          no longer reported as missing rules of Docker. So ``mend`` does not restart Docker for them.
+        - doctor - no longer blames ``rp_filter``, the routing rules of a VPN or different versions of Docker without evidence.
+        - doctor - the numbers of running and of required tasks are correct for global services and for paused updates.
+        - ingress and host roles - ``ingress_network`` and ``host_gwbridge`` accept the short forms of the inventory, such as ``subnet``,
+          when the role is imported alone.
+        - mend - no longer restarts Docker for kernel parameters, for an interface of the host, or for Engines whose IPsec is not compatible.
+        - services, stacks - a change of only the replicas, the labels or the update settings no longer replaces the tasks of a service
+          with ``exact``.
+        - site - the exit status is no longer 0 if a task has failed on some of the hosts.
+      major_changes:
+        - Each drain starts the tasks of services with the update order ``start-first`` on other nodes before it stops the old ones.
+          The plan names the services that cannot move without a gap, with their downtime. Such a move replaces the previous spec for
+          ``docker service rollback``.
+        - The playbook and role ``rebalance`` spread tasks evenly where this costs no request. It is also the last step of ``reboot``,
+          ``upgrade`` and a rolling restart (``engine_rebalance``).
+        - The playbooks and roles ``reboot`` and ``upgrade`` reboot the hosts, or upgrade their packages and Docker, in batches and
+          without a lost request.
+      minor_changes:
+        - Four example inventories show overlay networks, standalone containers, service discovery and the routing mesh.
+        - Playbooks that restart or remove a node take it out of the edge first. It returns when its routing mesh answers.
+        - The inventory plugin ``meshwork.swarm.nodes`` lists the nodes of a live swarm, over a socket, TLS or SSH.
+        - The playbook ``adopt`` writes the inventory of an existing swarm, with a Compose file for each stack. It needs one manager,
+          and changes nothing. See ``docs/adopt.md``.
+        - '``swarm_containers`` runs standalone containers on a host, with the role and the module ``containers``. A changed container
+          is recreated and keeps its volumes. See ``docs/containers.md``.'
+        - '``swarm_volumes`` creates volumes with drivers and options, and the folders of bind mounts, with the role and the module
+          ``volumes``.'
+        - backup - the role drains the manager first (``backup_drain``). The manifest has the earlier ``availability``, which ``restore``
+          applies.
+        - cluster_info - each node has ``os``.
+        - doctor - connects to each published TCP port of a service on each node, and reports those that do not answer (F118).
+        - doctor - lists what it has not checked, such as Windows nodes, and mentions empty nodes. These ``notes`` do not fail the run.
+        - 'doctor - names why a task does not run: its memory limit, its health check, a missing program, user or mount (F120), a full
+          file system, a constraint that no node meets any more, a restart policy without further attempts, or a paused update (F121).'
+        - doctor - reads the rules of nftables with libnftables on hosts without the program ``nft``.
+        - doctor - reports hosts and containers whose nameservers do not answer (F119), and an interrupted replacement of the ingress
+          network (F123).
+        - doctor - reports services and containers on a network that does not allow their team or stack (F122).
+        - engine - the plan refuses a version that the repositories do not have, and an upgrade between versions that cannot exchange
+          traffic on encrypted networks (``engine_allow_incompatible``).
+        - firewall - the role drains a node before it restarts Docker.
+        - host role and module - ``host_prune_days`` (``prune_days``) installs a daily timer that removes unused images and build cache
+          by age. It never removes volumes, or tagged images that were built on the host or copied to it.
+        - ingress role - Published TCP and UDP ports keep answering while the role replaces the ingress network. A temporary container
+          on each node forwards them, and needs no registry. Where this is not possible, the plan gives the reason and the length of
+          the gap. ``ingress_bypass=false`` turns it off.
+        - networks - ``allowed_teams`` and ``allowed_stacks`` list who may use a network. Services, stacks, containers and attachments
+          have the option ``team``, and the plan refuses all others.
+        - networks role - ``replace=rolling`` moves standalone containers to the new network, with their aliases and fixed addresses.
+        - nodes - if the new tasks of a ``start-first`` service do not run on other nodes, the module drains no node and fails.
+        - report - the new playbook and role draw the swarm as one HTML page, with its nodes, tasks, networks, ports, certificates and
+          free addresses, and the results of ``doctor`` and ``verify``. ``make demo`` ends with it.
+        - services - a service on an encrypted network that Docker could schedule on a Windows node is a problem of the plan, with the
+          constraint as its fix.
+        - site - The plan warns once if container logs have no size limit.
+        - site - ``site_approved_plan=plan.json`` applies the plan only if it equals the reviewed one, also in hidden values. Otherwise
+          the run shows the difference and changes nothing.
+        - site - ``site_fail_on_changes=true`` fails the run if the plan has changes. The new ``status`` in the JSON of the plan tells
+          drift from an error.
+        - site - ``site_plan_markdown_path`` writes the plan as Markdown for a merge request.
+        - site - the plan lists the stacks, services, containers, networks, secrets and configs that are in the swarm, but not in the
+          inventory.
+        - site - the plan stops if a node has a volume with other options than a mount requests, or lacks the source of a bind mount.
+          Before, Docker used the existing volume or rejected the task. The plan also warns if a service with a local volume can move
+          to another node.
+        - verify - if the inventory has a host outside of the swarm, the role connects to it, and tests from there that the ports of
+          the swarm and those in ``swarm_published`` are closed. ``verify_outside_hosts`` chooses the hosts, and ``[]`` turns this off.
+        - verify - proves isolation, each time with a positive control. Tasks without a common network do not reach each other, internal
+          networks have no way out, and ports that are not published are closed. See ``docs/isolation.md``.
+        - verify - tests the names of standalone containers across hosts, and lists the nodes that it did not test, such as Windows
+          nodes.
+        - verify, doctor - ``verify_junit_path`` and ``doctor_junit_path`` write the results as JUnit XML.
+      release_summary: |-
+        Reboot and upgrade the nodes without a lost request, run standalone containers, prove isolation, adopt an existing swarm, review its plan in CI,
+        and see it as one page. ``docs/upgrading.md`` says what changes for an existing inventory.
+    modules:
+      - description: Manage the standalone containers of a host.
+        name: containers
+        namespace: ''
+      - description: Manage the volumes of a host and the folders of its bind mounts.
+        name: volumes
+        namespace: ''
+    objects:
+      role:
+        - description: Manage the standalone containers of the hosts.
+          name: containers
+          namespace: null
+        - description: Draw a swarm and its state as one HTML page.
+          name: report
+          namespace: null
+        - description: Manage the volumes of the hosts and the folders of bind mounts.
+          name: volumes
+          namespace: null
+    plugins:
+      inventory:
+        - description: The nodes of a Docker Swarm as hosts.
+          name: nodes
+          namespace: null
+    release_date: '2026-12-26'
