@@ -241,8 +241,17 @@ releases:
         - description: Manage the standalone containers of the hosts.
           name: containers
           namespace: null
+        - description: Spread the tasks of services evenly.
+          name: rebalance
+          namespace: null
+        - description: Reboot the hosts of a swarm in turn.
+          name: reboot
+          namespace: null
         - description: Draw a swarm and its state as one HTML page.
           name: report
+          namespace: null
+        - description: Upgrade the packages of the hosts of a swarm in turn.
+          name: upgrade
           namespace: null
         - description: Manage the volumes of the hosts and the folders of bind mounts.
           name: volumes
