@@ -61,7 +61,7 @@ def stories(name: str, *selection: str) -> Phase:
 def daily() -> list[list[Phase]]:
     """The phases of ``test``, in three lists that run at the same time. With two, a core would be idle after the tests on the lab."""
     on_the_lab = [make("lab-up", "lab"), make("molecule"), stories("daily", "tests/integration", "-m", "daily")]
-    return [on_the_lab, [make("unit")], [make("sanity"), make("lint"), make("unit-newest")]]
+    return [[*on_the_lab, make("unit-newest")], [make("unit")], [make("sanity"), make("lint")]]
 
 
 def everything() -> list[Phase]:

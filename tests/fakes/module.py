@@ -16,10 +16,12 @@ import pytest
 from ansible.module_utils import basic
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconcile, renames
-from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client, plain  # noqa: F401 - its class derives from the Engine that Runner replaces
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 
 MODULES = "ansible_collections.meshwork.swarm.plugins.modules."
 INTERFACES = {"lo": ("127.0.0.1",), "eth0": ("10.0.0.11", "fe80::1")}
+# its class derives from the Engine that Runner replaces
+importlib.import_module(f"{client.__package__}.plain")
 
 
 def simulate_host(
