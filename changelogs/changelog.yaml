@@ -211,7 +211,7 @@ releases:
         - site - The plan warns once if container logs have no size limit.
         - site - ``site_approved_plan=plan.json`` applies the plan only if it equals the reviewed one, also in hidden values. Otherwise
           the run shows the difference and changes nothing.
-        - site - ``site_fail_on_changes=true`` fails the run if the plan has changes. The new ``status`` in the JSON of the plan tells
+        - site - ``site_fail_on_changes=true`` fails the run if the plan has changes. The new ``status`` in the JSON of the plan separates
           drift from an error.
         - site - ``site_plan_markdown_path`` writes the plan as Markdown for a merge request.
         - site - the plan lists the stacks, services, containers, networks, secrets and configs that are in the swarm, but not in the
@@ -222,7 +222,7 @@ releases:
         - verify - if the inventory has a host outside of the swarm, the role connects to it, and tests from there that the ports of
           the swarm and those in ``swarm_published`` are closed. ``verify_outside_hosts`` chooses the hosts, and ``[]`` turns this off.
         - verify - proves isolation, each time with a positive control. Tasks without a common network do not reach each other, internal
-          networks have no way out, and ports that are not published are closed. See ``docs/isolation.md``.
+          networks have no egress, and ports that are not published are closed. See ``docs/isolation.md``.
         - verify - tests the names of standalone containers across hosts, and lists the nodes that it did not test, such as Windows
           nodes.
         - verify, doctor - ``verify_junit_path`` and ``doctor_junit_path`` write the results as JUnit XML.

@@ -32,6 +32,7 @@
       register: __adopt_read
       when: __adopt_connected.ping is defined
       no_log: true
+      # the last task reports each host that has failed
       ignore_errors: true
       ignore_unreachable: true
 

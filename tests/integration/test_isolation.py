@@ -108,7 +108,7 @@ def open_paths(machines: Machines) -> dict[str, bool]:
     management = ["ip", "netns", "exec", machines.netns, "timeout", "2", "bash", "-c", ": </dev/tcp/10.97.0.11/2377"]
     return {
         "by name": fetches(machines, "node1", vault, f"{SHOP}:7002"),
-        "way out": fetches(machines, "node1", vault, "10.97.0.12:8080"),
+        "egress": fetches(machines, "node1", vault, "10.97.0.12:8080"),
         "gwbridge": fetches(machines, "node2", task(machines, "agent", "node2"), f"{gateway_address(machines, 'node2', shop)}:7002"),
         "bridges": fetches(machines, "node2", "story-left", f"{right}:7003"),
         "unpublished": machines.curl("http://10.97.0.13:7002/") is not None,

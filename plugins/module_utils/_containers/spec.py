@@ -28,7 +28,7 @@ NEW: Json = {
 }
 OF_IMAGE = {"Cmd": "args", "Entrypoint": "command", "User": "user", "WorkingDir": "working_dir", "StopSignal": "stop_signal"}
 LOG_OPTIONS, ULIMITS = OUR_LABELS + "log-options", OUR_LABELS + "ulimits"
-"""Labels with the requested names. The daemon adds its defaults to both options, and nothing else tells them apart."""
+"""Labels with the requested names. The daemon adds its defaults to both options, and nothing else distinguishes them."""
 OF_ENDPOINT = ("Aliases", "IPAMConfig", "DriverOpts", "Links", "GwPriority")
 
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans the proofs between containers and the outside: internal networks have no way out, and closed ports have no way in.
+"""Plans the proofs between containers and the outside: no traffic leaves internal networks or reaches closed ports.
 
 Every packet goes to a host of the run. For a container, another node is outside, too.
 """

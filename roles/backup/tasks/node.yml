@@ -8,6 +8,7 @@
     path: "{{ backup_host_path }}"
     allow_interruption: "{{ backup_allow_interruption }}"
   check_mode: true
+  # this only plans the backup
   changed_when: false
   when: not ansible_check_mode
 

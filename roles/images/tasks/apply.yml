@@ -7,6 +7,7 @@
     _phase: images
   check_mode: true
   register: images_found
+  # this only plans: the later tasks report the changes
   changed_when: false
 
 - name: Check that --limit excludes no host that needs the new images

@@ -13,6 +13,7 @@
     # a template of Docker, which ansible-lint reads as one of Ansible
     argv: [docker, image, ls, --no-trunc, --format, !unsafe "{{.Repository}}:{{.Tag}} {{.ID}}"]  # noqa: jinja[invalid]
   register: images_source
+  # docker image ls changes nothing
   changed_when: false
   check_mode: false
   when: images_from.copies
