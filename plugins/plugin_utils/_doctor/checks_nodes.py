@@ -14,6 +14,7 @@ from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._membership import problems
 from ...module_utils._membership.addresses import host_part
 from ...module_utils._nodes.windows import WINDOWS
+from .._hosts import reported
 from .._hosts import states as compare_hosts
 from .cases import ESP, EVERYTHING, GOSSIP, NETWORK, NODE, TASKS, UNDERLAY, Case
 from .model import UNKNOWN, Finding, Repair
@@ -297,14 +298,14 @@ def check_isolation(cluster: Cluster) -> Iterator[Case]:
 def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]:
     """The problems that the comparison of hosts finds before each change of the swarm, too: only `isolated` managers, or all others."""
     members = [
-        compare_hosts.read_host({"name": host.name, "info": host.evidence, "manager": host.membership.get("role") == "manager"})
+        reported.read_host({"name": host.name, "info": host.evidence, "manager": host.membership.get("role") == "manager"})
         for host in cluster.hosts
         if host.evidence.get("host") and not host.engine.get("error")
     ]
     known = {node["id"] for node in cluster.nodes}
     # managers refuse the connection of a removed node, which then looks like one that joins
     rejected = {each.name: each for each in members if known and each.membership.node_id and each.membership.node_id not in known}
-    for found in compare_hosts.findings(compare_hosts.Cluster(tuple(members), cluster.live, cluster.nodes)):
+    for found in compare_hosts.findings(reported.Cluster(tuple(members), cluster.live, cluster.nodes)):
         if found.state == problems.HALF_JOINED and found.host in rejected:
             found = compare_hosts.removed(rejected[found.host])
         identity = STATES.get(found.state)

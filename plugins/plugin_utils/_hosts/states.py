@@ -6,16 +6,12 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from functools import cached_property
+from dataclasses import replace
 from typing import Any
 
-from ...module_utils._core.clocks import usual_clock
 from ...module_utils._membership.addresses import READDRESS, address_differences, host_part
-from ...module_utils._membership.certificate import BACKDATED, Certificate
-from ...module_utils._membership.model import Addresses, Interfaces, Membership, read_addresses, read_interfaces, read_shown_membership
+from ...module_utils._membership.certificate import BACKDATED
 from ...module_utils._membership.problems import (
     KEEP_CLUSTER,
     LEADERLESS,
@@ -29,6 +25,7 @@ from ...module_utils._membership.problems import (
     own_problem,
 )
 from ...module_utils._membership.quorum import majority
+from .reported import CLOCK_WARNING, Cluster, ReportedHost, read_host
 
 IN_ANOTHER_SWARM = "in_another_swarm"
 MANAGERS_UNREACHABLE = "managers_unreachable"
@@ -43,125 +40,12 @@ ADDRESS_GONE = "address_gone"
 IGNORABLE = (CLOCK_SKEWED, ADDRESS_DIFFERS, ADDRESS_UNREACHABLE, ADDRESS_GONE)
 """States that can be correct, for example if a router translates the addresses."""
 
-CLOCK_WARNING = 60.0
-"""Seconds of difference for a warning. With NTP, clocks differ by milliseconds, and reading a clock over SSH takes a few seconds."""
 CLOCK_LIMIT = BACKDATED
 """Seconds of difference for an error. A new certificate is valid from one hour before its creation. On a host that is further behind, it is
 not valid yet. On a host that is further ahead, a certificate with the shortest lifetime, one hour, has already expired."""
 
 _ON_EVERY_HOST = ("lo", "docker0", "docker_gwbridge")
 """Interfaces that exist on every host. Packets to their addresses never leave the host."""
-
-
-@dataclass(frozen=True)
-class ReportedHost:
-    """One host, from the result of meshwork.swarm.cluster_info.
-
-    `requested` are the addresses in the inventory. `manager` is true for hosts in the managers' group. `interfaces` are empty if they were
-    not gathered, because the inventory has no interface names.
-    """
-
-    name: str
-    membership: Membership
-    clock_offset: float | None = None
-    address_here: bool | None = None
-    interface: str = ""
-    manager_addr: str = ""
-    manager_addr_here: bool | None = None
-    interfaces: Interfaces = field(default_factory=dict)
-    requested: Addresses = field(default_factory=Addresses)
-    manager: bool = False
-
-    @property
-    def member(self) -> bool:
-        """Whether the host is in a swarm, or is joining one."""
-        return self.membership.state != "inactive"
-
-    @property
-    def swarm(self) -> str:
-        """The ID of its swarm; empty if it is not known."""
-        certificate = self.membership.certificate
-        return self.membership.cluster_id or (certificate.swarm_id if certificate else "")
-
-
-@dataclass(frozen=True)
-class Cluster:
-    """All hosts of a play, the name of the live manager that the play uses (empty without one), and the nodes that it lists.
-
-    `unlock_key` is true if the user has set one. `addresses` are those of all hosts in the inventory, including hosts that do not answer.
-    """
-
-    hosts: tuple[ReportedHost, ...]
-    manager: str = ""
-    nodes: tuple[Mapping[str, Any], ...] = ()
-    unlock_key: bool = False
-    addresses: frozenset[str] = frozenset()
-
-    @cached_property
-    def sources(self) -> Mapping[str, str]:
-        """The address from which the managers see the connections of each node, by its ID."""
-        return {str(node["id"]): str(node["address"]) for node in self.nodes}
-
-    @cached_property
-    def advertisers(self) -> Mapping[str, Sequence[ReportedHost]]:
-        """The members by their advertised address."""
-        found: dict[str, list[ReportedHost]] = {}
-        for host in self.hosts:
-            if host.member:
-                found.setdefault(host.membership.node_addr, []).append(host)
-        return found
-
-    @cached_property
-    def ids(self) -> frozenset[str]:
-        """The IDs of the nodes in the swarm."""
-        return frozenset(str(node["id"]) for node in self.nodes)
-
-    @property
-    def live_manager(self) -> ReportedHost | None:
-        return next((host for host in self.hosts if host.name == self.manager), None)
-
-    @cached_property
-    def reference(self) -> ReportedHost | None:
-        """The host whose clock the others are compared with: a manager, or a host with the usual time if most clocks differ from it."""
-        manager = self.live_manager or next((host for host in self.hosts if host.manager), None)
-        clocks = {host.name: host.clock_offset for host in self.hosts if host.clock_offset is not None}
-        if manager is None or manager.clock_offset is None:
-            return manager
-        own = manager.clock_offset
-        if 2 * sum(abs(offset - own) >= CLOCK_WARNING for offset in clocks.values()) <= len(clocks):
-            return manager
-        name = usual_clock(clocks)
-        return next(host for host in self.hosts if host.name == name)
-
-    @property
-    def swarm(self) -> str:
-        """The ID of the swarm in which the hosts should be: the one of the live manager, otherwise the one with most hosts."""
-        if self.live_manager:
-            return self.live_manager.swarm
-        counts = Counter(host.swarm for host in self.hosts if host.member and host.swarm)
-        return max(counts, key=lambda swarm: counts[swarm], default="")
-
-
-def read_host(document: Mapping[str, Any]) -> ReportedHost:
-    """A host from its `name`, `manager`, the requested addresses, and the result of meshwork.swarm.cluster_info (`info`).
-
-    Raises KeyError or TypeError if a value is missing.
-    """
-    info: Mapping[str, Any] = document["info"]
-    facts: Mapping[str, Any] = info["host"]
-    certificate = Certificate(**facts["certificate"]) if facts["certificate"] else None
-    return ReportedHost(
-        name=str(document["name"]),
-        membership=read_shown_membership(info["membership"], facts["clock"], certificate),
-        clock_offset=facts["clock_offset"],
-        address_here=facts["address_here"],
-        interface=str(facts["address_interface"]),
-        manager_addr=str(facts["manager_addr"]),
-        manager_addr_here=facts["manager_addr_here"],
-        interfaces=read_interfaces(info.get("interfaces")),
-        requested=read_addresses(document),
-        manager=bool(document["manager"]),
-    )
 
 
 def findings(cluster: Cluster, ignored: Sequence[str] = ()) -> tuple[Finding, ...]:
