@@ -20,8 +20,8 @@ from .workload import Scheduler, Service
 
 DEFAULT_GRACE, LEAVING_SECONDS = 10, 2
 """Docker takes a task out of the load balancers, waits 2 s, and then gives it its grace period (moby: controller.Shutdown)."""
-LONGEST_START = 600
-"""A task that has needed longer has waited for a node."""
+DEFAULT_INTERVAL, DEFAULT_RETRIES = 30, 3
+"""Of a health check."""
 
 
 @dataclass(frozen=True)
@@ -79,8 +79,11 @@ def restart_seconds(service: Service) -> int:
     """The time for a task to stop, at most, and the time that the running tasks have needed to start."""
     grace = service.template("ContainerSpec", "StopGracePeriod")
     times = [(instant(task["Status"].get("Timestamp") or ""), instant(task.get("CreatedAt") or "")) for task in service.tasks]
-    starts = [running - created for running, created in times if running and created and 0 < running - created < LONGEST_START]
-    first_check = int(service.template("ContainerSpec", "Healthcheck", "Interval") or 0) / SECOND
+    health = service.template("ContainerSpec", "Healthcheck") or {}
+    first_check, start_period = (int(health.get(name) or 0) / SECOND for name in ("Interval", "StartPeriod"))
+    # A task that seems to have needed longer than its health check allows has waited for a node, or has reported its state again.
+    longest = start_period + (first_check or DEFAULT_INTERVAL) * (int(health.get("Retries") or DEFAULT_RETRIES) + 1)
+    starts = [running - created for running, created in times if running and created and 0 < running - created < longest]
     return math.ceil(LEAVING_SECONDS + (DEFAULT_GRACE if grace is None else int(grace) / SECOND) + min(starts, default=first_check))
 
 

@@ -48,6 +48,13 @@ def service(
     return read_services([document], [{"ServiceID": name, "NodeID": each, "DesiredState": "running", **times} for each in places])[0]
 
 
+@pytest.mark.parametrize(("reported", "seconds"), [("00:00:20", 32), ("00:02:40", 17)])
+def test_the_downtime_ignores_the_time_of_a_state_that_was_reported_again(reported: str, seconds: int) -> None:
+    found = service("a", order="stop-first", ContainerSpec={"Healthcheck": {"Interval": 5 * 10**9, "StartPeriod": 60 * 10**9}})
+    found.tasks[0]["Status"]["Timestamp"] = f"2026-01-01T{reported}Z"
+    assert f"is down for about {seconds} s" in effects(NODES, [found], ["a"])[0].notice
+
+
 def volume(**more: Any) -> Json:
     return {"Mounts": [{"Type": "volume", "Source": "data", **more}]}
 
