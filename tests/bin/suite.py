@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 import subprocess
 import sys
 import time
@@ -26,21 +27,27 @@ RESULTS = CHECKOUT / ".build" / "results"
 PASSED = Path(os.environ.get("MESHWORK_LAB_CACHE") or "/var/cache/meshwork-lab") / "passed"
 """A folder for each part, in the cache of the lab. It has an empty file for each version of the files with which the part has passed."""
 WITHOUT_EFFECT_ON_A_LAB = (
-    *("docs/", "changelogs/", "tests/unit/", "tests/faults/", "LICENSE"),
+    *("docs/", "changelogs/", "tests/unit/", "tests/browser/", "tests/faults/", "LICENSE", "CHANGELOG.rst"),
     *("tests/integration/test_", "tests/integration/contract/"),
 )
 """Files that do not change the result of a test on a lab, unless they are the test itself."""
+HELPER = re.compile(r"tests/integration/(?:stories/(?!machines|playing|__)(\w+)\.py|(adopt|firewall)/.*)")
+"""Files that only some parts use. These parts have the name in their command or in one of their files."""
 LAB_NAME = os.environ.get("LAB_NAME") or "test"
 STORIES = CHECKOUT / "tests" / "integration"
 SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-newest", "properties", "browser", "lint")
 # The longest files run first, so that all labs finish at about the same time. The others follow.
 LONGEST_STORIES = (
-    "test_credentials",
-    "test_bare_hosts",
-    "test_network_replacement",
     "test_backup",
     "test_engine",
+    "test_network_replacement",
+    "test_maintenance",
+    "test_ingress",
+    "test_node_upgrade",
+    "test_credentials",
+    "test_adopt",
+    "test_containers",
     "test_states",
     "test_services",
     "test_addresses",
@@ -88,16 +95,26 @@ def version(command: Sequence[str]) -> str:
         capture_output=True,
         text=True,
     ).stdout
-    without_effect = () if command[-1] in WITHOUT_LAB else WITHOUT_EFFECT_ON_A_LAB
+    names = {name for name in listed.split("\0") if (CHECKOUT / name).is_file()}
     digest = hashlib.sha256()
-    for name in sorted(set(listed.split("\0"))):
-        path = CHECKOUT / name
-        ignored = name.startswith(without_effect) or (without_effect and name.endswith(".md"))
-        # this story runs the commands of the page
-        ignored = ignored and not (name == "docs/get-started.md" and "bare_hosts" in command[-1])
-        if path.is_file() and (not ignored or any(name.startswith(word) for word in command if word.startswith("tests/"))):
-            digest.update(f"{name}\0{hashlib.sha256(path.read_bytes()).hexdigest()}\0".encode())
+    for name in sorted(names if command[-1] in WITHOUT_LAB else with_effect_on_a_lab(command, names)):
+        digest.update(f"{name}\0{hashlib.sha256((CHECKOUT / name).read_bytes()).hexdigest()}\0".encode())
     return digest.hexdigest()[:16]
+
+
+def with_effect_on_a_lab(command: Sequence[str], names: set[str]) -> set[str]:
+    """Those of these files that can change the result of a command on a lab."""
+    helpers = {name: found[1] or found[2] for name in names if (found := HELPER.fullmatch(name))}
+    common = {name for name in names - helpers.keys() if not name.startswith(WITHOUT_EFFECT_ON_A_LAB) and not name.endswith(".md")}
+    # this story runs the commands of the page
+    common |= names & {"docs/get-started.md"} if "bare_hosts" in command[-1] else set()
+    own = {name for name in names if name.startswith(tuple(word for word in command if word.startswith("tests/")))}
+    while True:
+        text = " ".join([*command, *((CHECKOUT / name).read_text(errors="replace") for name in own)])
+        used = {name for name, word in helpers.items() if word in text}
+        if used <= own:
+            return common | own
+        own |= used
 
 
 def mark(phase: Phase) -> Path:

@@ -156,6 +156,20 @@ def test_a_changed_integration_test_is_the_only_one_that_runs_again(tmp_path: Pa
     assert [old == new for old, new in zip(before, map(suite.version, commands), strict=True)] == [False, True, True]
 
 
+def test_a_changed_helper_repeats_the_parts_that_use_it(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(suite, "CHECKOUT", tmp_path)
+    subprocess.run(["git", "init", "--quiet", str(tmp_path)], check=True)
+    folder = tmp_path / "tests/integration"
+    (folder / "stories").mkdir(parents=True)
+    (folder / "test_one.py").write_text("from stories.outer import this")
+    (folder / "stories/outer.py").write_text("from .inner import that")
+    commands = (["pytest", "tests/integration/test_one.py"], ["pytest", "tests/integration/test_other.py"])
+    for helper, same in (("inner", [False, True]), ("machines", [False, False])):
+        before = [*map(suite.version, commands)]
+        (folder / f"stories/{helper}.py").touch()
+        assert [old == new for old, new in zip(before, map(suite.version, commands), strict=True)] == same
+
+
 def test_all_integration_tests_are_part_of_the_suite() -> None:
     words = [word for phase in suite.everything() for word in phase.command]
     for path in (phases.CHECKOUT / "tests" / "integration").glob("test_*.py"):
