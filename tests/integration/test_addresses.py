@@ -52,7 +52,7 @@ def watched(cluster: Machines, node: str) -> Iterator[list[list[tuple[str, str, 
         while not ended.wait(0.5):
             seen.append(node_list(cluster, node))
 
-    watcher = threading.Thread(target=watch)
+    watcher = threading.Thread(target=watch, daemon=True)
     watcher.start()
     try:
         yield seen

@@ -80,6 +80,7 @@ def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
     """A TCP port of a service on an attachable network, and a UDP port of one without a network.
 
     Both can update without lost requests. web cannot: it has no health check, so its new tasks get requests before they listen.
+    story-echo has two tasks: in any update, a busy node can hear of the end of the old task before it hears of the new one.
     """
     mounts = " ".join(f"--mount type=bind,src={folder},dst={folder},ro" for folder in ("/usr", "/lib", "/lib64"))
     create = (
@@ -90,7 +91,7 @@ def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
         cluster.manager,
         f"{create} --name story-shop --publish {TCP}:8080 --network front --env DRAIN=6"
         f" --health-cmd 'wget -q -O /dev/null http://127.0.0.1:8080/' {IMAGE} &&"
-        f"{create} --name story-echo --publish {UDP}:7/udp {mounts} --health-cmd 'test -e /ready'"
+        f"{create} --name story-echo --replicas 2 --publish {UDP}:7/udp {mounts} --health-cmd 'test -e /ready'"
         f" --entrypoint /usr/bin/python3 {IMAGE} -c {shlex.quote(ECHO)}",
         timeout=180,
     )

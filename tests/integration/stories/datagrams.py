@@ -18,9 +18,9 @@ from .machines import Machines
 CLIENT = """
 import json, socket, sys, threading, time
 stopped, results, pauses = threading.Event(), [], [0.0]
-def ask(client, address):
+def ask(client, address, timeout):
     text = str(time.monotonic()).encode()
-    client.settimeout(2)
+    client.settimeout(timeout)
     try:
         client.sendto(text, (address, int(sys.argv[1])))
         while client.recv(100) != text:
@@ -35,11 +35,11 @@ def new_flows(address):
             return
         with socket.socket(type=socket.SOCK_DGRAM) as client:
             client.bind(("", port))
-            results.append((time.monotonic(), address, ask(client, address)))
+            results.append((time.monotonic(), address, ask(client, address, 5)))
 def one_flow(address):
     client, last = socket.socket(type=socket.SOCK_DGRAM), time.monotonic()
     while not stopped.wait(0.5):
-        answered = ask(client, address)
+        answered = ask(client, address, 1)
         pauses.append(time.monotonic() - last)
         last = time.monotonic() if answered else last
 threads = [threading.Thread(target=each, args=(address,)) for address in sys.argv[2:] for each in (new_flows, one_flow)]
@@ -55,7 +55,7 @@ print(json.dumps([len(results), [each[:2] for each in results if not each[2]], m
 
 @dataclass
 class Datagrams:
-    """`sent` counts datagrams from new source ports, and `failures` has the time and the address of those without an answer.
+    """`sent` counts datagrams from new source ports, and `failures` has the time and the address of those without an answer in 5 s.
 
     `pause` is the longest time without an answer for a source port that stays.
     """

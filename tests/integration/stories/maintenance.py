@@ -94,7 +94,7 @@ def counted(machines: Machines, *more_ports: int) -> Iterator[Traffic]:
             while not stopped.wait(1.5):
                 traffic.sample()
 
-        thread = threading.Thread(target=watch)
+        thread = threading.Thread(target=watch, daemon=True)
         thread.start()
         try:
             yield traffic

@@ -48,24 +48,25 @@ class Answers:
 def polled(machines: Machines, ports: Iterable[int], timeout: int = 2, interval: float = INTERVAL) -> Iterator[Answers]:
     """Until the end of the block, send a request to each port of each node at this `interval`. It and the `timeout` are in seconds."""
     answers, stopped = Answers(), threading.Event()
-    urls = {node: [f"http://{machines.addresses[node]}:{port}/" for port in ports] for node in machines.nodes}
-    answers.requests = {url: [] for each in urls.values() for url in each}
+    answers.requests = {f"http://{machines.addresses[node]}:{port}/": [] for port in ports for node in machines.nodes}
 
-    def poll(node: str) -> None:
-        words = [word for url in urls[node] for word in ("--output", "/dev/null", url)]
-        shown = ("--write-out", "%{url_effective} %{http_code}\n", "--silent", "--max-time", str(timeout), "--parallel")
-        while not stopped.is_set():
-            at = time.monotonic()
-            command = ["ip", "netns", "exec", machines.netns, "curl", *shown, *words]
-            output = subprocess.run(
-                command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=20 + timeout, check=False
-            ).stdout
-            codes = dict(line.split() for line in output.splitlines())
-            for url in urls[node]:
-                answers.requests[url].append((at, codes.get(url) == "200"))
-            stopped.wait(max(0.0, interval - (time.monotonic() - at)))
+    def poll(url: str) -> None:
+        # One curl sends all requests, since a process for each takes CPU from the nodes. It does not send the number after the #.
+        each = ("--header", "Connection: close", "--max-time", str(timeout), "--rate", f"{round(60 / interval)}/m", f"{url}#[1-1000000]")
+        shown = ("--silent", "--output", "/dev/null", "--write-out", "%{stderr}%{http_code} %{exitcode} %{time_total}\n")
+        command = ["ip", "netns", "exec", machines.netns, "curl", *shown, *each]
+        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as curl:
+            for line in curl.stderr or ():
+                status, code, seconds = line.split()
+                answers.requests[url].append((time.monotonic() - float(seconds), (status, code) == ("200", "0")))
+                if stopped.is_set():
+                    break
+            curl.kill()
+        if not stopped.is_set():
+            # a curl that has ended early must not look like a time without failures
+            answers.requests[url].append((time.monotonic(), False))
 
-    threads = [threading.Thread(target=poll, args=(node,)) for node in machines.nodes]
+    threads = [threading.Thread(target=poll, args=(url,), daemon=True) for url in answers.requests]
     for thread in threads:
         thread.start()
     try:
