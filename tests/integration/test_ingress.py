@@ -55,15 +55,19 @@ print("killed", len(killed))
 # Answers each datagram, also for six seconds after SIGTERM. The image of the lab has no such program, so it runs the Python of the node
 ECHO = """
 import signal, socket
-signal.signal(signal.SIGTERM, lambda *_: signal.alarm(6))
+ending = []
+signal.signal(signal.SIGTERM, lambda *_: (ending.append(b"ending"), signal.alarm(6)))
 signal.signal(signal.SIGALRM, lambda *_: exit())
 server = socket.socket(type=socket.SOCK_DGRAM)
 server.bind(("", 7))
 open("/ready", "w")
 while True:
-    server.sendto(*server.recvfrom(100))
+    text, client = server.recvfrom(100)
+    server.sendto(text + b"".join(ending), client)
 """
 TCP, UDP = 8088, 8007
+# For each network that a node joins, Engines before 28 delete their jump and insert it again, and drop what arrives in between
+SECOND_JUMP = "FORWARD -m comment --comment story -j DOCKER-INGRESS"
 OF_INVENTORY = "10.20.0.0/24"
 # The last line finds addresses of the temporary networks, which are at the end of the default address pool
 LEFT = """
@@ -95,7 +99,9 @@ def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
         f" --entrypoint /usr/bin/python3 {IMAGE} -c {shlex.quote(ECHO)}",
         timeout=180,
     )
+    cluster.everywhere(f"iptables -A {SECOND_JUMP}", check=False)
     yield cluster
+    cluster.everywhere(f"iptables -D {SECOND_JUMP}", check=False)
     cluster.shell(cluster.manager, "docker service rm story-shop story-echo")
     if ingress_subnet(cluster) != OF_INVENTORY:
         replace_by_role(ansible, OF_INVENTORY, ingress_bypass=False).succeeded()
@@ -127,11 +133,14 @@ def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: A
         run = replace_by_role(ansible, subnet).succeeded()
     figures.append(
         f"ingress replaced by the role{' after kill -9' if kill else ''} in {run.seconds:.0f} s: {answers.failed} of {answers.total}"
-        f" requests failed, {len(datagrams.failures)} of {datagrams.sent} datagrams lost, one UDP flow paused for {datagrams.pause:.1f} s"
+        f" requests failed, {len(datagrams.failures)} of {datagrams.sent} datagrams lost, one UDP flow paused for {datagrams.pause:.1f} s,"
+        f" and for {datagrams.pause_at_task_end:.1f} s at the end of its task"
     )
     assert not failures(answers, datagrams), f"{figures[-1]}. Failed: {failures(answers, datagrams)}"
-    # Docker's load balancer keeps such a flow on its task until that task has ended, as in any update
-    assert datagrams.pause < 10
+    assert datagrams.pause < 5, figures[-1]
+    # As in any update, the load balancer keeps such a flow on its task until Docker has removed the container's endpoint.
+    # A flow that the bypass has not taken over would pause until the ports are published again.
+    assert datagrams.pause_at_task_end < 20, figures[-1]
     assert ingress_subnet(echo) == subnet
     assert {name: echo.inspect("service", name)["Spec"] for name in before} == before
     eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 30, "nothing is left of the bypass")

@@ -26,6 +26,8 @@ SINGLE = (
 """It listens only 3 s after its start."""
 NODES = "curl --silent --fail --unix-socket /run/docker.sock http://docker/nodes"
 """The docker CLI needs much more CPU time."""
+JOURNAL = "journalctl --unit docker --since=-15min | grep -v -e 'Inconsistent driver' -e registry | cut -c 8-300"
+"""Shows the gossip of a node at the time of a failed request."""
 TIMEOUT = 5
 
 
@@ -102,6 +104,8 @@ def counted(machines: Machines, *more_ports: int) -> Iterator[Traffic]:
             stopped.set()
             thread.join()
             print(traffic, *traffic.failed(), sep="\n")
+            if traffic.failed():
+                print(*machines.everywhere(JOURNAL, check=False).values(), sep="\n")
 
 
 def assert_nothing_is_left(machines: Machines) -> None:
