@@ -9,6 +9,7 @@ Management uses eth0 (br0). The tests move the container traffic of node1 and no
 from __future__ import annotations
 
 import json
+import re
 import threading
 import time
 from collections.abc import Iterator
@@ -84,7 +85,7 @@ def test_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: 
     starts = [int(json.loads(text)["__REALTIME_TIMESTAMP"]) / 1e6 for text in cluster.everywhere(line, cluster.workers).values()]
     assert max(starts) - min(starts) < min(result.seconds for result in joins)
     longest, whole = max(result.seconds for result in joins), sum(result.seconds for result in joins)
-    figures.append(f"A2: {len(joins)} workers joined at once: the longest join took {longest:.1f} s, all of them {whole:.1f} s")
+    figures.append(f"{len(joins)} workers joined at once: the longest join took {longest:.1f} s, all of them {whole:.1f} s")
     assert sorted(node_list(cluster, cluster.manager)) == [
         (node, "Ready", "Leader" if node == cluster.manager else "") for node in cluster.nodes
     ]
@@ -131,8 +132,10 @@ def test_other_addresses_are_refused_with_a_fix(cluster: Machines, ansible: Ansi
     assert all(f"{node}: with the separate address 10.97.1.1{node[-1]} for container traffic" in refused for node in MOVING)
     assert "Docker would not encrypt these networks: back" in refused
     plan = ansible.playbook("readdress.yml", "--check", *SEPARATE, managers=3).succeeded()
-    shown = next(result.values["msg"] for result in plan.results if result.task.endswith("Show the plan"))
-    assert [line.partition(" (its tasks")[0] for line in shown] == [
+    shown = next(result.values["msg"] for result in plan.results if result.task.endswith("maintenance : Show the plan"))
+    # the tasks of api can run on either node
+    assert all(re.fullmatch(r"Drain of node[13]: service .*, because .*\.", line) for line in shown[2:]), shown
+    assert [line.partition(" (its tasks")[0] for line in shown[:2]] == [
         "1. node3 (manager, active): data_path_addr from 10.97.0.13 to 10.97.1.13",
         "2. node1 (manager, active): data_path_addr from 10.97.0.11 to 10.97.1.11",
     ]
@@ -150,7 +153,7 @@ def test_two_nodes_move_container_traffic_to_another_interface(
         assert interrupted.returncode
         assert RECORD in cluster.shell("node2", "docker node inspect $(docker node ls -q) --format '{{json .Spec.Labels}}'")
         moved = ansible.playbook("readdress.yml", *SEPARATE, managers=3, timeout=900).succeeded()
-    figures.append(f"A8: two managers moved in {interrupted.seconds + moved.seconds:.0f} s, with one interruption")
+    figures.append(f"two managers moved in {interrupted.seconds + moved.seconds:.0f} s, with one interruption")
     # as node2 sees it, which does not move: at least two of three managers at any time
     assert min(sum(row[2] in ("Leader", "Reachable") for row in rows) for rows in seen if rows) >= 2
     expected = {node: address.replace("10.97.0.", "10.97.1.") if node in MOVING else address for node, address in cluster.addresses.items()}
