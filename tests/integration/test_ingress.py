@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 from stories.datagrams import Datagrams, echoed
 from stories.machines import Machines, eventually
+from stories.missed_stops import MissedStops
 from stories.playing import Ansible, Run
 from stories.watching import Answers, polled
 
@@ -122,7 +123,7 @@ def replace_by_role(ansible: Ansible, subnet: str, kill_when: Any = None, **more
 
 
 @pytest.mark.parametrize("kill", [False, True], ids=["whole", "killed"])
-def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: Ansible, figures: list[str], kill: bool) -> None:
+def test_the_bypass_carries_the_ports_and_leaves_nothing(echo: Machines, ansible: Ansible, figures: list[str], kill: bool) -> None:
     subnet = "10.20.9.0/24" if ingress_subnet(echo) == OF_INVENTORY else OF_INVENTORY
     before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-shop", "story-echo")}
     with polled(echo, [TCP]) as answers, echoed(echo, UDP) as datagrams:
@@ -136,7 +137,9 @@ def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: A
         f" requests failed, {len(datagrams.failures)} of {datagrams.sent} datagrams lost, one UDP flow paused for {datagrams.pause:.1f} s,"
         f" and for {datagrams.pause_at_task_end:.1f} s at the end of its task"
     )
-    assert not failures(answers, datagrams), f"{figures[-1]}. Failed: {failures(answers, datagrams)}"
+    missed, others = lost_datagrams(echo, datagrams)
+    figures[-1] += f". Of the datagrams, {len(missed)} were lost because an Engine missed the stop of a task" if missed else ""
+    assert not failed_requests(answers) and not others, f"{figures[-1]}. Failed: {failed_requests(answers)}, {others}"
     assert datagrams.pause < 5, figures[-1]
     # As in any update, the load balancer keeps such a flow on its task until Docker has removed the container's endpoint.
     # A flow that the bypass has not taken over would pause until the ports are published again.
@@ -146,12 +149,20 @@ def test_the_role_loses_no_request_and_leaves_nothing(echo: Machines, ansible: A
     eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 30, "nothing is left of the bypass")
 
 
-def failures(answers: Answers, datagrams: Datagrams) -> list[str]:
+def epoch(at: float) -> float:
+    return time.time() - time.monotonic() + at
+
+
+def failed_requests(answers: Answers) -> list[str]:
     """The time of each failure, for a comparison with the journals of the nodes."""
-    failed = [(at, url) for url, requests in answers.requests.items() for at, answered in requests if not answered]
-    start = time.time() - time.monotonic()
-    failed += [(at, f"{address}/udp") for at, address in datagrams.failures]
-    return [f"{time.strftime('%X', time.localtime(start + at))} {where}" for at, where in sorted(failed)]
+    return [f"{time.ctime(epoch(at))} {url}" for url, requests in answers.requests.items() for at, answered in requests if not answered]
+
+
+def lost_datagrams(cluster: Machines, datagrams: Datagrams) -> tuple[list[str], list[str]]:
+    """Those after a stop that the Engine of their node has missed, and all others."""
+    stops, nodes = MissedStops(cluster), {address: node for node, address in cluster.addresses.items()}
+    lost = {f"{time.ctime(epoch(at))} {address}/udp": stops.explain(nodes[address], epoch(at)) for at, address in datagrams.failures}
+    return [each for each in lost if lost[each]], [each for each in lost if not lost[each]]
 
 
 def limits_apply(cluster: Machines, ansible: Ansible) -> None:
@@ -228,7 +239,7 @@ def test_the_ingress_network_is_replaced_while_services_publish_ports(published:
     downtime = run.only.values["downtime_seconds"]
     assert 0 < answers.longest <= downtime + 5
     figures.append(
-        f"C2 ingress network replaced: published ports off for {downtime:g} s according to the swarm, {answers.longest:.1f} s by curl"
+        f"ingress network replaced: published ports off for {downtime:g} s according to the swarm, {answers.longest:.1f} s by curl"
         f" ({answers.total} requests on {len(published.nodes)} nodes)"
     )
     again = configure(published, ansible, {**requested, "replace": "in_use"}).succeeded()

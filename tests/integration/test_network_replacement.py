@@ -18,6 +18,7 @@ from pathlib import Path
 
 import pytest
 from stories.machines import CHECKOUT, Machines, eventually
+from stories.missed_stops import MissedStops
 from stories.playing import Ansible
 
 TOTALS = CHECKOUT / ".build" / "results" / "migrate-proof.txt"
@@ -32,10 +33,6 @@ LEAST = 10
 """The minimum number of requests per second from each client."""
 STEP = 600
 """The timeout of each step in seconds, on a busy machine."""
-MISSED_STOP = "addServiceBinding .* possible transient state ok:false entries:1 "
-"""What an Engine before 29.0 logs if it takes the message that a task stops for the start of this task (Moby commit c68671d908)."""
-STOPPING = 15
-"""The seconds from this message to the end of the task: 2 of the Engine, DRAIN of stories/caller.py, and a reserve for a busy machine."""
 
 
 @pytest.fixture(scope="module")
@@ -143,18 +140,13 @@ def await_steady_traffic(swarm: Machines, clients: Sequence[str]) -> None:
 
 
 def failures(swarm: Machines) -> tuple[list[str], list[str]]:
-    """The failed requests in two lists: those after a stop that the Engine of the client has missed, and all others.
-
-    A node that learns of a stop from the periodic bulk sync, before the gossip arrives, sends requests to the task until it has ended. This
-    happens in any rolling update, and no client of the Engine can prevent it. docs/updates.md describes it.
-    """
-    journals = swarm.everywhere(f"journalctl --unit docker --output short-unix | grep '{MISSED_STOP}'", check=False)
+    """The failed requests in two lists: those after a stop that the Engine of the client has missed, and all others."""
+    missed = MissedStops(swarm)
     after_missed_stop: list[str] = []
     others: list[str] = []
     for node, text in swarm.everywhere(f"cat {FOLDER}/log/*.failures 2>/dev/null", check=False).items():
-        missed = [float(line.split()[0]) for line in journals[node].splitlines()]
         for line in text.splitlines():
-            explained = any(0 < float(line.split()[0]) - moment < STOPPING for moment in missed)
+            explained = missed.explain(node, float(line.split()[0]))
             (after_missed_stop if explained else others).append(f"{node}: {line}")
     return after_missed_stop, others
 
