@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import functools
+import threading
 from collections.abc import Callable, Sequence
 
 from .._core.errors import NotReady, OutOfSequence
@@ -19,6 +20,12 @@ from .workload import Service, read_services
 UPDATE_SECONDS = 10.0
 SAFE_SECONDS = 120.0
 """How long a failed move waits for a moment in which it can end. A task that is not healthy fails after some health checks."""
+JOIN_SECONDS = 10.0
+"""How long the next move waits for the networks of this one. Docker does not show whether a task has them and only waits for its image."""
+BEFORE_NETWORKS = ("new", "pending", "assigned", "accepted", "preparing")
+_JOINING = threading.Lock()
+"""Moves begin one after the other. Before Engine 29.6, a node that joins two networks at once can stop updating its load balancers
+for 30 s (Moby commit 07c6062e1f). It would send requests to the old task of a move that ends in this time."""
 
 
 def list_services(engine: Engine) -> tuple[Service, ...]:
@@ -51,16 +58,20 @@ def _start_new_tasks(engine: Engine, move: Move, seconds: float, tasks: Callable
     def on_nodes(found: Sequence[Document]) -> int:
         return sum(task.get("NodeID") in move.nodes and task["DesiredState"] == "running" for task in found)
 
-    def started(found: Sequence[Document]) -> bool:
-        shared = shared_slots(found)
+    def all_new(found: Sequence[Document], holds: Callable[[Document], bool]) -> bool:
         new = [task for task in found if task["ID"] not in known and task["DesiredState"] in ("ready", "running")]
-        return all(map(is_running, new)) and on_nodes(found) - len(shared) <= staying
+        return all(map(holds, new)) and on_nodes(found) - len(shared_slots(found)) <= staying
 
-    before = tasks()
-    staying = max(0, on_nodes(before) - move.count)
-    known = {task["ID"] for task in before} - {task["ID"] for slot in shared_slots(before) for task in slot}
+    def started(found: Sequence[Document]) -> bool:
+        return all_new(found, is_running)
+
     delay = int(2 * seconds + SAFE_SECONDS)
-    _update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec), move.nodes, move.count, delay))
+    with _JOINING:
+        before = tasks()
+        staying = max(0, on_nodes(before) - move.count)
+        known = {task["ID"] for task in before} - {task["ID"] for slot in shared_slots(before) for task in slot}
+        _update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec), move.nodes, move.count, delay))
+        look_until(tasks, lambda found: all_new(found, _has_networks), min(seconds, JOIN_SECONDS))
     found = look_until(tasks, started, seconds)
     if not started(found):
         errors = [task["Status"] for task in found if task["ID"] not in known and task["Status"].get("Err")]
@@ -71,6 +82,10 @@ def _start_new_tasks(engine: Engine, move: Move, seconds: float, tasks: Callable
         _update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec), move.nodes, shared, delay + 1))
         look_until(tasks, lambda found: not shared_slots(found), UPDATE_SECONDS)
     return ""
+
+
+def _has_networks(task: Document) -> bool:
+    return task["Status"]["State"] not in BEFORE_NETWORKS
 
 
 def _update(engine: Engine, service_id: str, change: Callable[[Document], Document]) -> str:
