@@ -18,7 +18,7 @@ from .._core.reconcile import look_until
 from .._core.table import argument_spec, dig, show
 from .._core.work import Reconciliation
 from .._engine import client
-from .._engine.client import connect
+from .._engine.client import Engine, connect
 from .._networks.model import TASK_LABEL
 from .._networks.read_containers import container_name, show_attachments, without_automatic_addresses
 from .model import ATTACHMENT, Container, attachment_name, parse_attachments, read_attachment, read_container
@@ -114,7 +114,7 @@ class AttachmentsWork(Reconciliation[Attachments]):
         connection = step.call if isinstance(step.call, Connect) else None
         try:
             if connection and repeated:
-                self._clear_attempt(connection)
+                clear_attempt(self.engine, connection)
             self.engine.do(step.call)
             if connection and self._networks.on_manager and not self._is_registered(connection):
                 return NotReady(f'"{step.description}": the swarm has not registered the attachment')
@@ -123,20 +123,6 @@ class AttachmentsWork(Reconciliation[Attachments]):
                 return named_error(step, error)
             raise named_error(step, error) from None
         return None
-
-    def _clear_attempt(self, connection: Connect) -> None:
-        """Connect and disconnect the container once, without a fixed address.
-
-        After a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others. The container stays connected
-        (seen with Engine 20.10).
-        """
-        container = connection.body["Container"]
-        for path, body in (
-            (connection.path, {"Container": container}),
-            (connection.path.replace("/connect", "/disconnect"), {"Container": container, "Force": True}),
-        ):
-            with contextlib.suppress(EngineError):
-                self.engine.do(Call("POST", path, body=body))
 
     def _is_registered(self, connection: Connect) -> bool:
         """Whether the swarm knows the attachment. It does not know those of local networks and of stopped containers."""
@@ -176,6 +162,21 @@ def _moves(container: Mapping[str, Any], network: str) -> bool:
 def is_temporary(error: EngineError) -> bool:
     """Whether another attempt to connect or start a container can succeed."""
     return PERMANENT not in error.message and any(text in error.message for text in TEMPORARY)
+
+
+def clear_attempt(engine: Engine, call: Call) -> None:
+    """Connect and disconnect the container of this call once, without a fixed address.
+
+    After a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others. The container stays connected
+    (seen with Engine 20.10).
+    """
+    container = call.body["Container"]
+    for path, body in (
+        (call.path, {"Container": container}),
+        (call.path.removesuffix("/connect") + "/disconnect", {"Container": container, "Force": True}),
+    ):
+        with contextlib.suppress(EngineError):
+            engine.do(Call("POST", path, body=body))
 
 
 def named_error(step: Step, error: EngineError) -> EngineError:

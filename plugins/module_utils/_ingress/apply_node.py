@@ -7,15 +7,17 @@
 from __future__ import annotations
 
 import io
+import itertools
 import socket
 import tarfile
 from collections.abc import Mapping, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from typing import Any
 
+from .._attachments.apply import clear_attempt, is_temporary
 from .._core.commands import Command
 from .._core.errors import EngineError, NotReady, SwarmError, sentence
-from .._core.plan import Plan, Step
+from .._core.plan import Call, Plan, Step
 from .._core.reconcile import look_until
 from .._core.work import Reconciliation
 from .._engine import client
@@ -69,6 +71,8 @@ class BypassWork(Reconciliation[Node]):
                 self._forward(self.read())
             elif step.action == node.RELEASE:
                 self._release(self.read())
+            elif step.action in ("start", "connect"):
+                attach(self._engine, step, self.deadline)
             else:
                 apply_call(self._engine, step)
         except (EngineError, NotReady, OSError) as error:
@@ -155,6 +159,35 @@ class BypassWork(Reconciliation[Node]):
         tried = {route.service: route for route in expected if route.protocol == "tcp"}.values()
         missing = missing or [route for route in tried if not _answers(mesh["tcp", route.published], route.published)]
         return [f"{route.published}/{route.protocol}" for route in missing]
+
+
+def attach(engine: client.Engine, step: Step, seconds: float) -> None:
+    """Start or connect the container, again and again for up to `seconds`. Raises EngineError.
+
+    Docker cancels an attachment after 20 s. But before Engine 29.6, nodes that join a network at once can wait 30 s for each other.
+    """
+    attempts = itertools.count()
+
+    def attempt() -> EngineError | None:
+        repeated = next(attempts) > 0
+        if repeated and step.action == "connect":
+            clear_attempt(engine, step.call)
+        elif repeated:
+            # the same for the network with which the container starts
+            with suppress(EngineError):
+                engine.do(step.call)
+                engine.do(Call("POST", f"/containers/{NAME}/stop"))
+        try:
+            apply_call(engine, step)
+        except EngineError as error:
+            if not is_temporary(error):
+                raise
+            return error
+        return None
+
+    failure = look_until(attempt, lambda error: error is None, seconds)
+    if failure:
+        raise failure
 
 
 def _is_empty(found: Sequence[Any]) -> bool:

@@ -121,12 +121,17 @@ def _comment(routes: Sequence[Route], found: Node) -> str:
 
 
 def container_rules(routes: Sequence[Route], address: str, interface: str) -> str:
-    """The rules in the namespace of the container. It must not be a router between its networks."""
+    """The rules in the namespace of the container. It must not be a router between its networks.
+
+    In an update of a single task, a node can learn of the stop before the start, and its load balancer refuses connections for a moment.
+    Without this refusal, the client tries again after a second.
+    """
     match = f"-i {interface} -d {address}"
     return _text(
         "*filter",
         ":FORWARD DROP [0:0]",
         "-F FORWARD",
+        "-A FORWARD -p icmp -m icmp --icmp-type port-unreachable -m conntrack --ctproto tcp -j DROP",
         "-A FORWARD -m conntrack --ctstate DNAT -j ACCEPT",
         "COMMIT",
         "*nat",

@@ -208,7 +208,7 @@ class Ansible:
                 _wait_for(interrupt_at, log, process, timeout)
                 _interrupt(process)
             if kill_when:
-                eventually(kill_when, bool, timeout, "the condition to kill the run")
+                eventually(lambda: process.poll() is not None or kill_when(), bool, timeout, "the condition to kill the run")
                 process.kill()
             process.wait(timeout)
         finally:

@@ -10,8 +10,11 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconcile
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress import node
+from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.apply_node import attach
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.names import NAME
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.node import Node, Route
 from fakes.engine import FakeEngine
@@ -194,6 +197,33 @@ def forwarding() -> Node:
 )
 def test_a_node_continues_from_its_current_state(found: Node, actions: list[str]) -> None:
     assert [step.action for step in node.plan_start(ROUTES, found).steps] == actions
+
+
+class Refusing:
+    """An Engine that refuses its first calls."""
+
+    def __init__(self, message: str, times: int) -> None:
+        self.message, self.times, self.calls = message, times, []
+
+    def do(self, call: Call) -> None:
+        self.calls.append(call.path.rpartition("/")[2])
+        if len(self.calls) <= self.times:
+            raise EngineError(str(call), 500, self.message)
+
+
+@pytest.mark.parametrize(("action", "undo"), [("start", "stop"), ("connect", "disconnect")])
+def test_an_attachment_that_has_timed_out_is_cleared_and_repeated(monkeypatch: pytest.MonkeyPatch, action: str, undo: str) -> None:
+    monkeypatch.setattr(reconcile, "POLL_SECONDS", 0.01)
+    step = next(each for each in node.plan_start(ROUTES, Node()).steps if each.action == action)
+    engine = Refusing("attaching to network failed: context deadline exceeded", 1)
+    attach(engine, step, 10)
+    assert engine.calls == [action, action, undo, action]
+    with pytest.raises(EngineError, match="attaching to network failed"):
+        attach(Refusing(engine.message, 10**9), step, 0.1)
+    engine = Refusing("no space left on device", 1)
+    with pytest.raises(EngineError, match="no space left"):
+        attach(engine, step, 10)
+    assert engine.calls == [action]
 
 
 def test_a_node_returns_its_ports_before_it_removes_the_container() -> None:
