@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import base64
 import json
-import shlex
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -49,7 +48,8 @@ INVENTORY: dict[str, Any] = {
 }
 CHANGED = {**INVENTORY, "swarm_services": [{**SERVICE, "env": {"DB_PASSWORD": "planted-other", "LEVEL": "info"}}]}
 COMPOSE = {"services": {"job": {"image": "meshwork-lab:1", "environment": {"PASSWORD": "planted-compose"}}}}
-WATCH = "while sleep 1; do ps -eww -o args; done >/run/story-processes"
+WATCH = "systemd-run --quiet --unit=story-processes /bin/sh -c 'while sleep 1; do ps -eww -o args; done >/run/story-processes'"
+JOURNAL, PROCESSES = "journalctl --no-pager --output verbose", "sort -u /run/story-processes"
 # not /var/lib/docker and /run, where Docker stores them itself
 FOLDERS = "/root /home /tmp /var/tmp /etc /run/meshwork-swarm /var/lib/meshwork-swarm"
 DAEMON = "/etc/docker/daemon.json"
@@ -57,11 +57,16 @@ DAEMON = "/etc/docker/daemon.json"
 
 @dataclass
 class Story:
-    """The runs by playbook, and the secrets that they must not show."""
+    """The runs by playbook, and the secrets that they must not show.
+
+    `page` is the report. `before_reboot` has the journal and the processes of the manager, which loses both when it reboots.
+    """
 
     play: Callable[..., Run]
     secrets: set[str] = field(default_factory=lambda: {"planted", VOLUME})
     runs: dict[str, list[Run]] = field(default_factory=dict)
+    page: str = ""
+    before_reboot: str = ""
 
     def __call__(self, playbook: str, *arguments: str, **options: Any) -> Run:
         run = self.play(playbook, *arguments, "-vvvv", "--diff", timeout=TIMEOUT, **options)
@@ -89,6 +94,15 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("stack.yml", files["inventory"], *options(stack="story", file=files["compose"]))
     story("scale.yml", *options(scale_services={"story-shop": 1}))
     story("edge.yml")
+    story("report.yml", files["inventory"], *options(report_path=files["page"], report_verify=False))
+    story.page = Path(files["page"]).read_text()
+    story("adopt.yml", *options(adopt_path=files["adopted"]))
+    story("rebalance.yml")
+    story("upgrade.yml", files["inventory"])
+    story.before_reboot = machines.shell(machines.manager, f"{JOURNAL}; {PROCESSES}", timeout=180)
+    # the only manager, so that the run holds the unlock key
+    story("reboot.yml", "--limit", machines.manager, *options(reboot_allow_interruption=True))
+    machines.shell(machines.manager, WATCH)
     story("rotate.yml", *options(rotate_secrets=["worker_token", "manager_token", "unlock_key"]))
     story.secrets |= {each.rpartition("-")[2] for each in keys(machines).values()}
     apart = {"swarm_data_path_addr": f"{{{{ 'eth1' if inventory_hostname == '{EDGE}' else 'eth0' }}}}"}
@@ -123,9 +137,9 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
     for name, content in (("inventory", INVENTORY), ("changed", CHANGED)):
         (folder / name).write_text(json.dumps(content))
         files[name] = f"-e@{folder / name}"
-    files["compose"] = str(folder / "compose.yml")
+    files.update(compose=str(folder / "compose.yml"), page=str(folder / "swarm.html"), adopted=str(folder / "adopted"))
     Path(files["compose"]).write_text(json.dumps(COMPOSE))
-    machines.everywhere(f"systemd-run --quiet --unit=story-processes /bin/sh -c {shlex.quote(WATCH)}")
+    machines.everywhere(WATCH)
     with pytest.MonkeyPatch.context() as patch:
         for name, value in {"LAB_EDGE": EDGE, "ANSIBLE_PIPELINING": "false", "ANSIBLE_LOCAL_TEMP": str(folder / "controller")}.items():
             patch.setitem(ansible.environment, name, value)
@@ -165,15 +179,20 @@ def test_no_playbook_prints_or_returns_a_credential(played: Story) -> None:
     assert not found, "\n".join(found[:20])
 
 
+def test_the_report_has_no_credential(played: Story) -> None:
+    assert "story-shop" in played.page
+    assert not [secret for secret in played.secrets if secret in played.page]
+
+
 def test_no_credential_is_on_a_node_after_the_runs(machines: Machines, played: Story) -> None:
     patterns = "\n".join(sorted(played.secrets)) + "\n"
     for node in machines.nodes:
-        journal = machines.shell(node, "journalctl --no-pager --output verbose", timeout=180)
+        journal = machines.shell(node, JOURNAL, timeout=180) + (played.before_reboot if node == machines.manager else "")
         assert "Invoked with" in journal and ("DB_PASSWORD" in journal or node != machines.manager)
         assert not [line[:100] for line in journal.splitlines() if any(secret in line for secret in played.secrets)], (
             f"the journal of {node}"
         )
-        assert "python" in machines.shell(node, "sort -u /run/story-processes")
+        assert "python" in machines.shell(node, PROCESSES)
         assert not machines.shell(node, "grep -F -f /dev/stdin /run/story-processes || true", stdin=patterns), f"processes of {node}"
         left = machines.shell(node, f"grep -rlF -f /dev/stdin {FOLDERS} 2>/dev/null || true", stdin=patterns)
         assert left.split() in ([], [DAEMON]), f"files of {node}"
