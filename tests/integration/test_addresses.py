@@ -134,7 +134,8 @@ def test_other_addresses_are_refused_with_a_fix(cluster: Machines, ansible: Ansi
     plan = ansible.playbook("readdress.yml", "--check", *SEPARATE, managers=3).succeeded()
     shown = next(result.values["msg"] for result in plan.results if result.task.endswith("maintenance : Show the plan"))
     # the tasks of api can run on either node
-    assert all(re.fullmatch(r"Drain of node[13]: service .*, because .*\.", line) for line in shown[2:]), shown
+    drains = [line for line in shown[2:] if line != "A task that moves to a node that is drained later stops there again."]
+    assert all(re.fullmatch(r"Drain of node[13]: service .*, because .*\.", line) for line in drains), shown
     assert [line.partition(" (its tasks")[0] for line in shown[:2]] == [
         "1. node3 (manager, active): data_path_addr from 10.97.0.13 to 10.97.1.13",
         "2. node1 (manager, active): data_path_addr from 10.97.0.11 to 10.97.1.11",
