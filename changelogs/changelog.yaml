@@ -262,3 +262,17 @@ releases:
           name: nodes
           namespace: null
     release_date: '2026-12-26'
+  1.2.1:
+    changes:
+      bugfixes:
+        - A drain could lose requests for up to 30 s on a node that had just returned, with Engines before 29.6. It now begins the moves
+          of services one after the other, so that the node does not join two networks at once.
+        - The plan of a drain no longer gives a downtime of several minutes for a service that starts in seconds. This happened after
+          a manager had restarted.
+        - ingress - a service with one task could refuse single connections during the updates behind the bypass. They now succeed a
+          second later.
+        - ingress - the bypass failed with ``attaching to network failed`` if a node needed more than 20 s to join a network. It now
+          tries again until ``ingress_wait_timeout``.
+      release_summary: |
+        Drains and the replacement of the ingress network avoid more races of the Engine that cost requests.
+    release_date: '2026-12-26'
