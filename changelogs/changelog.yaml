@@ -269,6 +269,7 @@ releases:
           of services one after the other, so that the node does not join two networks at once.
         - The plan of a drain no longer gives a downtime of several minutes for a service that starts in seconds. This happened after
           a manager had restarted.
+        - networks - a rolling replacement stopped halfway if a stopped container had the fixed address of another one.
         - ingress - a service with one task could refuse single connections during the updates behind the bypass. They now succeed a
           second later.
         - ingress - the bypass failed with ``attaching to network failed`` if a node needed more than 20 s to join a network. It now

@@ -23,20 +23,38 @@ SAVED_ADDRESS = "meshwork-swarm-address-"
 def moved_attachments(move: Mapping[str, Any], containers: Iterable[Container]) -> Iterator[Json]:
     """The entries of the option `attachments` for a move, as the module `networks` has returned it."""
     source, target = move["source"], move["target"]
-    for container in containers:
-        if source not in container.networks or container.task:
-            continue
+    on_source = [each for each in containers if source in each.networks and not each.task]
+    staying = _without_their_address(on_source, source)
+    for container in on_source:
         if move["action"] == "connect":
-            yield {"container": container.name, "network": target, **_options(read_attachment(container, source).values, move)}
+            if container.id not in staying:
+                yield {"container": container.name, "network": target, **_options(read_attachment(container, source).values, move)}
         elif target in container.networks:
             yield {"container": container.name, "network": source, "state": "absent"}
+
+
+def _without_their_address(containers: Iterable[Container], network: str) -> set[str]:
+    """The IDs of stopped containers with the fixed address of another one, as after a failed recreation. Only one can take it along."""
+    taken: set[str] = set()
+    found = set()
+    for container in sorted(containers, key=lambda each: (not each.running, each.name)):
+        address = _fixed_address(read_attachment(container, network).values)
+        if address in taken and not container.running:
+            found.add(container.id)
+        taken |= {address} - {""}
+    return found
+
+
+def _fixed_address(values: Mapping[str, Any]) -> str:
+    saved = [alias.removeprefix(SAVED_ADDRESS).replace("-", ".") for alias in values["aliases"] if alias.startswith(SAVED_ADDRESS)]
+    return str(next(iter(saved), values["ipv4_address"] or ""))
 
 
 def _options(values: Mapping[str, Any], move: Mapping[str, Any]) -> Json:
     """The aliases stay. A fixed address stays if the new network has it."""
     aliases = [alias for alias in values["aliases"] if not alias.startswith(SAVED_ADDRESS)]
+    address = _fixed_address(values)
     if move["to_parallel"]:
-        return {"aliases": [*aliases, *([SAVED_ADDRESS + values["ipv4_address"].replace(".", "-")] if values["ipv4_address"] else [])]}
-    saved = [alias.removeprefix(SAVED_ADDRESS).replace("-", ".") for alias in values["aliases"] if alias not in aliases]
-    fitting = [each for each in saved for subnet in move["subnets"] if ipaddress.ip_address(each) in ipaddress.ip_network(subnet)]
-    return {"aliases": aliases, **({"ipv4_address": fitting[0]} if fitting else {})}
+        return {"aliases": [*aliases, *([SAVED_ADDRESS + address.replace(".", "-")] if address else [])]}
+    fits = address and any(ipaddress.ip_address(address) in ipaddress.ip_network(subnet) for subnet in move["subnets"])
+    return {"aliases": aliases, **({"ipv4_address": address} if fits else {})}

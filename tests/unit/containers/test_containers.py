@@ -299,6 +299,19 @@ def test_a_container_moves_with_its_aliases_and_its_address_if_that_fits(subnet:
     assert (name, endpoint["Aliases"][0], len(endpoint["Aliases"]), endpoint["IPAddress"]) == ("front", "www", 2, address)
 
 
+def test_a_stopped_container_with_the_same_fixed_address_does_not_stop_a_move(host: Host) -> None:
+    entry = {**WEB, "networks": OPTIONS["networks"][:1]}
+    host.apply(entry)
+    assert "The previous container is restored" in host.attempt({**entry, "args": ["false"]})["msg"]
+    options = {"networks": [{**FRONT, "encrypted": True, "replace": "rolling"}], "_container_nodes": [host.engine.node_id]}
+    for _move in range(4):
+        move = host.run("networks", host.engine, options)["_move"]
+        moved = host.run("attachments", host.engine, {"attachments": [], "_move": move, "cluster_info": move["cluster_info"]})
+        assert not moved["failed"], moved["msg"]
+    assert "_move" not in host.run("networks", host.engine, options)
+    assert {name: each["IPAddress"] for name, each in host["web"]["NetworkSettings"]["Networks"].items()} == {"front": "10.71.0.9"}
+
+
 @pytest.mark.parametrize(
     ("change", "nodes", "message"),
     [
