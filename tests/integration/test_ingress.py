@@ -100,6 +100,7 @@ def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
         f" --entrypoint /usr/bin/python3 {IMAGE} -c {shlex.quote(ECHO)}",
         timeout=180,
     )
+    # Engine 29.8 has no such chain, and does not need the jump
     cluster.everywhere(f"iptables -A {SECOND_JUMP}", check=False)
     yield cluster
     cluster.everywhere(f"iptables -D {SECOND_JUMP}", check=False)
