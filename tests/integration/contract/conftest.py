@@ -13,6 +13,7 @@ from collections.abc import Iterator
 
 import pytest
 from fakes.module import Runner
+from stories.machines import Machines
 
 from .subjects import Fake, Real, Subject
 
@@ -27,9 +28,9 @@ def subject(request: pytest.FixtureRequest) -> Iterator[Subject]:
 
 
 @pytest.fixture(scope="session")
-def real() -> Iterator[Real]:
+def real(machines: Machines) -> Iterator[Real]:
     """The Engine of node1 in the lab, through a socket on this machine."""
-    with Real.connected() as engine:
+    with Real.connected(machines.name) as engine:
         yield engine
 
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import contextlib
 import itertools
-import os
 import subprocess
 import sys
 import tempfile
@@ -142,12 +141,10 @@ class Real(Subject):
 
     @classmethod
     @contextlib.contextmanager
-    def connected(cls) -> Iterator[Real]:
-        """The Engine of node1 in the lab LAB_NAME (main). SSH forwards its socket to this machine."""
-        name = os.environ.get("LAB_NAME") or "main"
+    def connected(cls, name: str) -> Iterator[Real]:
+        """The Engine of node1 in a running lab. SSH forwards its socket to this machine."""
         lab = state.load(name)
-        if lab is None or NODE not in lab.nodes:
-            pytest.fail(f"Lab {name} is not running. Start it with `make lab-up`, or set LAB_NAME to another lab.")
+        assert lab is not None, f"Lab {name} is not running."
         with tempfile.TemporaryDirectory(prefix="meshwork-") as folder:
             socket = Path(folder) / "docker.sock"
             options = ["-o", "ControlMaster=no", "-o", "ControlPath=none", "-o", "ExitOnForwardFailure=yes", "-N"]
