@@ -12,8 +12,9 @@ from stories.playing import Ansible
 
 INFO = "docker info --format '{{.Swarm.%s}}'"
 NETWORKS = "docker network ls --filter scope=swarm --format '{{.ID}}'"
-# Docker starts the node again after each failure, with pauses that grow to 10 s. The leave must come during a pause.
-LEAVE = f"sleep 15; until [ $({INFO % 'LocalNodeState'}) = error ]; do sleep 0.2; done; docker swarm leave --force"
+# Docker starts the node again after each failure, with pauses that grow to 10 s. The leave must come during a pause. On a busy
+# machine, each start takes seconds, and so does the docker CLI, so the first pauses are too short.
+LEAVE = f"sleep 45; until [ $({INFO % 'LocalNodeState'}) = error ]; do sleep 0.2; done; docker swarm leave --force"
 
 
 def leave_broken(cluster: Machines, node: str) -> None:
