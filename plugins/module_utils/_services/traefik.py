@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Services behind Traefik. It sends requests to the addresses of tasks, and reads them every 15 s, so it still uses a task that has stopped.
+"""Services behind Traefik. It sends requests to the addresses of tasks, and reads them only every 15 s.
 
 With the label lbswarm, it sends them to the virtual IP of the service, which Docker keeps up to date.
 """
