@@ -22,10 +22,10 @@ from pathlib import Path
 
 from counts import report
 from phases import CHECKOUT, Phase, Track, run
+from record import Record
 
 RESULTS = CHECKOUT / ".build" / "results"
-PASSED = Path(os.environ.get("MESHWORK_LAB_CACHE") or "/var/cache/meshwork-lab") / "passed"
-"""A folder for each part, in the cache of the lab. It has an empty file for each version of the files with which the part has passed."""
+RECORD = Record(Path(os.environ.get("MESHWORK_LAB_CACHE") or "/var/cache/meshwork-lab") / "runs")
 WITHOUT_EFFECT_ON_A_LAB = (
     *("docs/", "changelogs/", "tests/unit/", "tests/browser/", "tests/faults/", "LICENSE", "CHANGELOG.rst"),
     *("tests/integration/test_", "tests/integration/contract/"),
@@ -117,16 +117,11 @@ def with_effect_on_a_lab(command: Sequence[str], names: set[str]) -> set[str]:
         own |= used
 
 
-def mark(phase: Phase) -> Path:
-    """The file that exists if the phase has passed with the current files."""
-    return PASSED / phase.log.stem / version(phase.command)
-
-
-def without_passed(phases: Iterable[Phase], marks: dict[str, Path]) -> Iterator[Phase]:
-    """The phases that have not passed with the current files. Adds their marks, since files can change while a phase runs."""
+def without_passed(phases: Iterable[Phase], versions: dict[str, str]) -> Iterator[Phase]:
+    """The phases that have not passed with the current files. Adds their versions, since files can change while a phase runs."""
     for phase in phases:
-        marks[phase.title] = mark(phase)
-        if marks[phase.title].exists():
+        versions[phase.title] = version(phase.command)
+        if RECORD.has_passed(phase.log.stem, versions[phase.title]):
             print(f"   passed  {phase.title}, in an earlier run with the same files")
         else:
             yield phase
@@ -139,11 +134,11 @@ def slowest(files: Iterable[Path]) -> list[str]:
     return [f"{float(case.get('time', 0)):7.1f} s  {case.get('name')}" for case in cases[:SLOWEST]]
 
 
-def tracks(which: str, environment: Mapping[str, str], marks: dict[str, Path]) -> list[Track]:
+def tracks(which: str, environment: Mapping[str, str], versions: dict[str, str]) -> list[Track]:
     """The tracks: one lab and the phases without a lab, or three labs that share one queue, since each lab often waits for Docker."""
     if which == "test":
         return [Track(phases, environment) for phases in daily()]
-    queue = without_passed(everything(), marks)
+    queue = without_passed(everything(), versions)
     return [Track(queue, {**environment, "LAB_NAME": f"{LAB_NAME}-{number}"}) for number in (1, 2, 3)]
 
 
@@ -153,17 +148,18 @@ def main(which: str) -> int:
         for old in RESULTS.glob("*.xml"):
             old.unlink()
     failed: list[Phase] = []
-    marks: dict[str, Path] = {}
-    for phase in run(sys.stdout, *tracks(which, {**os.environ, "LAB_NAME": LAB_NAME}, marks), keep_going=True):
+    versions: dict[str, str] = {}
+    for phase in run(sys.stdout, *tracks(which, {**os.environ, "LAB_NAME": LAB_NAME}, versions), keep_going=True):
         if phase.failed:
             failed.append(phase)
-        elif which != "test":
-            marks[phase.title].parent.mkdir(parents=True, exist_ok=True)
-            marks[phase.title].touch()
+        if which != "test":
+            RECORD.add(phase.log.stem, versions[phase.title], phase.failed, phase.log)
     for phase in failed:
         print(f"\n{phase.failure('it failed')}")
     files = sorted(RESULTS.glob("*.xml"))
     print("\nThe slowest tests", *slowest(files), sep="\n")
+    if which != "test":
+        print("\nFailures in all recorded runs", *(RECORD.failures(phase.log.stem for phase in everything()) or ["none"]), sep="\n")
     print(f"\n{time.monotonic() - began:7.1f} s  total")
     return 0 if report(files) and not failed else 1
 

@@ -17,6 +17,7 @@ import firewall_matrix
 import matrix
 import phases
 import pytest
+import record
 import sanity
 import suite
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import plan_site
@@ -129,20 +130,33 @@ def test_two_tracks_share_one_queue_and_can_continue_after_a_failure(tmp_path: P
 
 
 def test_a_second_run_continues_with_the_phases_that_have_not_passed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(suite, "PASSED", tmp_path)
+    monkeypatch.setattr(suite, "RECORD", record.Record(tmp_path / "runs"))
     checkout = tmp_path / "checkout"
     (checkout / "docs").mkdir(parents=True)
     subprocess.run(["git", "init", "--quiet", str(checkout)], check=True)
     monkeypatch.setattr(suite, "CHECKOUT", checkout)
     all_phases = [phases.Phase(name, ["make", name], tmp_path / f"{name}.log") for name in ("molecule", "lint", "new")]
-    for phase in all_phases[:2]:
-        suite.mark(phase).parent.mkdir()
-        suite.mark(phase).touch()
+    for phase in all_phases:
+        phase.log.touch()
+        suite.RECORD.add(phase.title, suite.version(phase.command), phase.title == "new", phase.log)
     assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["new"]
     (checkout / "docs" / "page.md").touch()
     assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["lint", "new"]
     (checkout / "site.yml").touch()
     assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["molecule", "lint", "new"]
+
+
+def test_a_part_that_has_passed_in_the_end_still_shows_its_failures(tmp_path: Path) -> None:
+    runs, log = record.Record(tmp_path / "runs"), tmp_path / "log"
+    for version, failed in (("old", True), ("old", False), ("new", False), ("new", True)):
+        assert runs.has_passed("reboot", version) == (version == "new" and failed)
+        log.write_text(f"lost requests in {version}")
+        runs.add("reboot", version, failed, log)
+        runs.add("lint", version, False, log)
+    assert not runs.has_passed("reboot", "new")
+    (line,) = runs.failures(["lint", "reboot", "never"])
+    assert line.split()[:8] == ["reboot", "2", "of", "4", "runs,", "last", "log:", str(tmp_path / "runs" / "reboot-4.log")]
+    assert (tmp_path / "runs" / "reboot-1.log").read_text() == "lost requests in old"
 
 
 def test_a_changed_integration_test_is_the_only_one_that_runs_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
