@@ -14,6 +14,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from .machines import Machines, eventually
+from .missed_stops import MissedStops
 from .watching import Answers, polled
 
 PORT, EDGE_PORT = 8200, 8201
@@ -44,6 +45,7 @@ class Traffic:
     machines: Machines
     answers: Answers
     samples: list[tuple[float, dict[str, str]]] = field(default_factory=list)
+    missed_stops: MissedStops | None = None
 
     @property
     def availability(self) -> dict[str, str]:
@@ -62,12 +64,19 @@ class Traffic:
             if next((seen[node] for since, seen in reversed(self.samples) if since <= at), "") != "Drain"
         ]
 
-    def failed(self) -> list[str]:
+    def failed(self, by_the_engine: bool = False) -> list[str]:
+        """The failed requests. One is the Engine's only if the journal of its node shows the known race in those seconds."""
         began = time.time() - time.monotonic()
-        return [f"{node} at {time.strftime('%T', time.gmtime(began + at))}" for node, at, answered in self.in_service() if not answered]
+        return [
+            f"{node} at {time.strftime('%T', time.gmtime(began + at))}"
+            for node, at, answered in self.in_service()
+            if not answered and by_the_engine == bool(self.missed_stops and self.missed_stops.explain(node, began + at))
+        ]
 
     def __str__(self) -> str:
-        return f"{len(self.failed())} of {len(self.in_service())} requests to nodes in service failed"
+        ours, engines = self.failed(), self.failed(by_the_engine=True)
+        race = f", {len(engines)} of them in the race of Engines before 29.0: {', '.join(engines)}" if engines else ""
+        return f"{len(ours) + len(engines)} of {len(self.in_service())} requests to nodes in service failed{race}"
 
     def sample(self) -> None:
         for node in sorted(self.machines.nodes, key=lambda node: self.availability.get(node, "Active") != "Active"):
@@ -103,6 +112,8 @@ def counted(machines: Machines, *more_ports: int) -> Iterator[Traffic]:
         finally:
             stopped.set()
             thread.join()
+            if traffic.failed():
+                traffic.missed_stops = MissedStops(machines)
             print(traffic, *traffic.failed(), sep="\n")
             if traffic.failed():
                 print(*machines.everywhere(JOURNAL, check=False).values(), sep="\n")
