@@ -26,7 +26,7 @@ WITHOUT_YAML = {"rotate_secrets", "scale_services", "site_drains"}
 
 def load(path):
     """This loader accepts tags such as !unsafe."""
-    return yaml.load(path.read_bytes(), yaml.CBaseLoader)
+    return yaml.load(path.read_bytes(), yaml.CBaseLoader)  # noqa: S506 - it builds only text, lists and mappings
 
 
 @functools.cache
