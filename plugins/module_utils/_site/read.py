@@ -154,6 +154,7 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
         "problems": [str(problem) for problem in plan.problems],
         "warnings": [*renamed, *plan.warnings],
         "first_rules": name == "firewall" and not (work.show(current) or current.previous or options.get("published")),
+        "prepared": name == "host" and bool(current.files),
         "results": {} if name in LARGE_RESULTS else outcome.returned,
         "diff": outcome.diff[1:],
     }, plan.after

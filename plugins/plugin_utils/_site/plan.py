@@ -163,8 +163,8 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
 
 
 def _topic(phase: Phase, action: str, plan: Json) -> str:
-    """What a step is part of, if every host of a swarm needs it, and it takes nothing away. Later changes of a firewall stay visible."""
-    if phase.name == "host" and action in ("load", "set", "write", "unmanage"):
+    """What a step is part of, if every host of a swarm needs it, and it takes nothing away. Later changes stay visible."""
+    if phase.name == "host" and not plan.get("prepared") and action in ("load", "set", "write", "unmanage"):
         return "prepare the kernel and the network services for the swarm, now and at boot"
     if plan.get("first_rules") and action != "require":
         return "allow the ports of the swarm only between its hosts, now and at boot"

@@ -1,0 +1,104 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Values and their changes as text for people. Callers hide credentials first."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from .private import CHANGED
+
+COMMANDS = frozenset(("command", "args", "entrypoint", "test"))
+"""Options whose list is one command line."""
+NAMES = ("name", "target", "url", "subnet")
+"""The options that name an entry of a list, such as a network or a mount."""
+LISTS = (list, tuple)
+
+
+def as_yaml(value: Any, inner: bool = False) -> str:
+    """A value as users write it on one line. For a value that is not valid, whose type can be the mistake."""
+    if isinstance(value, Mapping):
+        return "{" + ", ".join(f"{as_yaml(name, True)}: {as_yaml(each, True)}" for name, each in value.items()) + "}"
+    if isinstance(value, LISTS):
+        return "[" + ", ".join(as_yaml(each, True) for each in value) + "]"
+    return "null" if value is None else _word(value) if inner else value_text(value)
+
+
+def value_text(value: Any, option: str = "") -> str:
+    """A value in a sentence: "'nginx:1.27'", "true", "team=blue tier=1", "10.0.1.0/24 (gateway=10.0.1.1)"."""
+    if isinstance(value, str):
+        return repr(str(value))
+    if isinstance(value, (Mapping, *LISTS)) and not value:
+        return "empty"
+    if isinstance(value, LISTS) and option.rpartition(".")[2] in COMMANDS:
+        return f"`{_word(shlex.join(map(str, value)), spaces=True)}`"
+    if isinstance(value, LISTS):
+        return " and ".join(map(_entry_text, value))
+    return " ".join(_pairs(value)) if isinstance(value, Mapping) else _word(value)
+
+
+def _word(value: Any, spaces: bool = False) -> str:
+    """A part of a larger value. It has quotes only if its end would not be clear."""
+    if value is None or isinstance(value, bool):
+        return "unset" if value is None else str(value).lower()
+    text = str(value)
+    return text if text.isprintable() and text and (spaces or " " not in text) else repr(text)
+
+
+def _pairs(value: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
+    for name, each in value.items():
+        if isinstance(each, Mapping):
+            yield from _pairs(each, f"{prefix}{name}.")
+        elif each or not isinstance(each, LISTS):
+            yield f"{_word(prefix + str(name))}=" + (",".join(map(_entry_text, each)) if isinstance(each, LISTS) else _word(each))
+
+
+def _entry_text(entry: Any) -> str:
+    if not isinstance(entry, Mapping):
+        return ",".join(map(_entry_text, entry)) if isinstance(entry, LISTS) else _word(entry)
+    key = _key(entry)
+    others = " ".join(_pairs({name: each for name, each in entry.items() if name != key}))
+    return _word(entry[key]) + (f" ({others})" if others else "") if key else others
+
+
+def _key(entry: Any) -> str:
+    return next((name for name in NAMES if entry.get(name)), "") if isinstance(entry, Mapping) else ""
+
+
+def describe_change(option: str, before: Any, after: Any) -> str:
+    """The change of an option: "replicas from 1 to 2". Of a mapping or a list only what differs: "labels (team added, tier removed)"."""
+    parts: Sequence[str] = ()
+    if isinstance(before or after, Mapping):
+        parts = [*_mapping_changes(before or {}, after or {})]
+    elif isinstance(before or after, LISTS) and option.rpartition(".")[2] not in COMMANDS:
+        parts = [*_list_changes(before or (), after or ())]
+    return f"{option} ({', '.join(parts)})" if parts else f"{option} from {value_text(before, option)} to {value_text(after, option)}"
+
+
+def _mapping_changes(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[str]:
+    for name in sorted({*before, *after}, key=str):
+        if name not in before or name not in after:
+            yield f"{_word(name)} {'added' if name in after else 'removed'}"
+        elif before[name] != after[name]:
+            yield f"{_word(name)} changed" if after[name] == CHANGED else describe_change(_word(name), before[name], after[name])
+
+
+def _list_changes(before: Sequence[Any], after: Sequence[Any]) -> Iterator[str]:
+    """Nothing if only the order differs."""
+    old, new = _by_name(before), _by_name(after)
+    yield from (f"{name} removed" for name in old if name not in new)
+    for name, entry in new.items():
+        if name not in old:
+            yield f"{_entry_text(entry)} added"
+        elif entry != old[name] and isinstance(entry, Mapping):
+            options = [option for option in {**old[name], **entry} if old[name].get(option) != entry.get(option)]
+            yield f"{name}: " + " and ".join(describe_change(option, old[name].get(option), entry.get(option)) for option in options)
+
+
+def _by_name(entries: Sequence[Any]) -> dict[str, Any]:
+    named = {_word(entry[_key(entry)]) if _key(entry) else _entry_text(entry): entry for entry in entries}
+    return named if len(named) == len(entries) else {_entry_text(entry): entry for entry in entries}
