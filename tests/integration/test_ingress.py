@@ -309,7 +309,7 @@ def test_suspended_ports_are_restored_without_swarm_ingress(published: Machines,
 @pytest.mark.parametrize(
     ("options", "expected"),
     [
-        ({"attachable": True}, "ingress_network.attachable: True is not valid. Use false."),
+        ({"attachable": True}, "ingress_network.attachable: true is not valid. Use false."),
         ({"subnets": [{"subnet": "10.20.8.0/30"}], "replace": "in_use"}, "a subnet of /29 or larger"),
     ],
 )

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 from .private import hide_at
+from .wording import as_yaml
 
 
 def sentence(text: str, capital: bool = True) -> str:
@@ -31,7 +32,7 @@ class InvalidOption(SwarmError):
     """
 
     def __init__(self, item: str, expected: str, found: object, fix: str = "") -> None:
-        text = f"{item}: {hide_at(item, found)!r} is not valid. Use {expected}."
+        text = f"{item}: {as_yaml(hide_at(item, found))} is not valid. Use {expected}."
         super().__init__(f"{text} {sentence(fix)}" if fix else text)
 
 

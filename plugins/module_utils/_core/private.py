@@ -81,17 +81,3 @@ def hide_at(place: str, value: Any) -> Any:
     if not found or (not found[2] and isinstance(value, (Mapping, list, tuple))):
         return hide({found[1]: value})[found[1]] if found else hide(value)
     return hide({found[1]: {found[2]: value}})[found[1]][found[2]]
-
-
-def describe_change(option: str, before: Any, after: Any) -> str:
-    """The change of an option: "replicas from 1 to 2". For private options only the names: "env (PASSWORD changed, DEBUG added)"."""
-    if option.rpartition(".")[2] not in PRIVATE or not (isinstance(before, Mapping) and isinstance(after, Mapping)):
-        return f"{option} from {before!r} to {after!r}"
-    changed = [_change(name, before, after) for name in sorted({*before, *after}) if before.get(name) != after.get(name)]
-    return f"{option} ({', '.join(changed)})"
-
-
-def _change(name: str, before: Mapping[str, Any], after: Mapping[str, Any]) -> str:
-    if name not in before or name not in after:
-        return f"{name} {'added' if name in after else 'removed'}"
-    return f"{name} changed" if after[name] == CHANGED else f"{name} from {before[name]!r} to {after[name]!r}"

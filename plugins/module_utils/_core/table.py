@@ -19,6 +19,7 @@ from typing import Any, Callable
 
 from . import private
 from .errors import InvalidOption, OptionErrors, SwarmError
+from .wording import describe_change, value_text
 
 Json = dict[str, Any]
 Values = Mapping[str, Any]
@@ -126,12 +127,12 @@ class Difference:
     mutable: bool
 
     def __str__(self) -> str:
-        return f"{self.option} is {self.found!r}, not {self.requested!r}"
+        return f"{self.option} is {value_text(self.found, self.option)}, not {value_text(self.requested, self.option)}"
 
     @property
     def change(self) -> str:
         """The change of the option: "replicas from 1 to 2"."""
-        return private.describe_change(self.option, self.found, self.requested)
+        return describe_change(self.option, self.found, self.requested)
 
 
 def argument_spec(table: Table) -> dict[str, Any]:

@@ -18,6 +18,7 @@ from typing import Any, Callable
 from .._core.item import Item
 from .._core.plan import Call, Plan, Problem, Step, Wait
 from .._core.table import Json, differences
+from .._core.wording import value_text
 from .._membership.addresses import overlap
 from .._membership.model import instant
 from .._networks.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
@@ -314,7 +315,7 @@ def _lost_options(requested: Item, existing: Item) -> list[str]:
     """Options of the current network that are not requested. The new network has their default values."""
     new = predicted_network(requested).values
     defaults = {option: new[option] for option in ("encrypted", "mtu", "driver_opts", "labels") if option not in requested.values}
-    lost = [f"{each.option} {each.found!r}" for each in differences(NETWORK, defaults, existing.values)]
+    lost = [f"{each.option} {value_text(each.found)}" for each in differences(NETWORK, defaults, existing.values)]
     return (
         [f"network {existing.name}: the new network loses these options: {', '.join(lost)}. Set them to keep their values."] if lost else []
     )

@@ -18,11 +18,12 @@ from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
 from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
+from .descriptions import describe_changes
 from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .logins import Logins, registry_for
 from .model import SERVICE, forced_updates, is_job, with_forced
 from .port_order import order_updates
-from .ports import Port, describe_ports_change, ports_text
+from .ports import Port, ports_text
 from .problems import (
     immutable_options,
     missing_image,
@@ -302,12 +303,8 @@ def _update(item: Item, current: Item, changes: Sequence[Difference], spec: Json
     impact = update_impact(changes, current, found.desired_tasks.get(current.id, 0), logins, registry_for(item, current))
     description = f"force an update of service {item.name}"
     if changes:
-        description = f"update service {item.name}: {', '.join(map(_describe_change, changes))}"
+        description = f"update service {item.name}: {describe_changes(changes, found.secrets, found.configs)}"
     return Step("update", f"service {item.name}", description, call, impact, stage=STAGES["update"], name=item.name)
-
-
-def _describe_change(change: Difference) -> str:
-    return describe_ports_change(change.found or (), change.requested) if change.option == "publish" else change.change
 
 
 def _remove(item: Item, found: Services) -> Step:

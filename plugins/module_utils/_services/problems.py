@@ -12,6 +12,7 @@ from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 from .._core.item import STACK_LABEL, Item
 from .._core.plan import Problem
 from .._core.table import Difference
+from .._core.wording import value_text
 from .check import conflicts
 from .impact import tasks_text
 from .model import JOBS, MONITOR, SECOND
@@ -63,7 +64,7 @@ def immutable_options(item: Item, changes: Sequence[Difference], tasks: int) -> 
     return [
         Problem(
             item.where,
-            f"{change.option} is {change.found!r} and cannot be changed to {change.requested!r} on an existing service",
+            f"{change.option} is {value_text(change.found)} and cannot be changed to {value_text(change.requested)} on an existing service",
             fix + impact,
         )
         for change in changes
@@ -84,7 +85,7 @@ def option_conflicts(present: Sequence[Item], after: Mapping[str, Item], before:
         known = conflicts(before[item.name].values) if item.name in before else ()
         for conflict in conflicts({**after[item.name].values, **item.values}):
             if conflict not in known:
-                reason = f"{conflict.found!r} conflicts with the other options of the service"
+                reason = f"{value_text(conflict.found)} conflicts with the other options of the service"
                 problems.append(Problem(f"{item.where}.{conflict.option}", reason, f"use {conflict.expected}"))
     return problems
 

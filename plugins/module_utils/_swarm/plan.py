@@ -13,8 +13,8 @@ from typing import Any
 from .._backup.model import OnDisk
 from .._core.item import Item
 from .._core.plan import Call, Plan, Problem, Step
-from .._core.private import describe_change
 from .._core.table import Difference, differences, merged, write
+from .._core.wording import describe_change
 from .._membership.addresses import READDRESS, address_differences, address_problems, resolved, without_interface_names
 from .._membership.leftovers import plan_restart
 from .._membership.model import Addresses, Interfaces, Membership

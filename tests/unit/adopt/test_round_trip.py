@@ -53,7 +53,7 @@ def test_the_plan_is_empty(trip: RoundTrip) -> None:
     [
         ("plain", "Mode/Replicated/Replicas", 3, "replicas from 3 to 1"),
         ("plain", CONTAINER + "Env", ["A=1"], "env (A removed) / replaces 1 task"),
-        ("plain", CONTAINER + "Init", True, "init from True to None / replaces 1 task"),
+        ("plain", CONTAINER + "Init", True, "init from true to unset / replaces 1 task"),
         ("web", "UpdateConfig/Parallelism", 1, "update_config.parallelism from 1 to 2"),
         ("shop_web", "Mode/Replicated/Replicas", 1, "replicas from 1 to 2"),
         ("tools_shell", CONTAINER + "User", "1", "user from '1' to '' / replaces 1 task"),

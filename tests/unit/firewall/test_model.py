@@ -95,7 +95,7 @@ def web(port: int, *sources: str) -> dict[str, Any]:
         ({"data_path_port": 49152}, f"data_path_port: 49152 is not valid. {DATA_PATH_PORT}"),
         ({"data_path_port": 7946}, "data_path_port: 7946 is not valid. Use a port other than 7946, which the nodes use to communicate."),
         ({"confirm_within": -1}, "confirm_within: -1 is not valid. Use a number of seconds, or 0 to turn the rollback off."),
-        ({"role": None}, "role: None is not valid. Use manager or worker."),
+        ({"role": None}, "role: null is not valid. Use manager or worker."),
     ],
 )
 def test_an_invalid_option_has_a_message_with_a_fix(options: dict[str, Any], changed: dict[str, Any], message: str) -> None:

@@ -81,7 +81,7 @@ def test_a_replacement_keeps_options_that_are_not_set() -> None:
 def test_on_a_member_the_replacement_must_be_allowed() -> None:
     refused = plan(SUBNET, JOINED)
     (problem,) = refused.problems
-    assert "subnets is [{'subnet': '172.18.0.0/16', 'gateway': '172.18.0.1'}], not [{'subnet': '172.31.240.0/24'}]" in problem.reason
+    assert "subnets is 172.18.0.0/16 (gateway=172.18.0.1), not 172.31.240.0/24" in problem.reason
     assert "`replace: drained`" in problem.fix
     assert can_replace_when_drained(parse_bridge(SUBNET), JOINED)
 
@@ -164,7 +164,7 @@ def test_the_new_subnet_must_be_free() -> None:
         ),
         (
             {"subnets": [{"subnet": "10.1.0.0/24"}, {"subnet": "10.2.0.0/24"}]},
-            "gwbridge.subnets: ['10.1.0.0/24', '10.2.0.0/24'] is not valid. Use a single IPv4 subnet",
+            "gwbridge.subnets: [10.1.0.0/24, 10.2.0.0/24] is not valid. Use a single IPv4 subnet",
         ),
         ({"subnets": [{"subnet": "fd00::/64"}]}, "gwbridge.subnets: 'fd00::/64' is not valid. Use an IPv4 subnet"),
         ({"mtu": 60}, "gwbridge.mtu: 60 is not valid. Use at least 68"),

@@ -50,7 +50,7 @@ def test_a_run_for_one_worker_uses_the_state_of_its_managers(play: Play) -> None
     assert done.changes == [("w2", "firewall"), ("m1", "nodes")]
     assert done.of("firewall")["w2"]["data_path_port"] == 4790
     assert [node["name"] for node in done.of("nodes")["m1"]["nodes"]] == ["w2"]
-    assert "nodes ~ swarm update node w2: labels from {} to {'zone': 'w2'}" in done.text
+    assert "nodes ~ swarm update node w2: labels (zone added)" in done.text
 
 
 def test_a_worker_whose_managers_are_down_is_not_changed(play: Play) -> None:

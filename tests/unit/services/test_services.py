@@ -448,7 +448,7 @@ def tmpfs(**options: Any) -> dict[str, Any]:
 @pytest.mark.parametrize("word", ["uid=1000", "nosuid", "size=1m"])
 def test_tmpfs_option_with_which_no_task_starts_is_refused(run_module: Runner, word: str) -> None:
     message = run_module("services", new_swarm(), tmpfs(options=["noexec", word]))["msg"]
-    assert message.startswith(f"services[0] (web).mounts[0].tmpfs_options.options: {[word]} is not valid. Use exec or noexec")
+    assert message.startswith(f"services[0] (web).mounts[0].tmpfs_options.options: [{word}] is not valid. Use exec or noexec")
 
 
 def test_noexec_is_the_default_of_every_engine(run_module: Runner) -> None:
