@@ -1,7 +1,7 @@
 ---
 steps:
   - action: disconnect
-    description: 'disconnect container postgres from network front and connect it again: aliases is [''db''], not [''sql'']'
+    description: 'disconnect container postgres from network front and connect it again: aliases is db, not sql'
     call: POST /networks/front/disconnect
     body:
       Container: 377f6d0da787cf0ddaf5d04c699af7801660719bb81382e7f1d8457f12172578

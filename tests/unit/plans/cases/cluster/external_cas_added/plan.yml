@@ -1,8 +1,8 @@
 ---
 steps:
   - action: update
-    description: 'update the swarm: external_cas from [] to [{''url'': ''https://ca.lab:8888/sign'', ''protocol'': ''cfssl'', ''options'':
-      {''depth'': ''(hidden)'', ''profile'': ''(hidden)''}}]'
+    description: 'update the swarm: external_cas (https://ca.lab:8888/sign (protocol=cfssl options.depth=(hidden) options.profile=(hidden))
+      added)'
     call: POST /swarm/update
     query:
       version: 10

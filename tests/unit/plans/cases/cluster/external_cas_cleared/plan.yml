@@ -1,8 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update the swarm: external_cas from [{''url'': ''https://ca.lab:8888/sign'', ''protocol'': ''cfssl'', ''options'':
-      {''profile'': ''(hidden)''}}] to []'
+    description: 'update the swarm: external_cas (https://ca.lab:8888/sign removed)'
     call: POST /swarm/update
     query:
       version: 10

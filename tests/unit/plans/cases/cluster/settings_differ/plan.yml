@@ -1,8 +1,8 @@
 ---
 steps:
   - action: update
-    description: 'update the swarm: labels from {} to {''team'': ''infra'', ''tier'': ''1''}, task_history_retention_limit from 5 to
-      2, dispatcher_heartbeat_period from ''5s'' to ''1m30s'', autolock_managers from False to True'
+    description: 'update the swarm: labels (team added, tier added), task_history_retention_limit from 5 to 2, dispatcher_heartbeat_period
+      from ''5s'' to ''1m30s'', autolock_managers from false to true'
     call: POST /swarm/update
     query:
       version: 10

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update config site: labels from {} to {''a'': ''b''}'
+    description: 'update config site: labels (a added)'
     call: POST /configs/s1id/update
     query:
       version: 14

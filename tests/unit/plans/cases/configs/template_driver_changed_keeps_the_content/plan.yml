@@ -1,7 +1,7 @@
 ---
 steps:
   - action: create
-    description: 'create config site-2 to replace site: template_driver from None to ''golang'''
+    description: 'create config site-2 to replace site: template_driver from unset to ''golang'''
     call: POST /configs/create
     body:
       Name: site-2

@@ -1,2 +1,2 @@
 ---
-error: 'ingress_network.attachable: True is not valid. Use false. Create another network for standalone containers.'
+error: 'ingress_network.attachable: true is not valid. Use false. Create another network for standalone containers.'

@@ -19,7 +19,7 @@ steps:
           - Subnet: 10.44.0.0/24
     awaits: created
 warnings:
-  - 'network ingress: the new network loses these options: encrypted True, mtu 1324. Set them to keep their values.'
+  - 'network ingress: the new network loses these options: encrypted true, mtu 1324. Set them to keep their values.'
 gone: []
 after:
   ingress:

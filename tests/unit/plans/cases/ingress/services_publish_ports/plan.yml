@@ -1,5 +1,5 @@
 ---
 problems:
-  - 'ingress_network: subnets is [{''subnet'': ''10.0.0.0/24'', ''gateway'': ''10.0.0.1''}], not [{''subnet'': ''10.44.0.0/24''}]. These
-    services publish ports through the network: web. To replace it anyway, set `ingress_replace: in_use` (in the module: `replace: in_use`).
-    Docker then replaces their tasks. Check mode shows if published ports stop answering.'
+  - 'ingress_network: subnets is 10.0.0.0/24 (gateway=10.0.0.1), not 10.44.0.0/24. These services publish ports through the network:
+    web. To replace it anyway, set `ingress_replace: in_use` (in the module: `replace: in_use`). Docker then replaces their tasks. Check
+    mode shows if published ports stop answering.'

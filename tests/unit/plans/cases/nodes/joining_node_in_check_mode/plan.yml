@@ -2,7 +2,7 @@
 check_mode: true
 steps:
   - action: update
-    description: 'update node node4 (joins in this run): labels from {} to {''zone'': ''b''}'
+    description: 'update node node4 (joins in this run): labels (zone added)'
     call: POST /nodes/node4 (joins in this run)/update
     query:
       version: 0

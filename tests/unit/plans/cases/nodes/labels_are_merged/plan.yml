@@ -1,8 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update node node1: labels from {''disk'': ''ssd'', ''zone'': ''b''} to {''disk'': ''ssd'', ''zone'': ''a'', ''rack'':
-      ''7''}'
+    description: 'update node node1: labels (rack added, zone from ''b'' to ''a'')'
     call: POST /nodes/w6tr3fmbb2z1gp6wq4ygti0eh/update
     query:
       version: 11

@@ -1,8 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update secret db: labels from {''team'': ''api'', ''com.docker.stack.namespace'': ''shop''} to {''com.docker.stack.namespace'':
-      ''shop'', ''team'': ''web''}'
+    description: 'update secret db: labels (team from ''api'' to ''web'')'
     call: POST /secrets/db1id/update
     query:
       version: 14

@@ -1,10 +1,8 @@
 ---
 steps:
   - action: update
-    description: 'update service shop_web: replicas from 2 to 1, mounts from [{''target'': ''/data'', ''type'': ''volume'', ''source'':
-      ''data''}] to [], labels from {''com.docker.stack.image'': ''nginx:1.27'', ''com.docker.stack.namespace'': ''shop'', ''tier'':
-      ''1''} to {''com.docker.stack.image'': ''nginx:1.27'', ''com.docker.stack.namespace'': ''shop''}, update_config.parallelism from
-      2 to 1, update_config.delay from ''5s'' to ''0s'', update_config.failure_action from ''rollback'' to ''pause'''
+    description: 'update service shop_web: replicas from 2 to 1, mounts (/data removed), labels (tier removed), update_config.parallelism
+      from 2 to 1, update_config.delay from ''5s'' to ''0s'', update_config.failure_action from ''rollback'' to ''pause'''
     call: POST /services/idshop_web/update
     query:
       version: 22

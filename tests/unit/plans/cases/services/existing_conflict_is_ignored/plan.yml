@@ -1,7 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service web: labels from {''tier'': ''1''} to {''team'': ''blue''}'
+    description: 'update service web: labels (team added, tier removed)'
     call: POST /services/idweb/update
     query:
       version: 22

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service web: replicas from 2 to 3, labels from {''tier'': ''1''} to {''team'': ''blue''}'
+    description: 'update service web: replicas from 2 to 3, labels (team added, tier removed)'
     call: POST /services/ml2pywqu6fcjqdect8be9dwz8/update
     query:
       version: 22

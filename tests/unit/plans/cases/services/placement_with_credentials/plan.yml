@@ -1,7 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service web: placement.preferences from [] to [{''spread'': ''node.labels.zone''}]'
+    description: 'update service web: placement.preferences (spread=node.labels.zone added)'
     call: POST /services/ml2pywqu6fcjqdect8be9dwz8/update
     query:
       version: 22

@@ -2,9 +2,7 @@
 check_mode: true
 steps:
   - action: update
-    description: 'update service api: image from ''shop:1'' to ''shop:2'', secrets from [{''source'': ''db (superseded)'', ''target'':
-      ''db'', ''uid'': ''0'', ''gid'': ''0'', ''mode'': ''0444''}] to [{''source'': ''db'', ''target'': ''db'', ''uid'': ''0'', ''gid'':
-      ''0'', ''mode'': ''0444''}]'
+    description: 'update service api: image from ''shop:1'' to ''shop:2'', secret db -> db-2'
     call: POST /services/apiid/update
     query:
       version: 40

@@ -1,8 +1,7 @@
 ---
 steps:
   - action: update
-    description: 'update service api: secrets from [{''source'': ''db (superseded)'', ''target'': ''db'', ''uid'': ''0'', ''gid'': ''0'',
-      ''mode'': ''0444''}] to [{''source'': ''db'', ''target'': ''db'', ''uid'': ''0'', ''gid'': ''0'', ''mode'': ''0444''}]'
+    description: 'update service api: secret db -> db-2'
     call: POST /services/apiid/update
     query:
       version: 40

@@ -1,11 +1,8 @@
 ---
 steps:
   - action: update
-    description: 'update service shop_web: replicas from 2 to 3, container_labels from {''com.docker.stack.namespace'': ''shop''} to
-      {''com.docker.stack.namespace'': ''shop'', ''team'': ''web''}, labels from {''com.docker.stack.image'': ''nginx:1.27'', ''com.docker.stack.namespace'':
-      ''shop'', ''tier'': ''1''} to {''com.docker.stack.image'': ''nginx:1.27'', ''com.docker.stack.namespace'': ''shop'', ''tier'':
-      ''2''}, networks from [{''name'': ''back'', ''aliases'': [''web'']}] to [{''name'': ''back'', ''aliases'': [''web'']}, {''name'':
-      ''host''}], publish from no ports to 8090->80/tcp (ingress)'
+    description: 'update service shop_web: replicas from 2 to 3, container_labels (team added), labels (tier from ''1'' to ''2''), networks
+      (host added), publish from no ports to 8090->80/tcp (ingress)'
     call: POST /services/idshop_web/update
     query:
       version: 22
