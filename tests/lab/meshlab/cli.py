@@ -12,10 +12,11 @@ import sys
 import time
 from collections.abc import Sequence
 
-from . import access, fault, image, inventory, kernels, lifecycle, state
+from . import access, fault, image, inventory, kernels, layers, lifecycle, registry, state
+from .catalog import IMAGES
 from .errors import LabError
 from .recipe import SUITES
-from .requirements import require_root
+from .requirements import REGISTRY_PROGRAMS, require, require_root
 from .state import Lab, Options
 
 DEFAULT_TIMEOUT = 240.0
@@ -62,6 +63,9 @@ def parser() -> argparse.ArgumentParser:
     build.add_argument("--suite", choices=SUITES, default=Options().suites[0])
     build.add_argument("--bare", action="store_true")
     commands.add_parser("kernel", help="build a faster kernel, which new labs use; takes some minutes")
+    serve = commands.add_parser("registry", help="build container images, and serve them to the nodes")
+    serve.add_argument("images", nargs="+", choices=IMAGES, metavar="IMAGE", help=", ".join(IMAGES))
+    serve.add_argument("--programs", metavar="DIR", help="folder with the programs that Debian does not have, such as traefik")
     _fault_parsers(commands.add_parser("fault", help="simulate failures of the network or of nodes, and end them"))
     return top
 
@@ -186,6 +190,17 @@ def _kernel(args: argparse.Namespace) -> int:
     return 0
 
 
+def _registry(args: argparse.Namespace) -> int:
+    lab = state.need(args.name)
+    require(REGISTRY_PROGRAMS, {})
+    programs = {name: layers.programs_of(name, args.programs) for name in args.images}
+    built = {name: layers.ensure(name, programs[name], _print) for name in args.images}
+    with state.locked(state.STATE_ROOT / f"{lab.name}.lock"):
+        registry.serve(lab, built, _print)
+    _print(f"Set engine_daemon: {{registry-mirrors: [{registry.URL}]}} in the inventory.")
+    return 0
+
+
 def _fault(args: argparse.Namespace) -> int:
     with state.locked(state.STATE_ROOT / f"{state.check_name(args.name)}.lock"):
         lab = state.need(args.name)
@@ -217,6 +232,7 @@ _COMMANDS = {
     "netns": _netns,
     "image": _image,
     "kernel": _kernel,
+    "registry": _registry,
     "fault": _fault,
 }
 

@@ -43,6 +43,11 @@ class Release:
         found = run(["apt-cache", *self._options, "--names-only", "search", pattern])
         return [line.split()[0] for line in found.splitlines()]
 
+    def with_dependencies(self, packages: Sequence[str]) -> list[str]:
+        """The names of these packages and of all that they depend on."""
+        planned = run(["apt-get", *self._options, "--simulate", "--no-install-recommends", "install", *packages])
+        return [line.split()[1] for line in planned.splitlines() if line.startswith("Inst ")]
+
     def unpack(self, packages: Sequence[str], into: Path) -> None:
         """Download packages and extract their files to the folder ``into``."""
         run(["apt-get", "-qq", *self._options, "download", *packages], timeout=600, folder=self._work / "packages")

@@ -11,7 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from . import access, addresses, engine, fault, image, kernels, network, node, state
+from . import access, addresses, engine, fault, image, kernels, network, node, registry, state
 from .errors import LabError
 from .kernels import Kernel
 from .process import Process, start_time
@@ -127,6 +127,7 @@ def down(name: str, report: Report) -> None:
         for entry in lab.nodes:
             stop(lab, entry)
         _kill_unknown_kernels(lab)
+        registry.stop(lab)
         network.remove(lab.netns)
         shutil.rmtree(folder, ignore_errors=True)
         report(f"lab {name} removed")

@@ -27,6 +27,7 @@ BUILD_PROGRAMS = {
     "mke2fs": "e2fsprogs",
     "dpkg-deb": "dpkg",
 }
+REGISTRY_PROGRAMS = {"curl": "curl", "dpkg-deb": "dpkg"}
 FETCH_KERNEL_PROGRAMS = {"patchelf": "patchelf"}
 BUILD_KERNEL_PROGRAMS = {
     "make": "make",

@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The container images that the registry of a lab can serve. To add one, add a row."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+
+@dataclass(frozen=True)
+class Image:
+    """A container image. Each one has busybox, the files in tests/lab/containers/NAME, and the libraries of its programs.
+
+    ``reference`` is its name on Docker Hub. ``files`` are patterns for the files that it takes from the Debian ``packages`` and their
+    dependencies. ``programs`` are not in Debian: the user has them in a folder, and the image has them in /usr/local/bin. ``folders`` are
+    empty, and belong to the user of the image. ``config`` is that of the OCI image specification.
+    """
+
+    reference: str
+    packages: tuple[str, ...] = ()
+    files: tuple[str, ...] = ()
+    programs: tuple[str, ...] = ()
+    folders: tuple[str, ...] = ()
+    config: dict[str, Any] = field(default_factory=dict)
+
+
+IMAGES = {
+    "postgres": Image(
+        "postgres:17",
+        packages=("postgresql-17",),
+        files=(
+            *(f"usr/lib/postgresql/17/bin/{name}" for name in ("postgres", "initdb", "psql", "pg_isready")),
+            *(f"usr/lib/postgresql/17/lib/{name}.so" for name in ("plpgsql", "dict_snowball")),
+            "usr/share/postgresql/17",
+            "usr/share/zoneinfo/Etc/UTC",
+        ),
+        folders=("var/lib/postgresql/data", "run/postgresql"),
+        config={
+            "Cmd": ["/start"],
+            "Env": ["PATH=/usr/lib/postgresql/17/bin:/usr/bin", "PGDATA=/var/lib/postgresql/data", "TZ=Etc/UTC"],
+            "User": "999:999",
+            "StopSignal": "SIGINT",
+        },
+    ),
+    "notes": Image(
+        "meshwork/notes:1",
+        packages=("python3-psycopg2",),
+        files=("usr/bin/python3", "usr/bin/python3.13", "usr/lib/python3.13", "usr/lib/python3/dist-packages/psycopg2"),
+        config={"Cmd": ["python3", "/notes.py"], "User": "999:999"},
+    ),
+    "traefik": Image("traefik:3", programs=("traefik",), config={"Entrypoint": ["traefik"]}),
+}
