@@ -10,8 +10,9 @@ import os
 import re
 import subprocess
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -56,6 +57,7 @@ class Machines:
         self.nodes: list[str] = list(status["nodes"])
         self.addresses: dict[str, str] = {node: status["nodes"][node]["addresses"][0] for node in self.nodes}
         self.netns: str = status["netns"]
+        self.folder = Path(status["folder"])
         self._ssh = ["ssh", "-T", "-F", status["ssh_config"]]
 
     @property
@@ -69,6 +71,17 @@ class Machines:
     def shell(self, node: str, line: str, *, stdin: str | None = None, check: bool = True, timeout: float = 60) -> str:
         """Run a shell command on a node. Returns its output."""
         return run([*self._ssh, node, line], stdin=stdin, check=check, timeout=timeout).stdout
+
+    @contextmanager
+    def following(self, node: str, line: str, target: Path) -> Iterator[None]:
+        """Until the end of the block, run a shell command on a node, with its output in a file on this machine."""
+        # The command gets no signal when ssh ends, but its standard input is closed.
+        command = [*self._ssh, node, f"{line} & read -r _; kill $!"]
+        with target.open("w") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output) as ssh:
+            try:
+                yield
+            finally:
+                ssh.kill()
 
     def send(self, node: str, folder: Path, target: str) -> None:
         """Copy the content of a local folder to a folder on the node."""

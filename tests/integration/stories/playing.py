@@ -118,9 +118,10 @@ class Run:
 
 
 class Ansible:
-    """Runs Ansible in the checkout, with the inventory of the lab. The output is in `logs`."""
+    """Runs Ansible in the checkout, with the inventory of the lab or another one. The output is in `logs`."""
 
-    def __init__(self, lab: str, logs: Path = LOGS) -> None:
+    def __init__(self, lab: str, logs: Path = LOGS, inventory: str = "inventories/lab") -> None:
+        self._inventory = inventory
         self._count = 0
         self.environment = {
             **os.environ,
@@ -150,7 +151,7 @@ class Ansible:
         With `interrupt_at`, the run gets SIGINT when its output contains this text. With `kill_when`, ansible-playbook gets SIGKILL when
         the function returns true, but its child processes do not.
         """
-        command = ["ansible-playbook", "-i", "inventories/lab", f"playbooks/{name}", *arguments]
+        command = ["ansible-playbook", "-i", self._inventory, f"playbooks/{name}", *arguments]
         return self._run(command, {"LAB_MANAGERS": str(managers)}, interrupt_at, timeout, kill_when=kill_when)
 
     def module(
@@ -168,7 +169,7 @@ class Ansible:
             "ansible",
             host,
             "-i",
-            "inventories/lab",
+            self._inventory,
             "-m",
             f"meshwork.swarm.{name}",
             *(["-a", json.dumps(options)] if options else []),
