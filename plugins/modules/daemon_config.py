@@ -40,6 +40,10 @@ options:
       - Private. The role has installed what was missing. With V(up_to_date), the package manager has found nothing to upgrade.
     type: str
     choices: [done, up_to_date]
+  _needs:
+    description:
+      - Private. The bind C(sources) and the C(addresses) of this host, whose mounts and interfaces Docker waits for at boot.
+    type: dict
   _role:
     description:
       - Private. The variables of the role C(meshwork.swarm.engine), without their prefix.

@@ -31,8 +31,10 @@ from .packages import LIBRARIES, alternatives
 from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, argument, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results
 from .read_saved_availability import read_saved_availability
+from .read_start_order import read_start_order
 from .read_system import read_engine_offer, read_system
 from .role import parse_role
+from .start_order import INTERFACES_FILE, MOUNTS_FILE
 
 MARKER = "/run/meshwork-swarm/daemon.json"
 """In /run, since the Engine reads the whole file after a boot."""
@@ -55,6 +57,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._marker = Marker()
         self._version: tuple[int, ...] = ()
         self._role = None if params.get("_role") is None else parse_role(params["_role"], params.get("_installed"))
+        self._needs = params.get("_needs")
         self.requested = RequestedDaemon(
             params["path"], params["settings"], params["swarm"], tuple(params["packages"]), params["libraries"], params["restart"]
         )
@@ -64,7 +67,12 @@ class DaemonWork(Reconciliation[Daemon]):
         found = self._read_daemon()
         if not self._role:
             return found
-        files = {path: self._host.read(path) for path in (POINTER, *certificate_files(self._role.registry_cas))}
+        files = {
+            path: self._host.read(path) for path in (POINTER, MOUNTS_FILE, INTERFACES_FILE, *certificate_files(self._role.registry_cas))
+        }
+        if self._needs is not None:
+            root = _data_root(found.arguments, merge(found.settings or {}, self.requested.settings))
+            found = replace(found, order=read_start_order(self._host, self._role.wait_for, self._needs, root))
         system = read_system(self._host, self._role)
         offer = read_engine_offer(self._host, self._role, system, found.member, self._checking)
         return replace(found, files=files, system=replace(system, offer=offer))
@@ -82,7 +90,7 @@ class DaemonWork(Reconciliation[Daemon]):
         if has_engine and (differ or "firewall-backend" in after):
             self._version = self._version or read_version(self._host.output(Command(("dockerd", "--version"))))
         saved = read_saved_availability(self._host)
-        root = argument(arguments, "--data-root") or str(before.get("data-root") or DATA_ROOT)
+        root = _data_root(arguments, before)
         return Daemon(
             settings=settings,
             installed=has_engine,
@@ -201,6 +209,10 @@ class DaemonWork(Reconciliation[Daemon]):
         }
 
 
+def _data_root(arguments: tuple[str, ...], settings: Mapping[str, Any]) -> str:
+    return argument(arguments, "--data-root") or str(settings.get("data-root") or DATA_ROOT)
+
+
 def read_unit(output: str) -> dict[str, Any]:
     """The properties from `systemctl show`, with ExecStart as a list of words."""
     found: dict[str, Any] = dict.fromkeys(PROPERTIES, "")
@@ -274,6 +286,7 @@ def options() -> dict[str, Any]:
         "restart": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
         "_role": {"type": "dict"},
+        "_needs": {"type": "dict"},
         "_installed": {"type": "str", "choices": ["done", "up_to_date"]},
         **run_option(),
     }

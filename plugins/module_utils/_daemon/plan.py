@@ -15,6 +15,7 @@ from .._core.private import mask
 from .installation import System
 from .model import Settings, changes, effects, flag_keys, merge, same_settings
 from .packages import Versions, missing_libraries, missing_packages
+from .start_order import StartOrder
 
 DEFAULT_FILE = "/etc/docker/daemon.json"
 SERVICE = "docker.service"
@@ -62,7 +63,7 @@ class Daemon:
     `objection` is the error of `dockerd --validate` for the merged settings. `reload` and `restart` are the changed keys that wait for a
     reload or a restart. `saved_availability` is the availability that an interrupted run has saved for the node `saved_node_id`.
     `packages` are the installed ones of the requested packages, `libraries` the versions of those that `python` finds. `has_previous`: the
-    previous file is saved for a rollback. `restarted`: this run has restarted the Engine. Only the role needs the last three: `disabled`
+    previous file is saved for a rollback. `restarted`: this run has restarted the Engine. Only the role needs the last four: `disabled`
     says that the service can be enabled, `files` has the content of its other files.
     """
 
@@ -86,6 +87,7 @@ class Daemon:
     disabled: bool = False
     files: Mapping[str, str | None] = field(default_factory=dict)
     system: System = field(default_factory=System)
+    order: StartOrder = field(default_factory=StartOrder)
 
 
 def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...], tuple[str, ...]]:

@@ -19,6 +19,7 @@ from .installation import Installation, System, plan_installation, refuse_python
 from .offer import plain_version
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon
 from .role import Role
+from .start_order import plan_start_order
 
 
 def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: bool) -> Plan[Daemon]:
@@ -33,7 +34,8 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     if found.installed and (pending or not found.running):
         settings = plan_daemon(replace(requested, restart=True), found, True)
     steps, problems = plan_certificates(role.registry_cas, found.files)
-    steps += _other_steps(role, installation, found)
+    order, warnings = plan_start_order(found.order, found.files)
+    steps += [*order, *_other_steps(role, installation, found)]
     problems = [*(_still_missing(role, found.system) if role.installed else installation.problems), *settings.problems, *problems]
     problems += _unavailable(installation, found.system) if checking else ()
     if installs and not checking:
@@ -42,7 +44,7 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     after = replace(settings.after, files=_files_after(found.files, steps), enabled=found.enabled or found.disabled, disabled=False)
     reason = _reason(installation, after) if role.restart == "never" else ""
     never = (f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.",) if reason else ()
-    return Plan(found, after, (*installs, *steps, *settings.steps), tuple(problems), (*settings.warnings, *never))
+    return Plan(found, after, (*installs, *steps, *settings.steps), tuple(problems), (*settings.warnings, *warnings, *never))
 
 
 def _unavailable(installation: Installation, system: System) -> tuple[Problem, ...]:

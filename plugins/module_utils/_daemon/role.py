@@ -31,6 +31,7 @@ class Role:
     python_requirements: tuple[str, ...] = ("docker>=5.0,<8", "pyroute2>=0.6,<0.10")
     venv: str = venv.DEFAULT
     restart: str = "drained"
+    wait_for: tuple[str, ...] = ("mounts", "interfaces")
     registry_cas: Mapping[str, Any] = field(default_factory=dict)
     installed: bool = False
     up_to_date: bool = False

@@ -96,6 +96,15 @@ argument_specs:
           - The CA certificates of private registries, in PEM format, by C(HOST) or C(HOST:PORT). V(null) removes one. Other certificates stay.
         type: dict
         default: {}
+      engine_wait_for:
+        description:
+          - What Docker waits for at boot. A change does not restart Docker.
+          - V(mounts) are the shares and other late mounts that bind sources of the inventory are on. Docker does not start without them.
+          - V(interfaces) are tunnels and other virtual interfaces with an address of the node. Docker waits until 180 s after the boot.
+        type: list
+        elements: str
+        choices: [mounts, interfaces]
+        default: [mounts, interfaces]
       engine_swarm:
         description: Refuse settings that do not work in a swarm.
         type: bool

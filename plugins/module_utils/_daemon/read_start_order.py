@@ -1,0 +1,57 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the mounts and the interfaces that Docker must wait for on this host."""
+
+from __future__ import annotations
+
+import ipaddress
+import os
+from collections.abc import Mapping, Sequence
+from glob import glob
+
+from .._core.commands import Command
+from .._system.host import Host
+from .start_order import Mount, StartOrder, late_mounts, read_fstab, read_mount_unit, unescape
+
+ENABLED_MOUNTS = ("/etc/systemd/system/*.wants/*.mount", "/etc/systemd/system/*.requires/*.mount")
+VIRTUAL = "/sys/devices/virtual/net"
+"""Docker's unit waits for network-online.target, which covers the network cards."""
+OWN_INTERFACES = ("lo", "docker0", "docker_gwbridge")
+
+
+def read_start_order(host: Host, kinds: Sequence[str], needs: Mapping[str, Sequence[str]], data_root: str) -> StartOrder:
+    """`kinds` is engine_wait_for. `needs` has the bind `sources`, and the `addresses` of the node or the names of their interfaces."""
+    mounts = _mounts(host, [*needs["sources"], data_root]) if "sources" in needs and "mounts" in kinds else None
+    return StartOrder(
+        mounts if "mounts" in kinds else (),
+        _interfaces(host, needs.get("addresses", ())) if "interfaces" in kinds else (),
+    )
+
+
+def _mounts(host: Host, paths: Sequence[str]) -> tuple[Mount, ...]:
+    units = [host.read(path) or "" for pattern in ENABLED_MOUNTS for path in glob(pattern)]
+    mounts = [*read_fstab(host.read("/etc/fstab") or ""), *(each for text in units for each in read_mount_unit(text))]
+    if not any(each.late for each in mounts):
+        return ()
+    # a share whose server is down blocks each access, so only other paths are searched for links
+    linked = [os.path.realpath(path) for path in paths if not late_mounts(mounts, [path])]
+    mounted = {unescape(line.split()[1]) for line in (host.read("/proc/self/mounts") or "").splitlines()}
+    return tuple(each._replace(mounted=each.point in mounted) for each in late_mounts(mounts, [*paths, *linked]))
+
+
+def _interfaces(host: Host, addresses: Sequence[str]) -> tuple[str, ...] | None:
+    names = [_interface(host, each) for each in addresses] if host.has("ip") else []
+    if not names or not all(names):
+        return None
+    return tuple(sorted({name for name in names if name not in OWN_INTERFACES and host.exists(f"{VIRTUAL}/{name}")}))
+
+
+def _interface(host: Host, address: str) -> str:
+    """The interface with this address or name, "" if there is none."""
+    try:
+        ipaddress.ip_address(address)
+    except ValueError:
+        return address if host.exists(f"/sys/class/net/{address}") else ""
+    return "".join(host.run(Command(("ip", "-o", "address", "show", "to", address))).output.split()[1:2])

@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The mounts and the interfaces that Docker waits for at boot."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Finished
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import read_start_order as reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.start_order import (
+    INTERFACES_FILE,
+    MOUNTS_FILE,
+    Mount,
+    StartOrder,
+    late_mounts,
+    plan_start_order,
+    read_fstab,
+    read_mount_unit,
+)
+from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.start_order import start_needs
+from fakes.site import run_of
+
+FSTAB = r"""
+# nas:/old /mnt/old nfs defaults 0 0
+UUID=1 / ext4 defaults,nofail 0 1
+/dev/sdb /srv ext4 defaults 0 2
+/dev/sdc /mnt/volume/ ext4 discard,nofail 0 0
+nas:/a /mnt/nfs nfs4
+/srv/nas /mnt/share none bind,_netdev,nofail,x-systemd.requires=slow-nas.service 0 0
+//nas/b /mnt/my\040files cifs defaults 0 0
+nas:/c /mnt/auto nfs x-systemd.automount 0 0
+nas:/d /mnt/manual nfs noauto 0 0
+localhost:/e /mnt/after glusterfs _netdev,x-systemd.after=docker.service 0 0
+"""
+
+
+@pytest.mark.parametrize(
+    ("source", "points"),
+    [
+        *((each, [each]) for each in ("/mnt/share", "/mnt/volume", "/mnt/my files")),
+        ("/mnt/nfs/{{.Node.Hostname}}/db", ["/mnt/nfs"]),
+        *((each, []) for each in ("/", "/mnt", "/srv/db", "/mnt/shared", "/mnt/old", "/mnt/auto/x", "/mnt/manual", "/mnt/after")),
+    ],
+)
+def test_docker_waits_only_for_a_late_mount_that_a_source_is_on(source, points):
+    assert [each.point for each in late_mounts(read_fstab(FSTAB), [source])] == points
+
+
+def test_a_mount_unit_counts_unless_it_waits_for_docker():
+    unit = "[Mount]\nWhat=nas:/a\nWhere=/mnt/a\n"
+    assert list(read_mount_unit(unit)) == [Mount("/mnt/a", True)]
+    assert list(read_mount_unit(f"[Unit]\nAfter=network.target docker.service\n{unit}")) == [Mount("/mnt/a", False)]
+
+
+def written(order):
+    return {step.item: step.call.actions[0].text for step in plan_start_order(order, {})[0]}
+
+
+def test_the_files_are_written_once_and_docker_does_not_restart():
+    order = StartOrder((Mount("/mnt/share", True), Mount("/mnt/100% mine", True)), ("wg0",))
+    files = written(order)
+    assert files[MOUNTS_FILE].endswith('[Unit]\nRequiresMountsFor=/mnt/share\nRequiresMountsFor="/mnt/100%% mine"\n')
+    assert files[INTERFACES_FILE].endswith("done' wg0\n")
+    assert {str(step.call.actions[1]) for step in plan_start_order(order, {})[0]} == {"systemctl daemon-reload"}
+    assert plan_start_order(order, files) == plan_start_order(StartOrder(), files) == plan_start_order(StartOrder((), ()), {}) == ([], [])
+    assert [step.action for step in plan_start_order(StartOrder((), ()), files)[0]] == ["remove", "remove"]
+
+
+def test_a_mount_that_is_down_is_neither_added_nor_removed():
+    down = StartOrder((Mount("/mnt/share", True, mounted=False),))
+    for files in ({}, written(StartOrder((Mount("/mnt/share", True),)))):
+        steps, (warning,) = plan_start_order(down, files)
+        assert steps == [] and warning.startswith("/mnt/share is not mounted")
+
+
+class TunnelHost(Host):
+    def has(self, program):
+        return True
+
+    def read(self, path):
+        return None
+
+    def exists(self, path):
+        return path in ("/sys/class/net/eth0", "/sys/class/net/wg0", f"{reading.VIRTUAL}/wg0")
+
+    def run(self, command):
+        lines = {"10.0.0.3": "5: wg0    inet 10.0.0.3/32 scope global wg0", "192.0.2.3": "2: eth0    inet 192.0.2.3/24 scope global eth0"}
+        return Finished(0, lines.get(command.argv[-1], ""), "")
+
+
+@pytest.mark.parametrize(
+    ("addresses", "interfaces"),
+    [(["wg0"], ("wg0",)), (["192.0.2.3", "10.0.0.3"], ("wg0",)), (["eth0"], ()), (["wg1"], None), (["eth0", "10.0.0.9"], None)],
+)
+def test_docker_waits_for_the_virtual_interface_of_an_address(addresses, interfaces):
+    assert reading.read_start_order(TunnelHost(), ["interfaces"], {"addresses": addresses}, "/").interfaces == interfaces
+    assert reading.read_start_order(TunnelHost(), [], {"addresses": addresses}, "/") == StartOrder((), ())
+
+
+def test_each_host_gets_the_sources_of_services_containers_and_volumes():
+    bound = {"type": "none", "o": "bind"}
+    inline = {"type": "volume", "source": "v", "target": "/v", "volume_options": {"driver_opts": {**bound, "device": "/mnt/inline"}}}
+    common = {"swarm_services": [{"name": "files", "image": "a", "mounts": ["/mnt/share/:/data", "named:/named", inline]}]}
+    own = {
+        "swarm_address": "wg0:2377",
+        "swarm_containers": [{"name": "db", "image": "a", "mounts": ["/mnt/db:/db:ro"]}],
+        "swarm_volumes": [{"name": "nas", "driver_opts": {**bound, "device": "/mnt/volume"}}, {"path": "/mnt/unused"}],
+    }
+    run = run_of({"m1": {}, "w1": own}, "w1", common=common)
+    sources = ["/mnt/db", "/mnt/inline", "/mnt/share", "/mnt/volume"]
+    assert start_needs(replace(run, planning=True)) == {"addresses": ["wg0"], "sources": sources}
+    assert start_needs(run) == {"addresses": ["wg0"]}
