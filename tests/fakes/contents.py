@@ -38,11 +38,13 @@ def create(objects: dict[str, Json], noun: str, body: Json) -> Json:
     return {"ID": document["ID"]}
 
 
-def update(document: Json, body: Json) -> None:
-    """POST /secrets/ID/update and /configs/ID/update, after the check of the version."""
+def update(document: Json, body: Json, version: int | None = None) -> None:
+    """POST /secrets/ID/update and /configs/ID/update. The swarm checks the content before the version."""
     current = document["Spec"]
     if body["Name"] != current["Name"] or body.get("Data") not in (None, "", current.get("Data")):
         raise _invalid("only updates to Labels are allowed")
+    if version not in (None, document["Version"]["Index"]):
+        raise Refusal(500, "rpc error: code = Unknown desc = update out of sequence")
     document["Spec"] = {**current, "Labels": body.get("Labels") or {}}
 
 

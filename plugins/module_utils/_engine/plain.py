@@ -22,6 +22,10 @@ from .client import MINIMUM_API, SERVICES_API, TESTED_API, Engine, _message, _re
 UNIX = "unix://"
 
 
+class Question(Call):
+    """A call that only reads, although its method is not GET."""
+
+
 class PlainEngine(Engine):
     """The Engine behind the sockets that `opened` returns. `host` is its name in messages. Close it after the last call."""
 
@@ -45,14 +49,16 @@ class PlainEngine(Engine):
         self._connection.close()
 
     def _send(self, call: Call, **options: Any) -> Any:
-        if call.method != "GET":
+        if call.method != "GET" and not isinstance(call, Question):
             raise MissingLibrary("docker", "python3-docker")
         self.calls += 1
         query = {name: json.dumps(value) if isinstance(value, Mapping) else value for name, value in call.query.items()}
         url = f"{self._prefix}{quote(call.path)}?{urlencode(query)}".rstrip("?")
+        body = None if call.body is None else json.dumps(call.body)
+        headers = {**({"X-Registry-Auth": call.auth} if call.auth else {}), **({"Content-Type": "application/json"} if body else {})}
         try:
             self._connection.sock = self._connection.sock or self._opened()
-            self._connection.request("GET", url, headers={"X-Registry-Auth": call.auth} if call.auth else {})
+            self._connection.request(call.method, url, body, headers)
             with closing(self._connection.getresponse()) as answer:
                 status, text = answer.status, answer.read().decode(errors="replace")
         except (OSError, HTTPException) as error:

@@ -19,6 +19,7 @@ from .._engine import client
 from .._membership.apply_manager import ManagerWork, apply_call
 from .._secrets.digest import SALT_BYTES
 from .._secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content
+from .._secrets.read import has_content, needs_comparison
 from .._secrets.use import IN_PROGRESS, with_successors
 from .._services.convergence import unfinished
 from .._services.read import ServiceList
@@ -64,6 +65,7 @@ class ContentsWork(ManagerWork[Contents]):
         )
         self.listed: ServiceList | None = None
         self._ids: dict[str, str] = {}
+        self._same: dict[str, bool] = {}
         super().__init__(module, family.plural)
         for item in items:
             check_api(family.table, item.values, self.engine.api, item.where)
@@ -74,7 +76,12 @@ class ContentsWork(ManagerWork[Contents]):
         self.listed = ServiceList(self.engine)
         found = self.engine.get(self.family.path) or ()
         self._ids = {}
-        return Contents(tuple(read_content(self.family, document) for document in found), tuple(self.listed.documents))
+        items = tuple(read_content(self.family, document) for document in found)
+        newest = {name: objects[-1] for name, objects in generations(items).items() if name not in self.requested.without_digest}
+        for name, content in self.requested.contents.items() if self.family is SECRET else ():
+            if name in newest and newest[name].id not in self._same and needs_comparison(newest[name]):
+                self._same[newest[name].id] = has_content(self.engine, newest[name], content)
+        return Contents(items, tuple(self.listed.documents), frozenset(identity for identity, same in self._same.items() if not same))
 
     def plan(self, found: Contents) -> Plan[Contents]:
         if self._forced:

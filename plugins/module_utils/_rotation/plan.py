@@ -42,10 +42,14 @@ ENDED = "ended"
 
 @dataclass(frozen=True)
 class Contents:
-    """All secrets or all configs, and the services of the swarm (GET /services?status=true)."""
+    """All secrets or all configs, and the services of the swarm (GET /services?status=true).
+
+    `outdated` has the IDs of secrets without a digest whose content is not the requested one.
+    """
 
     items: tuple[Item, ...] = ()
     services: tuple[Mapping[str, Any], ...] = ()
+    outdated: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True)
@@ -86,6 +90,7 @@ class _Draft:
     family: Family
     services: tuple[Mapping[str, Any], ...]
     updated_later: frozenset[str] = frozenset()
+    outdated: frozenset[str] = frozenset()
     kept: list[Item] = field(default_factory=list)
     creations: list[Step] = field(default_factory=list)
     labels: list[Step] = field(default_factory=list)
@@ -105,7 +110,7 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
     """First the new objects, then the updates of all services that use the old ones, then the removal of the old objects."""
     current = generations(found.items)
     names = {item.name for item in requested.items}
-    draft = _Draft(family, found.services, requested.updated_later)
+    draft = _Draft(family, found.services, requested.updated_later, found.outdated)
     draft.names = {item.name for item in found.items}
     others = [name for name, objects in current.items() if name not in names and requested.exclusive and owned(labels_of(objects[-1]))]
     draft.problems += empty_exclusive_list(family.plural, [item for item in requested.items if item.state == "present"], others)
@@ -190,7 +195,7 @@ def _reasons(draft: _Draft, item: Item, newest: Item | None, requested: Requeste
 
 
 def _differs(draft: _Draft, item: Item, content: bytes, newest: Item, requested: RequestedContents, replaced: bool) -> bool:
-    """Whether the newest object has another content, as far as this is known. `replaced`: it gets a successor in any case."""
+    """Whether the newest object has another content, unless `digest` is false. `replaced`: it gets a successor in any case."""
     if draft.family.readable:
         return config_data(newest) != content
     if newest.values.get("driver.name"):
@@ -198,10 +203,7 @@ def _differs(draft: _Draft, item: Item, content: bytes, newest: Item, requested:
     current = labels_of(newest).get(DIGEST_LABEL)
     if current:
         return item.name not in requested.without_digest and not same_content(content, current)
-    if not replaced and item.values.get("version") is None:
-        reason = f"{draft.named(newest)} has no digest, so its content cannot be compared. It was not changed"
-        draft.warnings.append(f"{item.where}: {reason}. To apply the content, set `force: true` for one run.")
-    return False
+    return newest.id in draft.outdated
 
 
 def _has_content(family: Family, item: Item, newest: Item, requested: RequestedContents) -> bool:

@@ -229,3 +229,17 @@ def test_forced_update_sends_new_credentials(emptied: Subject, run_module: Runne
         assert (forced["failed"], [step["action"] for step in forced["steps"]]) == (False, ["update"]), forced
         assert emptied.service("contract-a")["Spec"]["TaskTemplate"]["ForceUpdate"] == count
         assert "secret-password" not in json.dumps(forced)
+
+
+@FAMILIES
+def test_an_object_of_the_docker_cli_is_replaced_only_for_another_content(family: Family, emptied: Subject, run_module: Runner) -> None:
+    def steps(content: str, check: bool = False) -> list[str]:
+        result = run_module(family.plural, emptied.engine, {family.plural: [{"name": "by-hand", "content": content}]}, check)
+        assert not result["failed"], result["msg"]
+        return [step["description"] for step in result["steps"]]
+
+    emptied.post(f"{family.path}/create", {"Name": "by-hand", "Data": encoded(LOW), "Labels": {"a": "b"}})
+    before = emptied.get(family.path)
+    replacement = [f"create {family.noun} by-hand-2 to replace by-hand: new content", f"remove {family.noun} by-hand"]
+    assert (steps(LOW), steps(HIGH, check=True), emptied.get(family.path)) == ([], replacement, before)
+    assert (steps(HIGH), steps(HIGH)) == (replacement, [])

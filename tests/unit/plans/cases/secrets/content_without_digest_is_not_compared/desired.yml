@@ -1,4 +1,0 @@
----
-secrets:
-  - name: db
-    content: new password

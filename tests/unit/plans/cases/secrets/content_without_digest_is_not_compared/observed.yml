@@ -1,5 +1,0 @@
----
-/info: manager_brief
-/networks: []
-/secrets: [{from: db, Spec.Labels: {}}]
-/services: [api_with_db]
