@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from .._core.errors import CommandFailed, EngineError
@@ -20,7 +21,7 @@ from .._engine import client
 from .._membership.apply_manager import apply_call
 from .model import FOLDER, VOLUME, parse_users, parse_volumes
 from .plan import DEFAULT_MODE, RequestedVolumes, SetFolder, Volumes, local_volumes, plan_volumes
-from .read import read_holders, read_volumes, users_here
+from .read import read_holders, read_services, read_volumes, users_here
 
 
 class VolumesWork(Reconciliation[Volumes]):
@@ -34,10 +35,14 @@ class VolumesWork(Reconciliation[Volumes]):
         # in the plan for a new host, no Engine answers yet
         self._installed = "ID" in info or "Name" in info
         users = users_here(parse_users(site.get("users", ())), info, site.get("node", {}))
-        self.requested = RequestedVolumes(volumes, folders, users, frozenset(site.get("changed_earlier", ())))
+        earlier = frozenset(site.get("changed_earlier", ()))
+        self.requested = RequestedVolumes(volumes, folders, users, earlier, bool(site.get("needs_services")))
+        self._site, self._info = site, info
 
     def read(self) -> Volumes:
-        return read_volumes(self.engine, self.requested, self._installed)
+        found = read_volumes(self.engine, self.requested, self._installed)
+        removes = any(item.state == "absent" and item.name in found.items for item in self.requested.volumes)
+        return replace(found, services=read_services(self.engine, self._info, self._site)) if removes else found
 
     def plan(self, found: Volumes) -> Plan[Volumes]:
         return plan_volumes(self.requested, found)

@@ -83,6 +83,24 @@ def parse_users(entries: Sequence[Mapping[str, Any]]) -> list[User]:
     return users
 
 
+def service_user(service: Mapping[str, Any]) -> dict[str, Any]:
+    """The entry for `parse_users` of a service in the long form. It has only what decides where its tasks need which volume."""
+    volumes = [each for each in service.get("mounts") or () if each.get("type", "volume") == "volume" and each.get("source")]
+    placement = {option: (service.get("placement") or {}).get(option) for option in ("constraints", "platforms")}
+    mounts = [{"source": each["source"], "target": f"/{index}"} for index, each in enumerate(volumes)]
+    return {"name": f"service {service['name']}", "mounts": mounts, "placement": placement}
+
+
+def mounts_volume(service: User, name: str) -> bool:
+    """Whether a task of a service can mount a volume. A template can stand for any text, but no later task has the ID of an earlier one."""
+    for mount in service.values.get("mounts") or ():
+        source = re.sub(r"{{\s*\.Service\.Name\s*}}", service.name.partition(" ")[2], mount["source"])
+        pattern = ".*".join(map(re.escape, re.split("{{.*?}}", re.sub(r"{{\s*\.Task\.Slot\s*}}", "\0", source))))
+        if not re.search(r"\.Task\.(ID|Name)\b", source) and re.fullmatch(pattern.replace("\0", "[0-9]+"), name):
+            return True
+    return False
+
+
 def volume_of(mount: Mapping[str, Any]) -> dict[str, Any]:
     """The options with which Docker creates the volume of a mount. It ignores them if the volume exists."""
     return {option: mount[f"volume_options.{option}"] for option in ("driver", "driver_opts") if mount.get(f"volume_options.{option}")}

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from .._core.item import Item, owner_label
 from .._core.plan import Call, Plan, Problem, Step
 from .._core.table import differences, write
-from .model import VOLUME, User, bound_path, is_local, read_volume, volume_of
+from .model import VOLUME, User, bound_path, is_local, mounts_volume, read_volume, volume_of
 
 DEFAULT_MODE = 0o755
 
@@ -44,11 +44,15 @@ class SetFolder:
 
 
 class Holder(NamedTuple):
-    """A container that mounts a volume. `owners` has its own name, or those of its service and stack: ("service web", "stack shop")."""
+    """A container that mounts a volume. `owners` has its own name, or those of its service and stack: ("service web", "stack shop").
+
+    An ended task is `waiting` if it has never started, as during the delay of a restart.
+    """
 
     id: str
     owners: tuple[str, ...]
     ended_task: bool = False
+    waiting: bool = False
 
 
 @dataclass(frozen=True)
@@ -56,7 +60,8 @@ class Volumes:
     """The volumes of a host and their containers, by name.
 
     `paths` has those paths of the request that could be checked, with None for the missing ones. `ids` has the numbers of the requested
-    owners and groups that exist, by option and name. `own` has those of the user that runs the module.
+    owners and groups that exist, by option and name. `own` has those of the user that runs the module. `services` are those whose tasks
+    could start on this host, also if they have none now. It is None on a worker that has not got them from a manager.
     """
 
     items: Mapping[str, Item] = field(default_factory=dict)
@@ -64,6 +69,7 @@ class Volumes:
     paths: Mapping[str, Folder | None] = field(default_factory=dict)
     ids: Mapping[tuple[str, str], int] = field(default_factory=dict)
     own: tuple[int, int] = (0, 0)
+    services: Sequence[User] | None = ()
 
 
 @dataclass(frozen=True)
@@ -71,12 +77,14 @@ class RequestedVolumes:
     """The entries, and the `users` that can run on this host.
 
     The run changes the services, stacks and containers in `changed_earlier` before it removes volumes. They then have only these mounts.
+    With `needs_services`, no volume is removed unless the services of the swarm are known.
     """
 
     volumes: tuple[Item, ...] = ()
     folders: tuple[Item, ...] = ()
     users: tuple[User, ...] = ()
     changed_earlier: frozenset[str] = frozenset()
+    needs_services: bool = False
 
     def mounts(self, kind: str) -> Iterator[tuple[User, Mapping[str, Any]]]:
         """The mounts of this type with a source. Docker fills in the templates in a source for each task."""
@@ -114,8 +122,10 @@ def plan_volumes(requested: RequestedVolumes, found: Volumes) -> Plan[Volumes]:
         else:
             steps.append(_create(item))
             after[item.name] = replace(read_volume(write(VOLUME, item.values, {"Name": item.name})), where=item.where)
+    unseen = "a worker cannot see whether a service without a running task mounts this volume. `site` asks a manager."
+    warnings = [f"{step.item}: {unseen}" for step in steps if step.action == "remove" and found.services is None]
     problems += [*_mount_problems(requested, after), *_source_problems(requested, found)]
-    return Plan(found, replace(found, items=after, paths=paths), tuple(steps), tuple(dict.fromkeys(problems)))
+    return Plan(found, replace(found, items=after, paths=paths), tuple(steps), tuple(dict.fromkeys(problems)), tuple(warnings))
 
 
 def _folder_problems(item: Item, found: Volumes) -> list[Problem]:
@@ -167,8 +177,12 @@ def _remove(item: Item) -> Step:
 
 def _removal_problems(item: Item, requested: RequestedVolumes, found: Volumes) -> list[Problem]:
     users = {user.name for user, mount in requested.mounts("volume") if mount["source"] == item.name}
-    holders = [each for each in found.holders.get(item.name, ()) if not each.ended_task]
+    holders = [each for each in found.holders.get(item.name, ()) if not each.ended_task or (each.waiting and found.services is None)]
     users |= {each.owners[0] for each in holders if requested.changed_earlier.isdisjoint(each.owners)}
+    if item.name in found.items:
+        if found.services is None and requested.needs_services:
+            return [Problem(item.where, "no manager has answered, so a service could still mount this volume", "Run again when one does")]
+        users |= {service.name for service in found.services or () if mounts_volume(service, item.name)}
     fix = "Remove the mount there, or delete this entry"
     return [Problem(item.where, f"this volume is in use by {', '.join(sorted(users))}", fix)] if users else []
 

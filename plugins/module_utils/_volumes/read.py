@@ -18,10 +18,11 @@ from typing import Any
 
 from .._attachments.aside import entry_name
 from .._core.item import STACK_LABEL, Item
+from .._core.table import read, show
 from .._engine.client import Engine
 from .._networks.read_containers import container_name
 from .._services.placement import has_platform, meets
-from .model import User, read_volume
+from .model import OF_USER, User, parse_users, read_volume, service_user
 from .plan import Folder, Holder, RequestedVolumes, Volumes
 
 SERVICE_LABEL = "com.docker.swarm.service.name"
@@ -61,7 +62,7 @@ def read_holders(engine: Engine) -> dict[str, list[Holder]]:
         # a container that was set aside goes with its entry
         owners = owners or (f"container {entry_name(container_name(each), each['Id'])}",)
         for mount in each.get("Mounts") or ():
-            found.setdefault(mount.get("Name"), []).append(Holder(each["Id"], owners, ended))
+            found.setdefault(mount.get("Name"), []).append(Holder(each["Id"], owners, ended, each["State"] == "created"))
     return found
 
 
@@ -86,6 +87,18 @@ def _ids(folders: Sequence[Item]) -> dict[tuple[str, str], int]:
             with suppress(KeyError, ValueError):
                 found[option, name] = int(name) if name.isdecimal() and int(name) < 2**32 - 1 else int(entry_of(name)[2])
     return found
+
+
+def read_services(engine: Engine, info: Mapping[str, Any], site: Mapping[str, Any]) -> tuple[User, ...] | None:
+    """The services whose tasks could start on this host. A manager lists them, and a worker depends on the `site`."""
+    swarm = info.get("Swarm") or {}
+    if site.get("services") is not None:
+        return users_here(parse_users(site["services"]), info, site.get("node", {}))
+    if not swarm.get("ControlAvailable"):
+        return () if swarm.get("LocalNodeState", "inactive") == "inactive" else None
+    services = [{"name": each["Spec"]["Name"], **show(OF_USER, read(OF_USER, each))} for each in engine.get("/services") or ()]
+    labels = next((each["Spec"].get("Labels") for each in engine.get("/nodes") or () if each["ID"] == swarm["NodeID"]), None)
+    return users_here(parse_users([*map(service_user, services)]), info, {"role": "manager", "labels": labels})
 
 
 def users_here(users: Iterable[User], info: Mapping[str, Any], node: Mapping[str, Any]) -> tuple[User, ...]:

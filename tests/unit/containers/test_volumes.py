@@ -8,11 +8,15 @@ from __future__ import annotations
 
 import json
 import os
+from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import Item
+from ansible_collections.meshwork.swarm.plugins.module_utils._volumes.model import read_volume
+from ansible_collections.meshwork.swarm.plugins.module_utils._volumes.plan import Holder, RequestedVolumes, Volumes, plan_volumes
 from ansible_collections.meshwork.swarm.plugins.module_utils._volumes.read import read_holders
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import containers as site_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import volumes
@@ -166,3 +170,55 @@ def test_a_container_that_failed_holds_its_volumes_for_its_entry() -> None:
     failed = {"Id": "a" * 64, "Names": [f"/db.failed-{'a' * 12}"], "State": "exited", "Mounts": [{"Name": "data"}]}
     (holder,) = read_holders(SimpleNamespace(get=lambda *_query: [failed]))["data"]
     assert holder.owners == ("container db",)
+
+
+ABSENT = [{"name": "data", "state": "absent"}]
+
+
+def live(source: str = "data", **options: Any) -> dict[str, Any]:
+    """A service without tasks, as cluster_info lists it."""
+    return {"name": "web", "stack": "", "replicas": 0, "mounts": [{"type": "volume", "source": source, "target": "/d"}], **options}
+
+
+@pytest.mark.parametrize(
+    ("listed", "variables", "refused"),
+    [
+        (live(), {}, True),
+        (live(placement={"constraints": ["node.labels.db == true"]}), {}, True),
+        (live(placement={"constraints": ["node.role == manager"]}), {}, False),
+        (live("other"), {}, False),
+        (live("d{{.Node.Hostname}}"), {}, True),
+        (live("d{{.Task.Slot}}"), {}, False),
+        (live("{{.Task.ID}}"), {}, False),
+        (live("{{.Service.Name}}"), {}, False),
+        (live(), {"swarm_services": [service("data:/d")], "swarm_availability": "drain"}, True),
+        (live(), {"swarm_services": [service("data:/d", replicas=0)]}, True),
+        (live(), {"swarm_services": [{"name": "web", "replicas": 0}]}, True),
+        (live(), {"swarm_services": [service()]}, False),
+        (live(), {"swarm_services": [{"name": "web", "state": "absent"}]}, False),
+        (live(stack="shop"), {"swarm_stacks": [{"name": "shop", "state": "absent"}]}, False),
+    ],
+)
+def test_a_service_without_a_task_keeps_its_volume(
+    listed: Any, variables: Any, refused: bool, run_module: Runner, engine: FakeEngine
+) -> None:
+    containers.create_volume(engine, {"Name": "data"})
+    result = planned(run_module, engine, swarm_volumes=ABSENT, __volumes_services={"services": [listed]}, **variables)
+    assert ("this volume is in use by service web" in result.get("msg", ""), result["failed"]) == (refused, refused)
+
+
+def test_the_module_on_a_manager_reads_the_services(run_module: Runner) -> None:
+    engine = FakeEngine()
+    run_module("cluster", engine, {})
+    assert run_module("services", engine, {"services": [service({"source": "data", "target": "/d"}, replicas=0)]})["changed"]
+    containers.create_volume(engine, {"Name": "data"})
+    assert "in use by service web" in run_module("volumes", engine, {"volumes": ABSENT})["msg"]
+
+
+def test_a_worker_that_cannot_see_the_services_says_so() -> None:
+    request = RequestedVolumes((Item("data", state="absent", where="volumes[0]"),))
+    found = Volumes({"data": read_volume({"Name": "data"})}, services=None)
+    assert "a worker cannot see" in plan_volumes(request, found).warnings[0]
+    assert "no manager has answered" in str(plan_volumes(replace(request, needs_services=True), found).problems[0])
+    waiting = replace(found, holders={"data": [Holder("id", ("service web",), ended_task=True, waiting=True)]})
+    assert "in use by service web" in str(plan_volumes(request, waiting).problems[0])
