@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import ipaddress
+import posixpath
+import re
 import secrets
 from typing import TYPE_CHECKING, Any
 
@@ -157,13 +159,28 @@ def start(engine: FakeEngine, name: str) -> None:
     container = _find(engine, name)
     if container["Config"].get("Cmd") == ["false"]:
         again = container["HostConfig"]["RestartPolicy"]["Name"] != "no"
-        container["State"].update(Running=again, Restarting=again, ExitCode=1)
+        container["State"].update(Status="restarting" if again else "exited", Running=again, Restarting=again, ExitCode=1)
         return
+    for other in engine.containers.values():
+        for port in _published(container) & _published(other) if other is not container and other["State"]["Running"] else ():
+            raise Refusal(
+                500, f"Bind for 0.0.0.0:{port[1]} failed: port is already allocated"
+            )
     container["State"].update(Status="running", Running=True, Error="")
+    if (container["Config"].get("Healthcheck") or {}).get("Test") == ["CMD-SHELL", "false"]:
+        container["State"]["Health"] = {"Status": "unhealthy"}
+    mode = container["HostConfig"].get("NetworkMode") or ""
+    if mode.startswith("container:"):
+        container["Config"]["Hostname"] = _find(engine, mode.partition(":")[2])["Config"]["Hostname"]
     for network, endpoint in container["NetworkSettings"]["Networks"].items():
         found = _network(engine, network)
         if found["Scope"] == "swarm":
             endpoint["IPAddress"] = _attach(engine, found, container, (endpoint.get("IPAMConfig") or {}).get("IPv4Address") or "")
+
+
+def _published(container: Json) -> set[tuple[str, str, str]]:
+    ports = (container["HostConfig"].get("PortBindings") or {}).items()
+    return {(each["HostIp"], each["HostPort"], port.partition("/")[2]) for port, own in ports for each in own if each["HostPort"]}
 
 
 IMAGE = {"Env": ["PATH=/bin", "PORT=8080"], "Cmd": ["/serve"], "Labels": {"vendor": "shop"}, "Volumes": {"/cache": {}}}
@@ -180,8 +197,11 @@ def create(engine: FakeEngine, name: str, body: Json) -> Json:
     if any(each["Name"] == f"/{name}" for each in engine.containers.values()):
         raise Refusal(409, f'Conflict. The container name "/{name}" is already in use')
     image, host = engine.images[body["Image"]], body.pop("HostConfig", {})
-    endpoints, defaults = (body.pop("NetworkingConfig", {}).get("EndpointsConfig") or {"bridge": {}}), image["Config"]
-    assert len(endpoints) == 1 or engine.api >= (1, 44)
+    shared = host.get("NetworkMode", "").startswith("container:")
+    endpoints, defaults = (body.pop("NetworkingConfig", {}).get("EndpointsConfig") or ({} if shared else {"bridge": {}})), image["Config"]
+    assert len(endpoints) <= 1 or engine.api >= (1, 44)
+    if shared and body.get("Hostname"):
+        raise Refusal(400, "conflicting options: hostname and the network mode")
     container = add(engine, name)
     named = [each.partition("=")[0] for each in body.get("Env") or ()]
     env = [*(body.get("Env") or ()), *(each for each in defaults["Env"] if each.partition("=")[0] not in named)]
@@ -195,11 +215,31 @@ def create(engine: FakeEngine, name: str, body: Json) -> Json:
     log = host.get("LogConfig") or {}
     host["LogConfig"] = {"Type": log.get("Type") or "json-file", "Config": {"max-file": "3", **(log.get("Config") or {})}}
     host["MemorySwap"] = host.get("MemorySwap") or 2 * host.get("Memory", 0)
+    _normalize(config, host, defaults)
     container.update(Image=image["Id"], Config=config, HostConfig=host, State={"Status": "created", "Running": False, "Error": ""})
     container["Mounts"] = _volumes(engine, config, host)
     for network, endpoint in endpoints.items():
         connect(engine, network, {"Container": name, "EndpointConfig": endpoint})
+        # only this call keeps a MAC address. The real Engine has the key in its own file
+        container["NetworkSettings"]["Networks"][_network(engine, network)["Name"]].update(
+            dict.fromkeys(("MacAddress", "DesiredMacAddress"), endpoint["MacAddress"]) if endpoint.get("MacAddress") else {}
+        )
     return {"Id": container["Id"], "Warnings": []}
+
+
+def _normalize(config: Json, host: Json, image: Json) -> None:
+    """The values that the Engine stores in another form (moby daemon/container.go, create.go and daemon_unix.go)."""
+    if config.get("WorkingDir"):
+        config["WorkingDir"] = posixpath.normpath(re.sub("^/+", "/", config["WorkingDir"]))
+    if config.get("Entrypoint") is None:
+        config["Entrypoint"] = image.get("Entrypoint")
+    if config["Entrypoint"] == [""]:
+        config["Entrypoint"] = None
+    if (host.get("PidsLimit") or 0) <= 0:
+        host["PidsLimit"] = None
+    options = host.get("SecurityOpt") or []
+    if (host.get("Privileged") or "host" in (host.get("PidMode"), host.get("IpcMode"))) and not any("label=" in each for each in options):
+        host["SecurityOpt"] = [*options, "label=disable"]
 
 
 def _volumes(engine: FakeEngine, config: Json, host: Json) -> list[Json]:
@@ -207,6 +247,9 @@ def _volumes(engine: FakeEngine, config: Json, host: Json) -> list[Json]:
     names = dict.fromkeys(config["Volumes"], "")
     names.update({each.split(":")[1]: each.split(":")[0] for each in host.get("Binds") or () if not each.startswith("/")})
     names.update({each["Target"]: each.get("Source") for each in host.get("Mounts") or () if each["Type"] == "volume"})
+    others = [each["Target"] for each in host.get("Mounts") or () if each["Type"] != "volume"]
+    others += [*(host.get("Tmpfs") or ()), *(each.split(":")[1] for each in host.get("Binds") or () if each.startswith("/"))]
+    names = {posixpath.normpath(target): name for target, name in names.items() if target not in others}
     created = {target: create_volume(engine, {"Name": name or secrets.token_hex(32)}) for target, name in names.items()}
     return [{"Type": "volume", "Name": volume["Name"], "Destination": target} for target, volume in created.items()]
 

@@ -15,11 +15,11 @@ from .._core.errors import InvalidOption, OptionErrors, SwarmError
 from .._core.item import Item, check_labels, parse_items
 from .._core.stack import labels_row
 from .._core.table import Json, Kind, Row, Table, dig, nested
-from .._core.values import BOOLEAN, DURATION, HOSTS, choice
+from .._core.values import BOOLEAN, DURATION, HOSTS, choice, text
 from .._networks.access import team_row
 from .._services.container import PROFILE, SECOND, ULIMITS, health_rows
 from .._services.model import SERVICE
-from .mounts import DEVICES, MOUNTS
+from .mounts import DEVICES, MOUNTS, clean_path
 from .ports import ALONE, NETWORKS, PREDEFINED, PUBLISH
 
 STATES = ("present", "stopped", "absent")
@@ -82,9 +82,9 @@ def _get_profile(document: Mapping[str, Any]) -> str:
     return str(PROFILE.parse(_seccomp(document))) if _get_seccomp_mode(document) == "custom" else ""
 
 
-def _put_seccomp(document: Json, text: str) -> None:
+def _put_seccomp(document: Json, profile: str) -> None:
     others = [entry for entry in _security_entries(document) if not entry.startswith("seccomp")]
-    nested(document, ("HostConfig",))["SecurityOpt"] = [*others, *([f"seccomp={text}"] if text else [])]
+    nested(document, ("HostConfig",))["SecurityOpt"] = [*others, *([f"seccomp={profile}"] if profile else [])]
 
 
 def _put_seccomp_mode(document: Json, value: str) -> None:
@@ -120,6 +120,14 @@ def _put_restart(document: Json, value: str) -> None:
     host["RestartPolicy"] = {**((host.get("RestartPolicy") or {}) if value == "on-failure" else {}), "Name": value}
 
 
+def _working_dir(value: Any) -> str:
+    path = text(value)
+    if path and not path.startswith("/"):
+        raise ValueError("an absolute path such as /app")
+    return path and clean_path(path)
+
+
+WORKING_DIR = Kind("str", _working_dir, read=lambda path: path and clean_path(path))
 GRACE = Kind("str", _seconds, DURATION.show, lambda seconds: seconds * SECOND, lambda nanoseconds: nanoseconds // SECOND)
 EXTRA_HOSTS = replace(HOSTS, read=_read_hosts, write=lambda pairs: [f"{name}:{each}" for name, each in pairs])
 RESTART = replace(choice("no", "always", "unless-stopped", "on-failure"), read=lambda name: name or "no")
@@ -134,7 +142,7 @@ CONTAINER: Table = (
     _shared("hostname", "Config/Hostname"),
     _shared("user", "Config/User"),
     _shared("groups", "HostConfig/GroupAdd"),
-    _shared("working_dir", "Config/WorkingDir"),
+    _shared("working_dir", "Config/WorkingDir", kind=WORKING_DIR),
     _shared("tty", "Config/Tty"),
     _shared("stdin", "Config/OpenStdin"),
     _shared("init", "HostConfig/Init"),
@@ -182,6 +190,16 @@ def parse_containers(entries: Sequence[Mapping[str, Any]]) -> tuple[Item, ...]:
                 check(item)
     errors.check()
     return items
+
+
+def check_sysctls(item: Item, api: tuple[int, int]) -> None:
+    """Raises SwarmError for a sysctl of one interface. Engine 27 moves it to the network, and newer ones refuse it."""
+    on_host = any(each["name"] == "host" for each in item.values.get("networks", ()))
+    for name, value in item.values.get("sysctls", {}).items() if api >= (1, 46) and not on_host else ():
+        found = re.fullmatch(r"(net\.[^.]+\.[^.]+)\.eth[^.]*\.(.+)", name)
+        if found:
+            option = f"com.docker.network.endpoint.sysctls: {found[1]}.IFNAME.{found[2]}={value}"
+            raise SwarmError(f"{item.where}.sysctls: since Docker 27, {name} belongs to a network. Set `{option}` in its driver_opts.")
 
 
 def _check_name(item: Item) -> None:

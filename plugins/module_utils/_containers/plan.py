@@ -20,6 +20,7 @@ from .._images.plan import listed_as, pull_step
 from .._networks.model import TASK_LABEL
 from .boot import boot_steps
 from .model import CONTAINER
+from .mounts import left_behind, other_options
 from .ports import ALONE, ENDPOINTS, PREDEFINED, Binding
 from .spec import new_container
 
@@ -60,11 +61,18 @@ class RequestedContainers:
 
 @dataclass(frozen=True)
 class Change(Call):
-    """The calls for one container, shown as the most important one. `stale` has the networks that were recreated while it was stopped."""
+    """The calls for one container, shown as the most important one. `stale` has the networks that were recreated while it was stopped.
+
+    `previous` is the container that an interrupted run has replaced with `old`. A container is `displaced` if it stops early for
+    another one, which `displaces` it.
+    """
 
     entry: Item | None = field(default=None, repr=False)
     old: Item | None = field(default=None, repr=False)
     stale: tuple[str, ...] = ()
+    previous: Item | None = field(default=None, repr=False)
+    displaced: bool = False
+    displaces: bool = False
 
 
 def is_running(item: Item) -> bool:
@@ -80,15 +88,16 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     after: dict[str, Item] = {}
     for entry in requested.items:
         family = [each for each in found.items.values() if entry_name(each.name, each.id) == entry.name]
-        # after an interruption, the old container can be the only one
-        old = found.items.get(entry.name) or next((each for each in family if each.name == aside(entry.name, REPLACED, each.id)), None)
+        previous = next((each for each in family if each.name == aside(entry.name, REPLACED, each.id)), None)
+        # after an interruption, the previous container can be the only one
+        old = found.items.get(entry.name) or previous
         if old and "networks" in entry.values and any(map(PARALLEL.match, _endpoints(old))):
             entry = replace(entry, values={option: value for option, value in entry.values.items() if option != "networks"})
             warnings.append(f"{entry.where}: its networks stay unchanged until the interrupted replacement of a network is complete.")
-        own, result = _plan_entry(entry, old, found)
+        own, result = _plan_interrupted(entry, old, previous, found) if old and previous else _plan_entry(entry, old, found)
         problems += _old_problems(entry, old, own, entry.name in requested.recreate) if old else _image_problems(entry)
-        leftovers = [_remove(each) for each in family if each is not old]
-        steps += [*own, *leftovers]
+        handled = [old, *(each for step in own for each in (step.call.old, step.call.previous))]
+        steps += [*own, *(_remove(each) for each in family if each not in handled)]
         after.update({entry.name: replace(result, where=entry.where)} if result else {})
     new = [after[step.name] for step in steps if step.action in ("create", "replace")]
     starting = [after[step.name] for step in steps if step.action in ("create", "replace", "start") and is_running(after[step.name])]
@@ -99,8 +108,40 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     pulls = [pull_step(image, requested.credentials) for image in images if listed_as(image) not in found.images]
     ours = [item for item in after.values() if owned(_labels(item))]
     boot = boot_steps(found.unit, any(map(_starts_at_boot, ours)), not ours and not found.others_owned)
-    steps = [*pulls, *_in_order(steps, after), *boot]
-    return Plan(found, replace(found, items=after), tuple(steps), tuple(problems), tuple(warnings))
+    warnings += [text for step in steps if step.action == "replace" for text in _losses(step.call.old, after[step.name])]
+    return Plan(found, replace(found, items=after), (*pulls, *_in_order(steps, after), *boot), tuple(problems), tuple(warnings))
+
+
+def _plan_interrupted(entry: Item, new: Item, previous: Item, found: Containers) -> tuple[list[Step], Item | None]:
+    """As `_plan_entry`, if an earlier run has not seen whether the `new` container works. Until it does, the `previous` one stays."""
+    steps, result = _plan_entry(entry, new, found)
+    if new is previous or entry.state == "absent":
+        return steps, result
+    differs = any(step.action == "replace" for step in steps)
+    if new.document["State"].get("Status") == "created" or (differs and unready(new)):
+        steps, result = _plan_entry(entry, previous, found)
+        return [_remove(new), *steps], result
+    if entry.state == "stopped":
+        return steps, result
+    if differs or not steps:
+        call = Change("GET", f"/containers/{new.id}/json", entry=entry, old=new)
+        steps = [Step("wait", f"container {new.name}", f"wait until container {new.name} is healthy", call, name=new.name), *steps]
+    first, description = steps[0], f"{steps[0].description}, then remove {previous.name} of an interrupted run"
+    impact = "if it fails, the previous container starts again"
+    return [replace(first, description=description, impact=impact, call=replace(first.call, previous=previous)), *steps[1:]], result
+
+
+def _losses(old: Item, new: Item) -> Iterator[str]:
+    """What a recreated container does not get from the old one, although its entry does not show that."""
+    for name, path in left_behind(new.document, old.document):
+        yield (
+            f"{new.where}: the data in {path} is in the anonymous volume {name}, and the new container will not see it. Copy the data "
+            "to the new mount, or use this volume as its source. `docker volume prune` deletes a volume that no container has."
+        )
+    kept = other_options(new.document)
+    for target, words in other_options(old.document).items():
+        if target not in kept and any(mount["target"] == target for mount in new.values["mounts"]):
+            yield f"{new.where}: the mount at {target} loses the options {','.join(words)}, which do not fit its entry."
 
 
 def _plan_entry(entry: Item, old: Item | None, found: Containers) -> tuple[list[Step], Item | None]:
@@ -114,6 +155,7 @@ def _plan_entry(entry: Item, old: Item | None, found: Containers) -> tuple[list[
         if old is None:
             return [_step("create", entry.name, f" from {new.values['image']} on {', '.join(_endpoints(new))}", call)], new
         impact = "it stops, and loses all files outside of its volumes" if is_running(old) else "it loses all files outside of its volumes"
+        impact += "".join(f", and the data in {path} stays behind" for _name, path in left_behind(new.document, old.document))
         return [_step("replace", entry.name, f": {'; '.join(changes) or 'an earlier run was interrupted'}", call, impact)], new
     return _plan_state(entry, old, found)
 
@@ -142,8 +184,9 @@ def _step(action: str, name: str, details: str, call: Change, impact: str = "") 
     return Step(action, f"container {name}", f"{verb} container {name}{details}", call, impact, name=name)
 
 
-def _stop(old: Item, details: str = "") -> Step:
-    return _step("stop", old.name, details, Change("POST", f"/containers/{old.id}/stop", old=old), "it no longer answers")
+def _stop(old: Item, needed_by: str = "") -> Step:
+    call = Change("POST", f"/containers/{old.id}/stop", old=old, displaced=bool(needed_by))
+    return _step("stop", old.name, f", whose port or address {needed_by} needs" if needed_by else "", call, "it no longer answers")
 
 
 def _remove(old: Item) -> Step:
@@ -155,10 +198,12 @@ def _in_order(steps: Sequence[Step], after: Mapping[str, Item]) -> list[Step]:
     first = [step for step in steps if step.action in ("remove", "stop") and _ends(step, after)]
     rest = [step for step in steps if not any(step is each for each in first)]
     for index, step in enumerate(rest):
-        earlier = [after[each.name] for each in rest[:index] if each.name in after]
         if step.action == "replace" and is_running(step.call.old):
-            needing = [each.name for each in earlier if _shared(each.values, step.call.old.values)]
-            first += [_stop(step.call.old, f", whose port or address {needing[0]} needs")] if needing else []
+            earlier = {place: each for place, each in enumerate(rest[:index]) if each.call.entry and each.name != step.name}
+            needing = [place for place, each in earlier.items() if _shared(after[each.name].values, step.call.old.values)]
+            first += [_stop(step.call.old, rest[needing[0]].name)] if needing else []
+            for place in needing:
+                rest[place] = replace(rest[place], call=replace(rest[place].call, displaces=True))
     return [*first, *rest]
 
 

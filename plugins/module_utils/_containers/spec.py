@@ -18,7 +18,7 @@ from .._core.item import OUR_LABELS, OWNER_LABEL, Item
 from .._core.table import Json, Values, differences, dig, nested, read, write
 from .._networks.model import SHORT_ID
 from .model import CONTAINER
-from .mounts import keep_anonymous_volumes
+from .mounts import ANONYMOUS, keep_anonymous_volumes
 from .ports import ENDPOINTS
 
 NEW: Json = {
@@ -30,6 +30,8 @@ OF_IMAGE = {"Cmd": "args", "Entrypoint": "command", "User": "user", "WorkingDir"
 LOG_OPTIONS, ULIMITS = OUR_LABELS + "log-options", OUR_LABELS + "ulimits"
 """Labels with the requested names. The daemon adds its defaults to both options, and nothing else distinguishes them."""
 OF_ENDPOINT = ("Aliases", "IPAMConfig", "DriverOpts", "Links", "GwPriority")
+FIXED_MAC = "DesiredMacAddress"
+"""The MAC address that was requested for an endpoint. The API does not distinguish it from a generated one, but Docker's own file does."""
 
 
 def read_container(document: Mapping[str, Any], image: Mapping[str, Any], requested: Values | None = None, host: str = "") -> Item:
@@ -42,7 +44,10 @@ def read_container(document: Mapping[str, Any], image: Mapping[str, Any], reques
     _without_image(own["Config"], image.get("Config") or {}, wanted)
     _without_daemon(own["HostConfig"], wanted)
     hostname = own["Config"].get("Hostname")
-    if hostname in (identity[:SHORT_ID], host) and not wanted.get("hostname"):
+    if str(own["HostConfig"].get("NetworkMode")).startswith("container:"):
+        # Docker copies both from the other container, and refuses a new one that has them
+        own["Config"].update(Hostname=None, Domainname=None)
+    elif hostname in (identity[:SHORT_ID], host) and not wanted.get("hostname"):
         del own["Config"]["Hostname"]
     for port in own["HostConfig"].get("PortBindings") or ():
         (own["Config"].get("ExposedPorts") or {}).pop(port, None)
@@ -51,12 +56,18 @@ def read_container(document: Mapping[str, Any], image: Mapping[str, Any], reques
     endpoints = nested(own, ENDPOINTS)
     for name, each in (dig(document, ENDPOINTS) or {}).items():
         endpoints[name] = {**(each or {}), "Aliases": [alias for alias in (each or {}).get("Aliases") or () if alias not in added]}
+        if own["State"].get("Status") == "created":
+            # it has no file yet, and no generated address
+            endpoints[name][FIXED_MAC] = endpoints[name].get("MacAddress")
     return Item(str(document["Name"]).lstrip("/"), _values(own, wanted), id=identity, document=own)
 
 
 def _without_image(config: Json, image: Mapping[str, Any], requested: Values) -> None:
     # with another entrypoint, Docker does not use the command of the image
-    inherits = (config.get("Entrypoint") or []) == (image.get("Entrypoint") or [])
+    inherits = config.get("Entrypoint") in ([], image.get("Entrypoint") or None)
+    # Docker stores [""], which removes the entrypoint of the image, as null
+    if config.get("Entrypoint") is None and (image.get("Entrypoint") or requested.get("command") == ("",)):
+        config["Entrypoint"] = [""]
     for key, option in OF_IMAGE.items():
         if config.get(key) == image.get(key) and not requested.get(option) and (inherits or key != "Cmd"):
             config.pop(key, None)
@@ -79,7 +90,7 @@ def _without_daemon(host: Json, requested: Values) -> None:
             del host[key]
     if host.get("MemorySwap") == 2 * (host.get("Memory") or 0) and "limits.swap" not in requested:
         del host["MemorySwap"]
-    if host.get("Privileged") and not requested.get("selinux.disable"):
+    if (host.get("Privileged") or "host" in (host.get("PidMode"), host.get("IpcMode"))) and not requested.get("selinux.disable"):
         host["SecurityOpt"] = [each for each in host.get("SecurityOpt") or () if each != "label=disable"]
 
 
@@ -91,12 +102,22 @@ def _values(document: Mapping[str, Any], requested: Values) -> Json:
     if "ulimits" in requested:
         names = {*(each["name"] for each in requested["ulimits"]), *labels.get(ULIMITS, "").split()}
         values["ulimits"] = tuple(each for each in values["ulimits"] if each["name"] in names)
+    anonymous = [each["target"] for each in requested.get("mounts", ()) if each.get("source") == ""]
+    for mount in values["mounts"]:
+        if mount["target"] in anonymous and ANONYMOUS.fullmatch(mount["source"]):
+            mount["source"] = ""
+    # an empty value means the default of the daemon, and without a limit of the memory there is none of the swap
+    if requested.get("logging.driver") == "":
+        values["logging.driver"] = ""
+    if requested.get("limits.swap") == 0 and values["limits.swap"] is None:
+        values["limits.swap"] = 0
     return values
 
 
 def endpoint_settings(endpoint: Mapping[str, Any]) -> Json:
     """What was requested for a container on a network, without what Docker has assigned."""
-    return {key: endpoint[key] for key in OF_ENDPOINT if endpoint.get(key)}
+    settings = {**{key: endpoint.get(key) for key in OF_ENDPOINT}, "MacAddress": endpoint.get(FIXED_MAC)}
+    return {key: value for key, value in settings.items() if value}
 
 
 def new_container(item: Item, old: Item | None) -> Item:
@@ -108,8 +129,11 @@ def new_container(item: Item, old: Item | None) -> Item:
         nested(base, ENDPOINTS).update({name: endpoint_settings(each) for name, each in endpoints})
         changed = {change.option for change in differences(CONTAINER, values, old.values)}
         if "mounts" not in changed:
-            # Binds can have options that Mounts lacks, such as z
+            # Docker creates the missing folders of Binds, but not those of Mounts
             values.pop("mounts", None)
+        if "networks" in changed and any(each.get(FIXED_MAC) for _name, each in endpoints):
+            # this copy is for the first network, which can become another one
+            base["Config"].pop("MacAddress", None)
         if "logging.driver" in changed:
             base["HostConfig"]["LogConfig"] = {}
     document = write(CONTAINER, values, {**base, "Config": {**base["Config"], "Labels": base["Config"].get("Labels") or {}}})

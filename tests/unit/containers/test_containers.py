@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import json
 import socket
 from typing import Any
 
@@ -14,14 +13,11 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._containers import boot
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import parse_variable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.networks import defined_network
 from fakes import containers
-from fakes.engine import FakeEngine
+from fakes.container_host import FRONT, WEB, Host
 from fakes.module import Runner
 
-FRONT = {"name": "front", "attachable": True, "subnets": [{"subnet": "10.71.0.0/24"}]}
-WEB = {"name": "web", "image": "shop:1"}
 OPTIONS = {
     "command": "sleep 5",
     "args": ["/serve"],
@@ -50,41 +46,6 @@ OPTIONS = {
     "limits": {"cpus": "0.5", "memory": "64M", "swap": "64M", "pids": 9},
     "logging": {"driver": "local", "options": {"max-size": "1m"}},
 }
-
-
-class Host:
-    """A manager with the attachable network front."""
-
-    def __init__(self, run_module: Runner) -> None:
-        self.run, self.engine = run_module, FakeEngine()
-        self.engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
-        assert run_module("networks", self.engine, {"networks": [FRONT]})["changed"]
-
-    def attempt(self, *entries: dict[str, Any], check: bool = False) -> dict[str, Any]:
-        """The result for entries of an inventory."""
-        parsed = parse_variable("swarm_containers", [*entries], lambda value: value)
-        assert not parsed.problems
-        return self.run("containers", self.engine, {"containers": parsed.value}, check=check)
-
-    def apply(self, *entries: dict[str, Any]) -> list[str]:
-        """The steps, which check mode predicts, and after which nothing is left."""
-        planned, result = self.attempt(*entries, check=True), self.attempt(*entries)
-        assert not result["failed"], result["msg"]
-        assert planned["steps"] == result["steps"] and "hunter2" not in json.dumps([planned["steps"], planned["diff"]])
-        assert self.attempt(*entries)["steps"] == []
-        return [step["description"] for step in result["steps"]]
-
-    def __getitem__(self, name: str) -> dict[str, Any]:
-        return containers.read(self.engine, f"/containers/{name}/json")
-
-    def docker_run(self, name: str = "web", **host_config: Any) -> None:
-        containers.pull(self.engine, "shop:1")
-        containers.create(self.engine, name, {"Image": "shop:1", "HostConfig": {"NetworkMode": "default", **host_config}})
-        containers.start(self.engine, name)
-
-    @property
-    def names(self) -> list[str]:
-        return sorted(each["Name"][1:] for each in self.engine.containers.values())
 
 
 @pytest.fixture
