@@ -21,6 +21,7 @@ from ...module_utils._preflight.peers import list_peers
 from .._hosts.visibility import read_view, show_view
 from .networks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
 from .run import Hosts, Run
+from .volume_users import removes_volumes
 from .volumes import mounting_services
 
 WORK: Mapping[str, tuple[str, ...]] = {
@@ -121,6 +122,7 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
     joins = view["new_hosts"] and run.selects("cluster", "preflight") and not hosts.address_problems
     needed = {
         ("attachments", "read"): view["managers"] and attachments,
+        ("volumes", "read"): view["managers"] and run.selects("volumes") and removes_volumes(run),
         ("images", "resolve"): view["managers"] and images and run.site[hosts.manager].source("swarm_images"),
         ("preflight", "hosts" if at_once else "background"): joins,
     }

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 from ...module_utils._core.table import Json
-from . import access, cluster, compare, containers, hosts, ingress, networks, services, volumes
+from . import access, cluster, compare, containers, hosts, ingress, networks, services, volume_users, volumes
 from .run import Run
 
 
@@ -84,6 +84,7 @@ TASKS = {
     ),
     "swarm_containers": Task(networks.swarm_containers, reads=True),
     "volumes": Task(volumes.volumes),
+    "volume_users": Task(volume_users.swarm_services, reads=True),
     "absent_volumes": Task(volumes.absent_volumes),
     "containers": Task(containers.before_services, containers.problems),
     "stack_containers": Task(containers.after_stacks),

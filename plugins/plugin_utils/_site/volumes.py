@@ -15,6 +15,7 @@ from .._inventory.variables import parse_variable
 from .networks import absent, availability, listed_node, names, present
 from .run import Run
 from .variables import Variables
+from .volume_users import volume_users
 
 OF_USER = ("name", "state", "mode", "replicas", "mounts", "placement")
 
@@ -53,8 +54,11 @@ def absent_volumes(run: Run) -> Json | None:
 
 
 def _options(run: Run, entries: list[Json], site: Json) -> Json | None:
-    earlier = {"changed_earlier": _changed_earlier(run)} if absent(entries) and (run.planning or run.in_site) else {}
-    return {"volumes": entries, "_site": {**site, **earlier}, **run.own.options("volumes", "wait_timeout")} if entries or site else None
+    if absent(entries):
+        changed = _changed_earlier(run) if run.planning or run.in_site else []
+        defined = mounting_services(run.site[run.hosts.manager]) if run.planning and run.hosts.mounts else []
+        site = {**site, "node": _node(run), "changed_earlier": changed, **volume_users(run, defined, changed)}
+    return {"volumes": entries, "_site": site, **run.own.options("volumes", "wait_timeout")} if entries or site else None
 
 
 def _users(kind: str, entries: Iterable[Json]) -> list[Json]:

@@ -2,6 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Read the services
+  ansible.builtin.import_tasks: read.yml
+
 - name: Remove volumes
   meshwork.swarm.volumes:
     _phase: absent_volumes
