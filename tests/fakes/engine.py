@@ -452,9 +452,7 @@ class FakeEngine:
 
     def _update_content(self, kind: str, identity: str, body: Json, call: Call) -> None:
         document = self._content(kind, identity)
-        if int(call.query["version"]) != document["Version"]["Index"]:
-            raise Refusal(500, "rpc error: code = Unknown desc = update out of sequence")
-        contents.update(document, body)
+        contents.update(document, body, int(call.query["version"]))
         self.managed().bump(document)
 
     def _remove_content(self, kind: str, identity: str) -> None:

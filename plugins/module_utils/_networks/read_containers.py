@@ -80,6 +80,9 @@ def without_automatic_addresses(container: Document) -> Document:
     networks = {
         name: {**each, "IPAMConfig": None} if name in automatic else each for name, each in (settings.get("Networks") or {}).items()
     }
+    # in the same way, only the file shows which MAC addresses were requested
+    fixed = {name: each["DesiredMacAddress"] for name, each in stored.items() if name in networks and (each or {}).get("DesiredMacAddress")}
+    networks.update({name: {**networks[name], "DesiredMacAddress": address} for name, address in fixed.items()})
     return {**container, "NetworkSettings": {**settings, "Networks": networks}}
 
 

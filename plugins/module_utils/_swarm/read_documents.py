@@ -13,6 +13,7 @@ from collections.abc import Mapping
 from contextlib import closing
 from typing import Any
 
+from .._containers.read_defaults import DEFAULTS, read_defaults
 from .._core.errors import EngineError, InvalidOption
 from .._core.table import Json
 from .._engine.client import Engine
@@ -47,6 +48,7 @@ def read_documents(engine: Engine) -> Json:
     info = engine.get("/info")
     found: Json = {"/info": {key: info.get(key) for key in ("Swarm", "Name", "LoggingDriver")}, JOINED_WITH: joined_with(info)}
     found.update({path: engine.get(path) for path in ("/networks", "/volumes")}, **_containers(engine))
+    found[DEFAULTS] = read_defaults() if engine.on_this_host else {}
     if not read_membership(info).live_manager:
         return found
     found.update({path: engine.get(path) or [] for path in ("/nodes", "/services", "/secrets", "/configs")})
