@@ -15,6 +15,7 @@ from ...module_utils._core.table import Json
 from ...module_utils._daemon.role import VARIABLES as ENGINE_VARIABLES
 from .networks import requested_ingress, swarm_networks
 from .run import Run
+from .start_order import start_needs
 
 FIXED_ENGINES = (((25, 0, 19), (26, 0, 0)), ((29, 8, 2), (999, 0, 0)))
 """From each first version up to the second, the Engine itself keeps programs on the host from sending VXLAN into encrypted networks."""
@@ -22,7 +23,8 @@ FIXED_ENGINES = (((25, 0, 19), (26, 0, 0)), ((29, 8, 2), (999, 0, 0)))
 
 def engine(run: Run) -> Json:
     """The module decides on the host what it lacks."""
-    return {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": run.own.options("engine", *ENGINE_VARIABLES)}
+    role = run.own.options("engine", *ENGINE_VARIABLES)
+    return {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
 
 
 def kernel(run: Run) -> Json:

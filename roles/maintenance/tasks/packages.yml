@@ -3,6 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Install packages
+  environment:
+    # Ubuntu would restart containerd, firewalld and HAProxy on a node that is in service
+    NEEDRESTART_SUSPEND: "1"
   block:
     - name: Install packages
       ansible.builtin.package: &packages
