@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from graphlib import TopologicalSorter
 from typing import Any, Callable
 
@@ -46,6 +46,8 @@ class Stack:
     waves: tuple[tuple[str, ...], ...] = ()
     warnings: tuple[str, ...] = ()
     problems: tuple[str, ...] = ()
+    dependencies: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """The services that must be healthy or completed before each service starts."""
 
 
 def convert_project(project: Project, read: Callable[[str], bytes], ignored: Collection[str] = ()) -> Stack:
@@ -64,7 +66,16 @@ def convert_project(project: Project, read: Callable[[str], bytes], ignored: Col
         raise SwarmError(str(error)) from None
     names = tuple(tuple(f"{project.name}_{name}" for name in wave) for wave in waves)
     all_warnings = (*project.warnings, *warnings, *tally.warnings)
-    return Stack(project.name, tuple(_networks(project)), secrets, configs, services, names, all_warnings, problems)
+    return Stack(project.name, tuple(_networks(project)), secrets, configs, services, names, all_warnings, problems, _dependencies(project))
+
+
+def _dependencies(project: Project) -> dict[str, tuple[str, ...]]:
+    return {
+        f"{project.name}_{name}": tuple(
+            f"{project.name}_{other}" for other, each in (service.get("depends_on") or {}).items() if each["condition"] in CONDITIONS
+        )
+        for name, service in project.services.items()
+    }
 
 
 def _counted(options: Json, tally: Tally) -> Json:
