@@ -34,7 +34,7 @@ sockets:
   returned: success
   type: str
 certificates:
-  description: The C(digest) of the files, and the certificates of C(certbot) among them. It has no contents of files.
+  description: The C(digest) of the files, and the certificates that must be C(linked). It has no contents of files.
   returned: success
   type: dict
 """

@@ -18,6 +18,8 @@ from .._system.host import Host
 
 CHAIN, KEY = "fullchain.pem", "privkey.pem"
 """The files of a certificate in the directories of certbot."""
+ADDITIONS = (".key", ".issuer", ".ocsp", ".sctl")
+"""HAProxy does not take files with these extensions for certificates."""
 
 
 def read_sockets() -> str:
@@ -29,18 +31,21 @@ def read_sockets() -> str:
 
 
 def read_certificates(given: str) -> dict[str, Any]:
-    """A `digest` that changes with each renewal, and the directories of `certbot` in this file or directory. Raises CommandFailed."""
+    """A `digest` that changes with each renewal, and the certificates in this file or directory that must be `linked`.
+
+    HAProxy looks for a key only in FILE and FILE.key. If it would miss one, all certificates are linked. Raises CommandFailed.
+    """
     path = Path(given)
     try:
-        folders = _certbot_folders(path)
-        files = [folder / name for folder in folders for name in (CHAIN, KEY)] or _loaded_by_haproxy(path)
+        pairs = [(folder.name, folder / CHAIN, folder / KEY) for folder in _certbot_folders(path)] or _with_other_keys(path)
+        files = [file for _name, chain, key in pairs for file in (chain, key)] or _loaded_by_haproxy(path)
         sums = [(str(each), hashlib.sha1(each.read_bytes(), usedforsecurity=False).hexdigest() if each.is_file() else "") for each in files]
     except OSError as error:
         raise CommandFailed(
             f"edge_certificates: cannot read {error.filename} ({error.strerror}). Run the role with `become: true`."
         ) from None
-    pairs = [{"name": folder.name, "chain": str(folder / CHAIN), "key": str(folder / KEY)} for folder in folders]
-    return {"digest": hashlib.sha256(json.dumps(sorted(sums)).encode()).hexdigest(), "certbot": pairs}
+    linked = [{"name": name, "chain": str(chain), "key": str(key)} for name, chain, key in pairs]
+    return {"digest": hashlib.sha256(json.dumps(sorted(sums)).encode()).hexdigest(), "linked": linked}
 
 
 def _loaded_by_haproxy(path: Path) -> list[Path]:
@@ -48,6 +53,22 @@ def _loaded_by_haproxy(path: Path) -> list[Path]:
     if path.is_dir():
         return [each for each in path.iterdir() if not each.name.startswith(".")]
     return [each for each in path.parent.glob("*") if each == path or each.name.startswith(f"{path.name}.")]
+
+
+def _with_other_keys(path: Path) -> list[tuple[str, Path, Path]]:
+    """The name, the file and the key of each certificate, if one of them is NAME.crt with NAME.key. Raises CommandFailed."""
+    files = [each for each in sorted(_loaded_by_haproxy(path) if path.is_dir() else [path]) if each.is_file()]
+    chains = [each for each in files if each.suffix not in ADDITIONS and b"BEGIN CERTIFICATE-" in each.read_bytes()]
+    pairs = [(chain.name, chain, _key_of(chain)) for chain in chains]
+    return pairs if any(key not in (chain, Path(f"{chain}.key")) for _name, chain, key in pairs) else []
+
+
+def _key_of(chain: Path) -> Path:
+    for key in (chain, Path(f"{chain}.key"), chain.with_suffix(".key")):
+        if key.is_file() and b"PRIVATE KEY" in key.read_bytes():
+            return key
+    fix = f"Put it into {chain.with_suffix('.key')}. If this is the certificate of a CA, append it to the others, and move the file away"
+    raise CommandFailed(f"edge_certificates: the certificate {chain} has no private key. {fix}.")
 
 
 def _certbot_folders(path: Path) -> list[Path]:

@@ -61,9 +61,9 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
 def _certificates(path: str, found: Shown) -> tuple[str, dict[str, str], dict[str, str]]:
     """The option of `bind` that loads the certificates, and the files and links that it needs, by path.
 
-    HAProxy looks for the key of FILE in FILE.key. Links give the files of certbot these names, and stay valid after a renewal.
+    HAProxy looks for the key of FILE in FILE.key. Links give other files these names, and stay valid after a renewal.
     """
-    pairs = {f"{FOLDER}/{re.sub('[^A-Za-z0-9._-]', '_', each['name'])}.pem": each for each in found.get("certbot") or ()}
+    pairs = {f"{FOLDER}/{re.sub('[^A-Za-z0-9._-]', '_', each['name'])}.pem": each for each in found.get("linked") or ()}
     if not pairs:
         return f"crt {path}" if path else "", {}, {}
     links = {link + suffix: pair[part] for link, pair in pairs.items() for suffix, part in (("", "chain"), (".key", "key"))}

@@ -56,7 +56,7 @@
     state: directory
     mode: "0750"
 
-- name: Link the certificates of certbot
+- name: Link the certificates and their keys
   ansible.builtin.file:
     path: "{{ item.key }}"
     src: "{{ item.value }}"
@@ -64,7 +64,7 @@
     follow: false
   loop: "{{ __edge_plan.links | dict2items }}"
 
-- name: List the certificates of certbot
+- name: List the linked certificates
   ansible.builtin.copy:
     dest: "{{ item.key }}"
     content: "{{ item.value }}"

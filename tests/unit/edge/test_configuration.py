@@ -112,7 +112,7 @@ def test_a_node_is_known_by_its_id_in_any_group() -> None:
 
 
 def test_certificates_of_certbot_are_linked_under_the_names_of_haproxy() -> None:
-    found = {"digest": "abc", "certbot": [{"name": "shop.test", "chain": "/live/fullchain.pem", "key": "/live/privkey.pem"}]}
+    found = {"digest": "abc", "linked": [{"name": "shop.test", "chain": "/live/fullchain.pem", "key": "/live/privkey.pem"}]}
     plan = planned(host={"certificates": found}, edge_certificates="/live")
     link, listing = "/etc/meshwork-swarm-edge/shop.test.pem", "/etc/meshwork-swarm-edge/certificates.txt"
     assert plan["links"] == {link: "/live/fullchain.pem", f"{link}.key": "/live/privkey.pem"}
