@@ -16,7 +16,7 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read_documents import unpacked
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import CONNECTION
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import HOSTS, VAULT, adopt
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import HOSTS, REVIEW, VAULT, adopt
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.model import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import write_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.ansible_internals import has_vault_password
@@ -49,8 +49,9 @@ class ActionModule(ActionBase):
         verb = "Would write" if self._task.check_mode else "Wrote"
         lines = [f"{verb} {folder / name}" for name in new] or [f"{folder} already has this inventory."]
         Display().display("\n".join([*lines, f"The inventory has {adopted.summary}."]))
-        if adopted.notes:
-            Display().display("\n".join(["Not in the inventory:", *(f"- {note}" for note in adopted.notes)]), color="yellow")
+        for title, notes in (("Not in the inventory", adopted.notes), (REVIEW, adopted.review)):
+            if notes:
+                Display().display("\n".join([f"{title}:", *(f"- {note}" for note in notes)]), color="yellow")
         if VAULT in new and not has_vault_password():
             quoted = shlex.quote(str(folder / VAULT))
             Display().warning(f"{folder / VAULT} has credentials in cleartext. Before you commit it, run `ansible-vault encrypt {quoted}`.")

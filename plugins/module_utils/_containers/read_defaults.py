@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-import json
-from pathlib import Path
-
+from .._core.errors import SwarmError
 from .._core.table import Json
+from .._daemon.model import read_settings
+from .._daemon.plan import DEFAULT_FILE
+from .._system.host import Host
 
-CONFIG_FILE = Path("/etc/docker/daemon.json")
 DEFAULTS = "daemon defaults"
 """The key of the result among the documents of a host."""
 KEYS = ("log-opts", "default-ulimits", "default-shm-size", "default-runtime", "default-network-opts")
@@ -20,7 +20,7 @@ KEYS = ("log-opts", "default-ulimits", "default-shm-size", "default-runtime", "d
 def read_defaults() -> Json:
     """These keys of daemon.json. The API does not show them. Empty if the file cannot be read."""
     try:
-        config = json.loads(CONFIG_FILE.read_text(encoding="utf-8-sig"))
-    except (OSError, ValueError):
+        settings = read_settings(Host().read(DEFAULT_FILE), DEFAULT_FILE) or {}
+    except SwarmError:
         return {}
-    return {key: config[key] for key in KEYS if isinstance(config, dict) and config.get(key)}
+    return {key: settings[key] for key in KEYS if settings.get(key)}

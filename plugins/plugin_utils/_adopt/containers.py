@@ -6,19 +6,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from dataclasses import replace
 from typing import Any
 
+from ...module_utils._attachments.aside import entry_name
 from ...module_utils._containers.model import CONTAINER, parse_containers
-from ...module_utils._containers.mounts import ANONYMOUS
-from ...module_utils._containers.spec import read_container
-from ...module_utils._core.item import STACK_LABEL, Item
-from ...module_utils._core.table import Json, show
+from ...module_utils._containers.mounts import ANONYMOUS, other_options
+from ...module_utils._containers.ports import ENDPOINTS
+from ...module_utils._containers.spec import FIXED_MAC, LOG_OPTIONS, ULIMITS, read_container
+from ...module_utils._core.item import STACK_LABEL, Item, owned
+from ...module_utils._core.table import Json, dig, show
+from ...module_utils._core.values import size
 from ...module_utils._volumes.model import VOLUME, parse_volumes, read_volume
-from .model import Host, accepted, filled, without_defaults
+from .model import NO_ENTRY, Host, accepted, filled, of_compose, without_defaults
 from .services import short_service
 
-PROJECT_LABEL = "com.docker.compose.project"
 KNOWN = {row.keys[1] for row in CONTAINER if row.keys[0] == "HostConfig"} | {"NetworkMode", "Binds", "Tmpfs", "ConsoleSize", "CgroupnsMode"}
 OF_DAEMON: Mapping[str, tuple[Any, ...]] = {
     "ShmSize": (64 * 2**20,),
@@ -29,16 +32,28 @@ OF_DAEMON: Mapping[str, tuple[Any, ...]] = {
 """Fields of HostConfig without an option, with the values that Docker fills in."""
 
 
-def host_objects(name: str, host: Host, notes: list[str]) -> Json:
-    """The variables swarm_volumes and swarm_containers of a host."""
+def host_objects(name: str, host: Host, mounted: Collection[str], notes: list[str]) -> Json:
+    """The variables swarm_volumes and swarm_containers of a host. `mounted` are the volumes of the services."""
     listed = sorted(map(read_volume, host.get("/volumes").get("Volumes") or ()), key=lambda item: item.name)
-    # the tasks of a stack create its volumes
-    named = [item for item in listed if not ANONYMOUS.fullmatch(item.name) and STACK_LABEL not in item.values["labels"]]
-    volumes = [_volume(item, f"{name}: volume {item.name}", notes) for item in named if not item.document.get("ClusterVolume")]
+    named = [item for item in listed if not ANONYMOUS.fullmatch(item.name)]
+    volumes = [_volume(item, f"{name}: volume {item.name}", notes) for item in named if _is_own(item, name, mounted, notes)]
+    if len(named) < len(listed):
+        notes.append(f"{name}: anonymous volumes ({len(listed) - len(named)}) have no entry. A recreated container keeps its own.")
     documents = sorted((host.get(f"/containers/{each['Id']}/json") for each in host.get("/containers/json")), key=lambda each: each["Name"])
     items = [read_container(each, host.get(f"/images/{each['Image']}/json") or {}, host=host.membership.hostname) for each in documents]
     containers = [_container(item, host, f"{name}: container {item.name}", notes) for item in items]
     return filled({"swarm_volumes": volumes, "swarm_containers": [*filter(None, containers)]})
+
+
+def _is_own(volume: Item, host: str, mounted: Collection[str], notes: list[str]) -> bool:
+    """Whether a volume gets an entry. The tasks of a stack create its volumes from the Compose file."""
+    where, stack = f"{host}: volume {volume.name}", volume.values["labels"].get(STACK_LABEL)
+    if volume.document.get("ClusterVolume"):
+        notes.append(f"volume {volume.name}: the inventory has no form for a cluster volume (CSI). {NO_ENTRY}")
+        return False
+    if stack and volume.name not in mounted:
+        notes.append(f"{where}: it belongs to stack {stack}, but no service mounts it. {NO_ENTRY}")
+    return not stack and not of_compose(volume, where, notes)
 
 
 def _volume(item: Item, where: str, notes: list[str]) -> Json:
@@ -54,17 +69,56 @@ def _container(item: Item, host: Host, where: str, notes: list[str]) -> Json:
     def check(each: Item) -> None:
         parse_containers([{"name": each.name, **show(CONTAINER, each.values)}])
 
-    settings = item.document["HostConfig"]
-    if PROJECT_LABEL in item.values["labels"] or settings.get("AutoRemove"):
-        reason = "it is temporary (--rm)" if settings.get("AutoRemove") else "`docker compose` manages it"
-        notes.append(f"{where}: {reason}. It has no entry, and stays as it is.")
+    if of_compose(item, where, notes):
         return {}
-    unknown = [key for key, value in settings.items() if value and key not in KNOWN and value not in OF_DAEMON.get(key, ())]
-    unknown += ["MaximumRetryCount"] if (settings.get("RestartPolicy") or {}).get("MaximumRetryCount") else []
-    unknown += ["NetworkMode"] if str(settings.get("NetworkMode")).startswith("container:") else []
+    if _why_temporary(item):
+        notes.append(f"{where}: {_why_temporary(item)}. {NO_ENTRY}")
+        return {}
+    unknown = _without_option(item, host)
     if unknown:
-        notes.append(f"{where}: the inventory has no option for {', '.join(sorted(unknown))}. The value stays.")
+        notes.append(f"{where}: the inventory has no option for {', '.join(unknown)}. The value stays.")
+    item = _without_daemon(item, host)
     defaults = {"restart": "unless-stopped", "init": False, "logging.driver": host.get("/info")["LoggingDriver"]}
     options = accepted(CONTAINER, item, without_defaults(CONTAINER, item.values, defaults), check, where, notes)
     state = {} if item.document["State"].get("Running") else {"state": "stopped"}
     return {"name": item.name, **state, **short_service(options)}
+
+
+def _why_temporary(item: Item) -> str:
+    """Why a container is no part of the host, "" if it is. One that was stopped on purpose still has its restart policy."""
+    state = item.document["State"]
+    if item.document["HostConfig"].get("AutoRemove"):
+        return "it is temporary (--rm)"
+    if entry_name(item.name, item.id) != item.name:
+        return "it is left from a recreation, and `site` removes it"
+    wanted = item.values["restart"] in ("always", "unless-stopped") or owned(item.document["Config"].get("Labels") or {})
+    if state.get("Status") in ("dead", "removing") or not (state.get("Running") or wanted):
+        return f"it is {state.get('Status') or 'not running'}, and Docker does not start it again"
+    return ""
+
+
+def _without_option(item: Item, host: Host) -> list[str]:
+    """The settings of a container for which an entry has no form."""
+    settings = item.document["HostConfig"]
+    own = {"ShmSize": size(host.defaults.get("default-shm-size", 0)), "Runtime": host.defaults.get("default-runtime")}
+    found = [key for key, value in settings.items() if value and key not in KNOWN and value not in (*OF_DAEMON.get(key, ()), own.get(key))]
+    found += ["MaximumRetryCount"] if (settings.get("RestartPolicy") or {}).get("MaximumRetryCount") else []
+    found += ["NetworkMode"] if str(settings.get("NetworkMode")).startswith("container:") else []
+    fixed = any(each.get(FIXED_MAC) for each in dig(item.document, ENDPOINTS).values()) or item.document["Config"].get("MacAddress")
+    found += ["MacAddress"] if fixed else []
+    return [*sorted(found), *(f"{','.join(words)} of the mount {target}" for target, words in other_options(item.document).items())]
+
+
+def _without_daemon(item: Item, host: Host) -> Item:
+    """The container without the options of logs and the ulimits that come from daemon.json, unless its entry has requested them."""
+    labels, values = item.document["Config"].get("Labels") or {}, item.values
+    logs = host.defaults.get("log-opts", {}) if values["logging.driver"] == host.get("/info")["LoggingDriver"] else {}
+    logs = {name: each for name, each in logs.items() if name not in labels.get(LOG_OPTIONS, "").split()}
+    listed = host.defaults.get("default-ulimits", {})
+    limits = [{"name": name, **{key.lower(): each for key, each in own.items()}} for name, own in listed.items()]
+    limits = [each for each in limits if each["name"] not in labels.get(ULIMITS, "").split()]
+    own = {
+        "logging.options": {name: each for name, each in values["logging.options"].items() if logs.get(name) != each},
+        "ulimits": tuple(each for each in values["ulimits"] if each not in limits),
+    }
+    return replace(item, values={**values, **own})

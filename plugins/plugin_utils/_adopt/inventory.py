@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, cast
 
-from ...module_utils._core.table import Json
+from ...module_utils._core.table import Json, dig
 from ...module_utils._engine.client import Engine
 from ...module_utils._secrets.model import CONFIG, SECRET
 from ...module_utils._services.read import ServiceList
@@ -19,6 +19,7 @@ from ...module_utils._swarm.model import SWARM, check_swarm, read_swarm
 from ...module_utils._swarm.read import READERS
 from .compose_service import own_labels
 from .containers import host_objects
+from .credentials import to_review
 from .hosts import host_tree, live_manager, members, node_variables
 from .model import Host, accepted, filled, without_defaults
 from .networks import check_complete, ingress_network, local_networks, short_network, swarm_networks
@@ -31,6 +32,8 @@ HOSTS, NOTES = "hosts.yml", "NOT-ADOPTED.md"
 MAIN, VAULT = "group_vars/swarm/main.yml", "group_vars/swarm/vault.yml"
 STACKS = "group_vars/swarm/stacks.d"
 """With `-i FOLDER`, Ansible takes all files outside of group_vars for inventories. Inside, it ignores folders with an extension."""
+REVIEW = "Possible credentials outside of the vault, to review before you commit"
+MOUNTS = ("Spec", "TaskTemplate", "ContainerSpec", "Mounts")
 EXACT_NODES = {"swarm_availability": "active", "swarm_labels": {}, "nodes_merge_labels": False}
 COMMENTS = {
     "swarm_availability": "For all nodes, unless host_vars has another value. So the plan shows each `docker node update`.",
@@ -41,10 +44,14 @@ COMMENTS = {
 
 @dataclass
 class Adopted:
-    """The `files` of an inventory by their relative path, and `notes` about what is not in them. `vault` has the possible credentials."""
+    """The `files` of an inventory by their relative path, and `notes` about what is not in them. `vault` has the possible credentials.
+
+    `review` has the places of others, which are in the files as they are.
+    """
 
     files: dict[str, bytes] = field(default_factory=dict, repr=False)
     notes: list[str] = field(default_factory=list)
+    review: list[str] = field(default_factory=list)
     summary: str = ""
     vault: dict[str, str] = field(default_factory=dict, repr=False)
 
@@ -54,6 +61,11 @@ class Adopted:
         texts = [comments.get(next(iter(part)), "") + dump(with_texts(part, self._reference)) for part in parts if part]
         if texts:
             self.files[path] = ("---\n" + "\n".join(texts)).encode()
+
+    def examine(self, where: str, options: Mapping[str, Any]) -> None:
+        """Add the options of an object that seem to have a credential outside of the vault to `review`."""
+        public = with_texts(marked(options, where), lambda value: "" if isinstance(value, Private) else value)
+        self.review += [f"{where}: {place}" for place in to_review(public)]
 
     def _reference(self, value: str) -> str:
         if not isinstance(value, Private):
@@ -70,17 +82,26 @@ def adopt(hosts: Sequence[Host]) -> Adopted:
     variables = filled({"swarm_settings": _settings(manager, result.notes), "swarm_ingress": ingress_network(manager, result.notes)})
     lists = _objects(manager, result)
     result.add(MAIN, EXACT_NODES, *_parts({**variables, **lists}, ""))
+    mounted = {mount.get("Source") for each in manager.get("/services") for mount in dig(each, MOUNTS) or ()}
     for name, (node, host) in found.items():
-        own = {**local_networks(name, host, result.notes), **host_objects(name, host, result.notes)} if host else {}
+        own = {**local_networks(name, host, result.notes), **host_objects(name, host, mounted, result.notes)} if host else {}
+        for entry in own.get("swarm_containers", ()):
+            result.examine(f"{name}: container {entry['name']}", entry)
         result.add(f"host_vars/{name}.yml", node_variables(node), *_parts(own, name))
     result.add(VAULT, result.vault)
     counts = {"hosts": len(found), **{name.removeprefix("swarm_"): len(entries) for name, entries in lists.items()}}
     result.summary = ", ".join(f"{count} {noun if count > 1 else noun[:-1]}" for noun, count in counts.items())
-    # names and errors come from the hosts, and must not control the terminal
-    result.notes = ["".join(each if each.isprintable() else " " for each in note) for note in result.notes]
-    if result.notes:
-        result.files[NOTES] = "".join(["# Not in this inventory\n\n", *(f"- {note}\n" for note in result.notes)]).encode()
+    result.notes, result.review = _printable(result.notes), _printable(result.review)
+    lists = {"Not in this inventory": result.notes, REVIEW: result.review}
+    sections = ["".join([f"# {title}\n\n", *(f"- {line}\n" for line in lines)]) for title, lines in lists.items() if lines]
+    if sections:
+        result.files[NOTES] = "\n".join(sections).encode()
     return result
+
+
+def _printable(lines: Sequence[str]) -> list[str]:
+    """Each line once. Names and errors come from the hosts, and must not control the terminal."""
+    return ["".join(each if each.isprintable() else " " for each in line) for line in dict.fromkeys(lines)]
 
 
 def _parts(variables: Json, host: str) -> Iterator[Json]:
@@ -108,6 +129,10 @@ def _objects(manager: Host, result: Adopted) -> Json:
     options = {item.name: (item, service_options(item, current, notes)) for item in sorted(current.items, key=lambda item: item.name)}
     services = {name: each for name, each in options.items() if each[1]}
     networks, secrets, configs = swarm_networks(manager, notes), contents(SECRET, manager, notes), contents(CONFIG, manager, notes)
+    for name, (_item, own) in services.items():
+        result.examine(f"service {name}", own)
+    for name, (item, own) in configs.items():
+        result.examine(f"config {name}", {**own, **config_content(item)})
     stacks = stack_members(services, notes)
     alone = _without(services, {name for own in stacks.values() for name in own})
     # `site` deploys the stacks last, so they cannot define what other services need

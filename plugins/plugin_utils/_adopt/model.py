@@ -11,12 +11,16 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, Callable
 
+from ...module_utils._containers.read_defaults import DEFAULTS
 from ...module_utils._core.errors import EngineError, SwarmError
 from ...module_utils._core.item import Item
 from ...module_utils._core.table import Json, Table, Values, differences, parse, show
 from ...module_utils._membership.model import Membership, read_membership
 from ...module_utils._networks.read import NOT_FOUND
 from ...module_utils._swarm.read_documents import JOINED_WITH
+
+PROJECT_LABEL = "com.docker.compose.project"
+NO_ENTRY = "It has no entry, and stays as it is."
 
 
 @dataclass(frozen=True)
@@ -31,6 +35,11 @@ class Host:
     @cached_property
     def membership(self) -> Membership:
         return read_membership(self.documents.get("/info") or {}, self.documents.get(JOINED_WITH))
+
+    @property
+    def defaults(self) -> Mapping[str, Any]:
+        """The keys of its daemon.json that Docker copies into new containers and networks."""
+        return self.documents.get(DEFAULTS) or {}
 
     def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
         """As the Engine has answered, so that the readers of the modules work on the controller, too."""
@@ -69,6 +78,13 @@ def accepted(table: Table, current: Item, options: Json, check: Callable[[Item],
         else:
             kept[option] = value
     return kept
+
+
+def of_compose(item: Item, where: str, notes: list[str]) -> bool:
+    """Whether `docker compose` has created a container, a network or a volume. It gets a note then, since Compose can recreate it."""
+    found = PROJECT_LABEL in item.values["labels"]
+    notes += [f"{where}: `docker compose` manages it. {NO_ENTRY}"] if found else []
+    return found
 
 
 def filled(options: Mapping[str, Any]) -> Json:

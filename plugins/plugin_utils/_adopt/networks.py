@@ -20,10 +20,12 @@ from ...module_utils._networks.model import MTU_OPTION, NETWORK, VNI_OPTION, che
 from ...module_utils._networks.subnets import Pool
 from ...module_utils._recreation.plan import SUCCESSOR_LABEL
 from ...module_utils._swarm.read_documents import NETWORK_SPECS
-from .model import Host, accepted, filled, without_defaults
+from .model import Host, accepted, filled, of_compose, without_defaults
 
 FIRST_AUTOMATIC_VNI = 4096
 PREDEFINED = ("bridge", "host", "none", "nat", gwbridge.NAME)
+IP_VERSIONS = {"com.docker.network.enable_ipv4": "true", "com.docker.network.enable_ipv6": "false"}
+"""Engine 28 adds these options to a bridge."""
 AUTOMATIC_BRIDGES = (("172.16.0.0/12", 16), ("192.168.0.0/16", 20))
 """The pools from which an Engine takes the subnets of bridges, with their prefix lengths (moby libnetwork/ipamutils)."""
 
@@ -38,6 +40,7 @@ def check_complete(manager: Host) -> None:
 def swarm_networks(manager: Host, notes: list[str]) -> dict[str, tuple[Item, Json]]:
     """The networks of the swarm with their options in the long form, by name."""
     items = [item for item in _networks(manager, "swarm") if not item.document.get("Ingress")]
+    items = [item for item in items if not of_compose(item, f"network {item.name}", notes)]
     specs = manager.get(NETWORK_SPECS)
     return {item.name: (item, _options(NETWORK, item, specs.get(item.id), f"network {item.name}", notes)) for item in items}
 
@@ -58,14 +61,24 @@ def local_networks(name: str, host: Host, notes: list[str]) -> Json:
         where = f"{name}: network {item.name}"
         if item.name == gwbridge.NAME:
             bridge = _gwbridge(item, where, notes)
-        elif item.name not in PREDEFINED:
-            entries.append({"name": item.name, **short_network(_options(NETWORK, item, None, where, notes))})
+        elif item.name not in PREDEFINED and not of_compose(item, where, notes):
+            entries.append({"name": item.name, **short_network(_without_daemon(_options(NETWORK, item, None, where, notes), item, host))})
     return filled({"swarm_gwbridge": bridge, "swarm_host_local_networks": entries})
 
 
 def _networks(host: Host, scope: str) -> list[Item]:
     items = [read_network(each) for each in host.get("/networks") or ()]
     return sorted((item for item in items if item.values["scope"] == scope), key=lambda item: item.name)
+
+
+def _without_daemon(options: Json, item: Item, host: Host) -> Json:
+    """Without the options that the daemon gives to each network of this driver. `driver_opts` is compared as a whole."""
+    added = {**IP_VERSIONS, **(dig(host.defaults, ("default-network-opts", item.values["driver"])) or {})}
+    of_daemon = {
+        "mtu": str(options.get("mtu")) == added.get(MTU_OPTION),
+        "driver_opts": options.get("driver_opts", {}).items() <= added.items(),
+    }
+    return {option: value for option, value in options.items() if not of_daemon.get(option)}
 
 
 def _gwbridge(item: Item, where: str, notes: list[str]) -> Json:
@@ -94,7 +107,8 @@ def _options(table: Table, item: Item, spec: Mapping[str, Any] | None, where: st
     if not chosen_vnis and all(vni >= FIRST_AUTOMATIC_VNI for vni in values["vnis"]):
         defaults["vnis"] = values["vnis"]
     automatic = spec is not None and not dig(spec, ("IPAMOptions", "Configs"))
-    pools = () if automatic else tuple(map(_without_gateway, values["subnets"]))
+    needs_gateway = values["config_only"] or values["driver"] in ("macvlan", "ipvlan")
+    pools = () if automatic else tuple(pool if needs_gateway else _without_gateway(pool) for pool in values["subnets"])
     # the checks depend on the scope, which the variable defines, and on the driver, which docker_gwbridge has no option for
     known = {"scope": values["scope"], "driver": values["driver"]}
     options = without_defaults(table, {**values, "subnets": pools}, defaults)
@@ -102,7 +116,7 @@ def _options(table: Table, item: Item, spec: Mapping[str, Any] | None, where: st
 
 
 def _without_gateway(pool: Pool) -> Pool:
-    """Docker takes the first address of a subnet for its gateway."""
+    """Docker takes the first address of a subnet for its gateway. Since Engine 29, macvlan and ipvlan get none unless it is given."""
     first = ipaddress.ip_network(pool.subnet).network_address + 1
     return pool._replace(gateway="") if pool.gateway == str(first) and not pool.ip_range else pool
 

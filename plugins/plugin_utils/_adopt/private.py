@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from typing import Any, Callable
 
 from ...module_utils._core.private import hide
+from .credentials import is_harmless
 
 
 class Private(str):
@@ -28,7 +29,7 @@ def private(value: str, name: str) -> Private:
 
 
 def marked(options: Any, name: str) -> Any:
-    """The options of the object `name`, in which each value is Private that the output of the modules would hide."""
+    """The options of the object `name`, in which each value is Private that the modules would hide, unless it is harmless."""
 
     def mark(value: Any, hidden: Any, key: str) -> Any:
         if isinstance(value, Mapping):
@@ -36,7 +37,7 @@ def marked(options: Any, name: str) -> Any:
         if isinstance(value, list):
             return [mark(each, other, key) for each, other in zip(value, hidden)]
         hides = isinstance(value, str) and value not in ("", hidden) and not isinstance(value, Private)
-        return private(value, f"{name}_{key}") if hides else value
+        return private(value, f"{name}_{key}") if hides and not is_harmless(key, value) else value
 
     return mark(options, hide(options), "")
 

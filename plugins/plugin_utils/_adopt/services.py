@@ -14,6 +14,7 @@ from typing import Any, Callable
 
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.item import Item
+from ...module_utils._core.stack import IMAGE_LABEL
 from ...module_utils._core.table import Json, differences, parse, write
 from ...module_utils._engine.lock import NAME as LOCK
 from ...module_utils._secrets.model import Family, config_data, generations, read_content
@@ -37,10 +38,11 @@ def service_options(current: Item, found: Services, notes: list[str]) -> Json:
     if runtime != "container":
         notes.append(f"{where}: the inventory has no form for the runtime {runtime}. The service has no entry, and stays as it is.")
         return {}
-    name, at, _digest = str(values["image"]).partition("@")
+    name, at, digest = str(values["image"]).partition("@")
     if at:
-        # the docker CLI adds the digest of a tag, and the platforms of this image
-        values.update({"image": name if ":" in name.rpartition("/")[2] else values["image"], "placement.platforms": ()})
+        # the docker CLI adds the digest of a tag, and the platforms of this image. The label of a stack has what its author wrote
+        pinned = ":" not in name.rpartition("/")[2] or values["labels"].get(IMAGE_LABEL, "").endswith(f"@{digest}")
+        values.update({"image": values["image"] if pinned else name, "placement.platforms": ()})
     basis = {option: values[option] for option in ("mode", "max_concurrent") if values[option] is not None}
     defaults = {**predicted_service(Item(current.name, basis)).values, "mode": "replicated", "max_concurrent": 1, "init": False}
     shown = without_defaults(SERVICE, values, defaults)

@@ -43,7 +43,11 @@ def changed(service: str, path: str, value: Any, engine: RecordedEngine | None =
 
 def test_the_plan_is_empty(trip: RoundTrip) -> None:
     assert trip.plan(RecordedEngine()) == []
-    assert [note.partition(":")[0] for note in trip.adopted.notes] == ["node2, node3", "The contents of the secrets db_password, shop_key"]
+    assert [note.partition(":")[0] for note in trip.adopted.notes] == [
+        "node2, node3",
+        "The contents of the secrets db_password, shop_key",
+        "node1",
+    ]
     assert [each["exact"] for each in trip.variables["swarm_services"]] == [True] * 10
     assert [each["name"] for each in trip.variables["swarm_stacks"]] == ["monitor", "shop", "tools"]
 
