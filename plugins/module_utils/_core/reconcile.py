@@ -152,14 +152,14 @@ def despite_elections(act: Callable[[], Seen]) -> Seen:
         time.sleep(POLL_SECONDS)
 
 
-def look_until(look: Callable[[], Seen], holds: Callable[[Seen], bool], seconds: float) -> Seen:
+def look_until(look: Callable[[], Seen], holds: Callable[[Seen], bool], seconds: float, pause: float = POLL_SECONDS) -> Seen:
     """Call `look` until `holds` accepts its result, for up to `seconds`. Returns the last result."""
     until = monotonic() + seconds
     while True:
         seen = look()
         if holds(seen) or monotonic() >= until:
             return seen
-        time.sleep(POLL_SECONDS)
+        time.sleep(pause)
 
 
 def _check(problems: Sequence[Problem]) -> None:
