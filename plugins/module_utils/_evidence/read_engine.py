@@ -152,6 +152,7 @@ def read_containers(engine: Any, systems: FileSystems) -> list[Shown]:
             "state": "suspended" if _is_suspended(str(each["Id"])) else str(each.get("State") or ""),
             "host_network": str((each.get("HostConfig") or {}).get("NetworkMode") or "") == "host",
             "ports": sorted({f"{port['PublicPort']}/{port['Type']}" for port in each.get("Ports") or () if _is_public(port)}),
+            "bindings": [port for port in each.get("Ports") or () if port.get("PublicPort")],
             "networks": {
                 str(name): str(network.get("IPAddress") or "")
                 for name, network in ((each.get("NetworkSettings") or {}).get("Networks") or {}).items()
