@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime, timezone
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
@@ -35,7 +36,7 @@ def render_page(sources: Sources) -> tuple[str, str]:
     verdict = health.verdict(sources, tiles)
     loader = FileSystemLoader(ROLES / "report" / "templates")
     environment = Environment(loader=loader, autoescape=True, undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True)
-    environment.filters.update(counted=count, reached=reached)
+    environment.filters.update(counted=count, reached=reached, spans=_spans)
     page = environment.get_template("page.html.j2").render(
         title=sources.title,
         time=datetime.fromtimestamp(sources.now, timezone.utc).strftime("%Y-%m-%d %H:%M UTC"),
@@ -56,6 +57,11 @@ def render_page(sources: Sources) -> tuple[str, str]:
         hosts=len(sources.evidence),
     )
     return page, verdict.name
+
+
+def _spans(text: str) -> list[str]:
+    """The parts of a message. Each second one was between backticks."""
+    return re.split("`([^`]+)`", text)
 
 
 def _size(picture: Picture) -> str:

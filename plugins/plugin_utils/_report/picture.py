@@ -54,7 +54,10 @@ class Port:
 
 @dataclass(eq=False)
 class Member:
-    """A service, or a standalone container, which has no `mode`."""
+    """A service, or a standalone container, which has no `mode`. `ended` tasks of a job or a one-shot service have exited with 0.
+
+    A container has its `host`, and the `local` networks of this host on which it is.
+    """
 
     name: str
     networks: list[Network]
@@ -64,13 +67,22 @@ class Member:
     image: str = ""
     running: int = 1
     desired: int = 1
+    ended: int = 0
+    host: str = ""
+    local: list[str] = field(default_factory=list)
     nodes: set[str] = field(default_factory=set)
 
     @property
+    def completed(self) -> bool:
+        return not self.running and self.ended >= max(self.desired, 1)
+
+    @property
     def state(self) -> str:
+        if self.completed:
+            return GOOD
         if self.mode.endswith("job") or not self.desired:
             return UNKNOWN
-        return GOOD if self.running >= self.desired else WARNING if self.running else BAD
+        return GOOD if self.running + self.ended >= self.desired else WARNING if self.running else BAD
 
 
 @dataclass
@@ -96,11 +108,15 @@ class Node:
 
 @dataclass(frozen=True)
 class Picture:
-    """The nodes are sorted by zone and role. The ingress network is the first one, and those with most services follow."""
+    """The nodes are sorted by zone and role. The ingress network is the first one, and those with most services follow.
+
+    `members` are the services, and those of the `containers` that are on a network of the swarm.
+    """
 
     nodes: list[Node]
     networks: list[Network]
     members: list[Member]
+    containers: list[Member]
 
     @property
     def zones(self) -> list[tuple[str, list[Node]]]:
@@ -141,13 +157,13 @@ def draw(sources: Sources) -> Picture:
             member.nodes.add(node_id)
             for network in member.networks:
                 network.stops[positions[node_id]] += 1
-    members = [*services.values(), *(member for _node_id, member in containers)]
+    members = [*services.values(), *(member for _node_id, member in containers if member.networks)]
     for member in members:
         for network in member.networks:
             network.members.append(member)
     for network in networks.values():
         network.stops.update({position: 0 for position, node in enumerate(nodes) if network.ingress and node.state != BAD})
-    return Picture(nodes, list(networks.values()), members)
+    return Picture(nodes, list(networks.values()), members, [member for _node_id, member in containers])
 
 
 def _node(node: Document, sources: Sources) -> Node:
@@ -205,6 +221,7 @@ def _service(service: Document, networks: dict[str, Network]) -> Member:
         image=str(service.get("image") or "").partition("@")[0],
         running=service["running"],
         desired=service["desired"],
+        ended=service.get("completed") or 0,
     )
 
 
@@ -214,12 +231,23 @@ def _port(port: Document, service: str) -> Port:
 
 
 def _containers(sources: Sources, networks: dict[str, Network]) -> Iterator[tuple[str, Member]]:
-    """The standalone containers on networks of the swarm, each with its node."""
-    for node_id, host in sources.hosts.items():
-        for each in sources.evidence[host].get("containers") or ():
-            attached = [networks[name] for name in each["networks"] if name in networks]
-            if attached and not each["task"]:
-                yield node_id, Member(each["name"], attached, [Port(port, "", each["name"], mesh=False) for port in each["ports"]])
+    """The running standalone containers, each with its node."""
+    for node_id, host in sorted(sources.hosts.items(), key=lambda each: natural(each[1])):
+        for each in sorted(sources.evidence[host].get("containers") or (), key=lambda each: natural(each["name"])):
+            if not each["task"]:
+                attached = [networks[name] for name in each["networks"] if name in networks]
+                local = [name for name in each["networks"] if name not in networks]
+                yield node_id, Member(each["name"], attached, _bindings(each), host=host, local=local)
+
+
+def _bindings(container: Document) -> list[Port]:
+    """Docker lists a port on all addresses twice, for IPv4 and for IPv6."""
+    found = set()
+    for each in container.get("bindings") or ():
+        address = each.get("IP") or "::"
+        prefix = "" if address in ("0.0.0.0", "::") else f"[{address}]:" if ":" in address else f"{address}:"
+        found.add(Port(f"{prefix}{each['PublicPort']}/{each['Type']}", str(each["PrivatePort"]), container["name"], mesh=False))
+    return sorted(found, key=lambda port: natural(port.published))
 
 
 def shared_networks(members: Sequence[Member]) -> list[tuple[Member, list[list[Network]]]]:

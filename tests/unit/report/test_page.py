@@ -100,3 +100,36 @@ def test_without_a_live_manager_the_page_has_the_hosts() -> None:
     assert (summary, "no manager has a majority" in page) == ("Needs attention", True)
     assert "Not checked: <b>swarm, tasks:</b> t" in page
     assert [(node.name, node.notes) for node in draw(sources).nodes] == [("node1", []), ("node2", []), ("node3", ["no answer"])]
+
+
+def test_all_running_containers_are_listed_with_their_ports() -> None:
+    sources = recorded()
+    bindings = [{"IP": each, "PublicPort": 51820, "PrivatePort": 51820, "Type": "udp"} for each in ("0.0.0.0", "::")]
+    bindings += [{"IP": "127.0.0.1", "PublicPort": 5433, "PrivatePort": 5432, "Type": "tcp"}]
+    sources.evidence["node1"]["containers"].append({"name": "wg", "task": "", "networks": {"bridge": "172.17.0.2"}, "bindings": bindings})
+    picture, page = draw(sources), render_page(sources)[0]
+    assert [each.name for each in picture.containers] == ["wg", "legacy"] and "wg" not in [each.name for each in picture.members]
+    assert "<code>127.0.0.1:5433/tcp → 5432</code><code>51820/udp → 51820</code></span>" in page
+
+
+@pytest.mark.parametrize(
+    ("mode", "counts", "completed", "state"),
+    [
+        ("replicated-job", (0, 1, 1), True, "good"),
+        ("global-job", (0, 0, 3), True, "good"),
+        ("replicated-job", (1, 1, 1), False, "unknown"),
+        ("replicated", (0, 1, 1), True, "good"),
+        ("replicated", (0, 2, 1), False, "bad"),
+        ("replicated", (0, 0, 0), False, "unknown"),
+    ],
+)
+def test_what_has_completed_lacks_no_task(mode: str, counts: tuple[int, ...], completed: bool, state: str) -> None:
+    sources = generated(5, 1)
+    sources.info["services"][0].update(zip(("running", "desired", "completed"), counts, strict=True), mode=mode)
+    assert (" completed<" in render_page(sources)[0].replace(" <small", "<"), draw(sources).services[0].state) == (completed, state)
+
+
+def test_a_command_is_code_and_stays_text() -> None:
+    note = {"kind": "hint", "host": "swarm", "subject": "a", "text": "Run `docker logs <b>` or `"}
+    page, _summary = render_page(replace(recorded(), diagnosis={"notes": [note]}))
+    assert 'Run <code class="command">docker logs &lt;b&gt;</code> or `</p>' in page
