@@ -16,6 +16,8 @@ description:
   - If the content of a secret changes, the module updates all services that use it.
   - Docker never returns the content of a secret. To detect changes, each secret has a label with a digest of its content. See
     O(secrets[].digest).
+  - For a secret without this label, such as one of C(docker secret create), the swarm compares the content. The module sends an update
+    that the swarm always refuses, also in check mode. The secret is replaced only if its content differs.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
