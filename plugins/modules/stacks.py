@@ -120,8 +120,6 @@ options:
       force:
         description:
           - Create all secrets of the stack again, and update the services that use them. This is a change in each run.
-          - Use it once if C(docker stack deploy) has created a secret whose content has changed since. Docker does not return the content,
-            so the module cannot compare it.
         type: bool
         default: false
   _host_addresses:
