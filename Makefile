@@ -86,7 +86,8 @@ $(LINK):
 # --- without a lab -----------------------------------------------------------------------------
 
 .PHONY: lint
-lint: venv ## run ruff, mypy, yamllint and ansible-lint, and check the changelog and the documentation
+lint: venv ## run ruff, mypy, shellcheck, yamllint and ansible-lint, and check the changelog and the documentation
+	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@tests/bin/lint.sh
 
 .PHONY: format
@@ -95,7 +96,7 @@ format: venv ## fix style, imports and old syntax with ruff
 	@ruff format --quiet .
 
 .PHONY: sanity
-sanity: venv ## run ansible-test sanity on a copy of the checkout
+sanity: venv ## run ansible-test sanity on the files that the collection ships
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@.venv/bin/python tests/bin/sanity.py
 

@@ -25,6 +25,12 @@ types() (
     cd .build/collections && mypy --config-file ../../pyproject.toml -p ansible_collections.meshwork.swarm.plugins
 )
 
+scripts() {
+    # also those without an extension, such as the programs of the lab's nodes
+    git -c 'safe.directory=*' grep -lzIE --untracked '^#!.*/(env )?(ba)?sh\b' -- ':!*.py' ':!*.md' ':!*.yml' ':!*.j2' | xargs -0 shellcheck
+}
+
+run shellcheck scripts
 run ruff ruff check --quiet --output-format concise .
 run "ruff format" ruff format --check --output-format concise .
 run mypy types

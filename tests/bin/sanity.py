@@ -4,7 +4,8 @@
 """Runs ``ansible-test sanity`` on a copy of the checkout.
 
 ansible-test needs the collection in ``ansible_collections/meshwork/swarm``, and stores its virtual environments in ``~/.ansible``. So this
-script copies the files in git to ``.build/sanity/``, and sets HOME to ``.build/sanity/home``. Later runs use the same environments.
+script copies the files that the collection ships to ``.build/sanity/``, and sets HOME to ``.build/sanity/home``. Later runs use the same
+environments. ``make lint`` checks the files that are not shipped.
 
 All arguments are passed to ansible-test: ``sanity.py --test validate-modules plugins/modules/networks.py``.
 
@@ -24,14 +25,19 @@ import subprocess
 import sys
 from collections.abc import Iterable
 from configparser import RawConfigParser
+from fnmatch import fnmatch
 from importlib.metadata import version
 from pathlib import Path
+
+import yaml
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 SANITY = CHECKOUT / ".build" / "sanity"
 COLLECTION = SANITY / "ansible_collections" / "meshwork" / "swarm"
 HOME = SANITY / "home"
 EVERY_PYTHON = "--every-python"
+SETTINGS = ("tests/config.yml", "tests/sanity/")
+"""They are not shipped, but ansible-test reads them."""
 OLDEST_MINOR = 9
 """plugins/ runs on nodes with Python 3.9 or newer."""
 
@@ -59,6 +65,10 @@ if uv and sys.argv[1] == "install":
 from pip._internal.cli.main import main
 sys.exit(main())
 """
+# The test `import` imports each file from scratch, with all that the file imports, and Ansible writes no .pyc files for collections.
+COMPILE_ONCE = (
+    "import builtins, functools, os; 'SANITY_IMPORTER_TYPE' in os.environ and vars(builtins).update(compile=functools.cache(compile))"
+)
 
 
 def tracked_files() -> list[str]:
@@ -68,9 +78,15 @@ def tracked_files() -> list[str]:
     return [name for name in listed.split("\0") if name and os.path.lexists(CHECKOUT / name)]
 
 
+def checked(names: Iterable[str]) -> list[str]:
+    """The files that the archive of the collection has, and the settings of ansible-test."""
+    ignored = yaml.safe_load((CHECKOUT / "galaxy.yml").read_text())["build_ignore"]
+    return [name for name in names if name.startswith(SETTINGS) or not any(fnmatch(name.partition("/")[0], each) for each in ignored)]
+
+
 def copy_collection() -> None:
     shutil.rmtree(COLLECTION, ignore_errors=True)
-    for name in tracked_files():
+    for name in checked(tracked_files()):
         target = COLLECTION / name
         target.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy2(CHECKOUT / name, target, follow_symlinks=False)
@@ -177,6 +193,10 @@ def main() -> int:
     # ansible.cfg of the project refers to the checkout, and not to the copy.
     environment.pop("ANSIBLE_CONFIG", None)
     command = ["ansible-test", "sanity", "--color", "no", *(each for each in sys.argv[1:] if each != EVERY_PYTHON)]
+    if "--test" not in command:
+        subprocess.run([*command, "--test", "import", "--prime-venvs"], cwd=COLLECTION, env=environment, check=False)
+    for packages in HOME.glob(".ansible/test/venv/sanity/*/*/lib/*/site-packages"):
+        (packages / "compile_once.pth").write_text(COMPILE_ONCE)
     return subprocess.run(command, cwd=COLLECTION, env=environment, check=False).returncode
 
 

@@ -66,9 +66,9 @@ def stories(name: str, *selection: str) -> Phase:
 
 
 def daily() -> list[list[Phase]]:
-    """The phases of ``test``, in three lists that run at the same time. With two, a core would be idle after the tests on the lab."""
+    """The phases of ``test``, in three lists that run at the same time. With two, a core would be idle while the lab waits for Docker."""
     on_the_lab = [make("lab-up", "lab"), make("molecule"), stories("daily", "tests/integration", "-m", "daily")]
-    return [[*on_the_lab, make("unit-newest")], [make("unit")], [make("sanity"), make("lint")]]
+    return [on_the_lab, [make("unit")], [make("sanity"), make("lint"), make("unit-newest")]]
 
 
 def everything() -> list[Phase]:

@@ -248,6 +248,11 @@ def test_examples_do_not_depend_on_the_source(tmp_path: Path, monkeypatch: pytes
     assert drawn[0] == drawn[1]
 
 
+def test_sanity_checks_what_is_shipped() -> None:
+    shipped = ["galaxy.yml", "plugins/modules/tests.py", "roles/edge/tasks/main.yml", "tests/config.yml", "tests/sanity/ignore-2.19.txt"]
+    assert sanity.checked([*shipped, "tests/unit/test_tools.py", "molecule/default/molecule.yml", ".ci/run"]) == shipped
+
+
 def test_sanity_uses_the_oldest_and_the_newest_python() -> None:
     found = ["python3.13", "python3.6", "python3.9", "python3.10"]
     assert sanity.chosen(found, every=False) == ["python3.9", "python3.13"]
