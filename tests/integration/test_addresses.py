@@ -92,9 +92,9 @@ def test_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: 
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_the_only_manager_cannot_move(cluster: Machines, ansible: Ansible) -> None:
+def test_the_only_manager_moves_only_with_an_interruption(cluster: Machines, ansible: Ansible) -> None:
     message = ansible.playbook("readdress.yml", *SEPARATE).refused()
-    assert message.startswith("node1: a manager can move only if the swarm has at least 3 managers, and it has 1. Add hosts to")
+    assert message.startswith("node1: this is the only manager") and "readdress_allow_interruption=true" in message
 
 
 @pytest.fixture(scope="module")

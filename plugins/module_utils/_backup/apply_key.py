@@ -88,7 +88,7 @@ def decrypted(text: str, unlock_key: str) -> str:
         raise MissingLibrary("cryptography", "python3-cryptography")
     if not HAS_NACL:
         raise MissingLibrary("PyNaCl", "python3-nacl")
-    key = _key_bytes(unlock_key)
+    key = key_bytes(unlock_key)
     lines = text.split("\n")
     headers = [line.partition(": ")[::2] for line in lines if ": " in line]
     # the library only accepts a PEM block without headers
@@ -96,7 +96,8 @@ def decrypted(text: str, unlock_key: str) -> str:
     return "\n".join([first, *(f"{name}: {_header(name, value, key)}" for name, value in headers), "", *rest])
 
 
-def _key_bytes(unlock_key: str) -> bytes:
+def key_bytes(unlock_key: str) -> bytes:
+    """The password of the key file. Raises SwarmError."""
     encoded = unlock_key[len(UNLOCK_PREFIX) :]
     try:
         key = base64.b64decode(encoded + "=" * (-len(encoded) % 4), validate=True)

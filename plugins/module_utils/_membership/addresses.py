@@ -133,6 +133,11 @@ def address_differences(requested: Addresses, found: Membership, interfaces: Int
     return tuple(AddressDifference(option, new, old) for option, new, old in pairs if new and not _same(new, old))
 
 
+def knows_a_manager(known: Sequence[str], current: Sequence[str]) -> bool:
+    """Whether one of the addresses at which a node looks for its managers is a current one. True if a list could not be read."""
+    return not (known and current) or not set(known).isdisjoint(current)
+
+
 def _same(requested: str, found: str) -> bool:
     try:
         addresses = {ipaddress.ip_address(host_part(each)) for each in (requested, found)}

@@ -34,6 +34,13 @@ KEEP_CLUSTER = (
     "`journalctl -u docker` on them"
 )
 RECOVER = "If too few managers can return, run the playbook recover, which continues with a single manager"
+RECOVER_FIRST = (
+    "Set the new addresses in the inventory, run the playbook recover for one of these managers, and then the playbook readdress"
+)
+DEMOTE_FIRST = (
+    "Move a manager with a new address to the group swarm_workers, and run the playbook site with `--tags nodes`. Then run the playbook "
+    "readdress, move the host back, and run site"
+)
 
 
 @dataclass(frozen=True)
@@ -66,14 +73,14 @@ def left_state_problems(folder: str, item: str) -> tuple[Problem, ...]:
     return (Problem(item, reason, "Run the playbook recover again. If you do not need this state, delete it"),)
 
 
-def own_problem(membership: Membership, host: str = "", behind: float = 0.0) -> Finding | None:
+def own_problem(membership: Membership, host: str = "", behind: float = 0.0, only_manager: bool = False) -> Finding | None:
     """What prevents a host from working as a node of its swarm, or None. `behind` is how many seconds its clock is late."""
     if membership.state == "locked":
         return _locked(membership, host)
     if membership.state == "pending":
         return _joining(membership, host)
     if membership.state == "error":
-        return _failed(membership, host, behind)
+        return _failed(membership, host, behind, only_manager)
     if leaderless(membership):
         return _without_leader(membership, host)
     return None
@@ -112,6 +119,11 @@ def _locked(membership: Membership, host: str) -> Finding:
 def _joining(membership: Membership, host: str) -> Finding:
     manager = ", ".join(address for _id, address in membership.managers) or "its manager"
     error = f": {membership.error}" if membership.error else ""
+    # a host gets its certificate when it joins
+    if membership.certificate:
+        reason = f"this node{_node(membership)} has not reached a manager since Docker started ({manager}){error}"
+        fix = "Start the managers, and check the routes to them. To open their firewalls, run the playbook site with `--tags firewall`"
+        return Finding(HALF_JOINED, host, reason, fix)
     fix = (
         f"Let it reach {manager} over TCP: check the firewall, the routes and the manager. The Engine tries again for about a minute. If "
         f"the host still does not join, {LEAVE}, then run again"
@@ -131,7 +143,7 @@ def _not_promoted(membership: Membership, host: str) -> Finding:
     return Finding(HALF_JOINED, host, reason, fix)
 
 
-def _failed(membership: Membership, host: str, behind: float) -> Finding:
+def _failed(membership: Membership, host: str, behind: float, only_manager: bool) -> Finding:
     if NO_LEADER in membership.error:
         return _not_started(membership, host)
     if NOT_REACHED in membership.error:
@@ -139,9 +151,9 @@ def _failed(membership: Membership, host: str, behind: float) -> Finding:
     if membership.certificate is None and any(code in membership.error for code in UNREACHED):
         return _gave_up(membership, host)
     if "certificate has expired" not in membership.error and "not valid after" not in membership.error:
-        fix = f"Read `journalctl -u docker` on this host. If you cannot repair it, {_rejoin(membership)}"
+        fix = f"Read `journalctl -u docker` on this host. If you cannot repair it, {_rejoin(membership, only_manager)}"
         return Finding(FAILED, host, f"the Engine cannot start swarm mode: {membership.error or 'it reports no reason'}", fix)
-    return _expired(membership, host, behind)
+    return _expired(membership, host, behind, only_manager)
 
 
 def _not_started(membership: Membership, host: str) -> Finding:
@@ -154,7 +166,7 @@ def _not_started(membership: Membership, host: str) -> Finding:
     return Finding(QUORUM_LOST, host, reason, f"{START_MANAGERS}. Then restart Docker on this host, and run again. {RECOVER}")
 
 
-def _expired(membership: Membership, host: str, behind: float) -> Finding:
+def _expired(membership: Membership, host: str, behind: float, only_manager: bool) -> Finding:
     certificate, clock = membership.certificate, membership.clock
     until = f" (valid until {_time(certificate.not_after)})" if certificate else ""
     reason = f"the swarm certificate of this host{_node(membership)} had expired when Docker started{until}"
@@ -163,11 +175,13 @@ def _expired(membership: Membership, host: str, behind: float) -> Finding:
         fix = "Correct the clock, then restart Docker on this host. The certificate is still valid"
         return Finding(CERTIFICATE_EXPIRED, host, f"{reason}{wrong}", fix)
     # the manager that would renew the certificate no longer trusts it (swarmkit ca/server.go)
-    return Finding(CERTIFICATE_EXPIRED, host, reason, f"The certificate can no longer be renewed: {_rejoin(membership)}")
+    return Finding(CERTIFICATE_EXPIRED, host, reason, f"The certificate can no longer be renewed: {_rejoin(membership, only_manager)}")
 
 
-def _rejoin(membership: Membership) -> str:
+def _rejoin(membership: Membership, only_manager: bool) -> str:
     """How a host joins again as a new node. The only manager of a swarm must never leave, since the swarm would be lost."""
+    if only_manager:
+        return "run the playbook recover. This is the only manager: if it leaves, the swarm is lost"
     node = f" (removal_node={membership.node_id})" if membership.node_id else ""
     text = f"{LEAVE}, then run again: it joins as a new node. Remove the old node with the playbook remove_node{node}"
     if membership.role == "worker":

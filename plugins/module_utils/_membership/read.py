@@ -37,10 +37,11 @@ def _membership(engine: Engine) -> Membership:
     if not (active and engine.on_this_host):
         return read_membership(info)
     found = read_membership(info, joined_with(info), _certificate(info))
+    # a node that could not start, or is locked, does not report its managers
+    stored = () if found.managers else _swarm_file(info, "state.json") or ()
+    managers = found.managers or tuple((str(each.get("node_id", "")), str(each["addr"])) for each in stored)
     if not leaderless(found):
-        return found
-    # a manager that could not start does not report the other managers
-    managers = found.managers or tuple((str(each["node_id"]), str(each["addr"])) for each in _swarm_file(info, "state.json") or ())
+        return replace(found, managers=managers)
     own = [address for node, address in managers if node == found.node_id]
     others = answering([address for node, address in managers if node != found.node_id])
     return replace(found, managers=managers, answering=(*own, *others))

@@ -88,6 +88,17 @@ class Cluster:
         return next((host for host in self.hosts if host.name == self.manager), None)
 
     @cached_property
+    def raft(self) -> tuple[str, ...]:
+        """The addresses of the managers as the live manager has them; empty without one."""
+        return tuple(address for _id, address in self.live_manager.membership.managers) if self.live_manager else ()
+
+    def is_only_manager(self, host: ReportedHost) -> bool:
+        """Whether a host is a manager, and neither it nor the other hosts show another one."""
+        if host.membership.role != "manager" or len(host.membership.managers) > 1:
+            return False
+        return host.membership.live_manager or not any(other.membership.role == "manager" for other in self.hosts if other is not host)
+
+    @cached_property
     def reference(self) -> ReportedHost | None:
         """The host whose clock the others are compared with: a manager, or a host with the usual time if most clocks differ from it."""
         manager = self.live_manager or next((host for host in self.hosts if host.manager), None)

@@ -10,9 +10,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ...module_utils._membership.addresses import READDRESS, address_differences, host_part
+from ...module_utils._membership.addresses import host_part
 from ...module_utils._membership.certificate import BACKDATED
 from ...module_utils._membership.problems import (
+    FAILED,
+    HALF_JOINED,
     KEEP_CLUSTER,
     LEADERLESS,
     LEAVE,
@@ -25,6 +27,7 @@ from ...module_utils._membership.problems import (
     own_problem,
 )
 from ...module_utils._membership.quorum import majority
+from . import address_states
 from .reported import CLOCK_WARNING, Cluster, ReportedHost, read_host
 
 IN_ANOTHER_SWARM = "in_another_swarm"
@@ -34,9 +37,7 @@ CLONED_IDENTITY = "cloned_identity"
 ISOLATED = "isolated"
 CLOCK_SKEWED = "clock_skewed"
 DOWN_DUPLICATE = "down_duplicate"
-ADDRESS_DIFFERS = "address_differs"
-ADDRESS_UNREACHABLE = "address_unreachable"
-ADDRESS_GONE = "address_gone"
+ADDRESS_DIFFERS, ADDRESS_UNREACHABLE, ADDRESS_GONE = address_states.DIFFERS, address_states.UNREACHABLE, address_states.GONE
 IGNORABLE = (CLOCK_SKEWED, ADDRESS_DIFFERS, ADDRESS_UNREACHABLE, ADDRESS_GONE)
 """States that can be correct, for example if a router translates the addresses."""
 
@@ -44,8 +45,8 @@ CLOCK_LIMIT = BACKDATED
 """Seconds of difference for an error. A new certificate is valid from one hour before its creation. On a host that is further behind, it is
 not valid yet. On a host that is further ahead, a certificate with the shortest lifetime, one hour, has already expired."""
 
-_ON_EVERY_HOST = ("lo", "docker0", "docker_gwbridge")
-"""Interfaces that exist on every host. Packets to their addresses never leave the host."""
+_WITHOUT_ADDRESS = (HALF_JOINED, FAILED, ISOLATED, QUORUM_LOST, LEADERLESS)
+"""The states of a node that follow from an address that is gone. Their fixes would not help."""
 
 
 def findings(cluster: Cluster, ignored: Sequence[str] = ()) -> tuple[Finding, ...]:
@@ -53,14 +54,16 @@ def findings(cluster: Cluster, ignored: Sequence[str] = ()) -> tuple[Finding, ..
     # if two hosts are the same node, the address in the list of nodes changes between the two
     cloned = {host.name for hosts in _hosts_with_same_id(cluster).values() for host in hosts}
     unique = [host for host in cluster.hosts if host.name not in cloned]
+    addresses = [finding for host in unique for finding in address_states.wrong_addresses(host, cluster)]
+    gone = {finding.host for finding in addresses if finding.state == ADDRESS_GONE and ADDRESS_GONE not in ignored}
+    own = (*_managers_without_leader(cluster), *_own_problems(cluster))
     found = (
         *_manager_of_other_swarm(cluster),
-        *_managers_without_leader(cluster),
-        *_own_problems(cluster),
+        *(finding for finding in own if finding.host not in gone or finding.state not in _WITHOUT_ADDRESS),
         *_members_of_other_swarms(cluster),
         *_cloned_hosts(cluster),
         *_wrong_clocks(cluster),
-        *(finding for host in unique for finding in _wrong_addresses(host, cluster)),
+        *addresses,
         *_duplicate_nodes(cluster),
     )
     return tuple(replace(finding, warning=finding.warning or finding.state in ignored) for finding in found)
@@ -131,7 +134,7 @@ def _own_problems(cluster: Cluster) -> Iterator[Finding]:
     """The problems that the Engines of the hosts report, without those that other functions here report or that the role fixes."""
     unlocking = unlockable(cluster)
     for host in cluster.hosts:
-        own = own_problem(host.membership, host.name, -_clock_difference(host, cluster))
+        own = own_problem(host.membership, host.name, -_clock_difference(host, cluster), cluster.is_only_manager(host))
         if own is None or host in _leaderless_hosts(cluster) or (own.state == LOCKED and host.name in unlocking):
             continue
         if own.state == LOCKED and cluster.live_manager:
@@ -240,52 +243,6 @@ def _duration(seconds: float) -> str:
         if seconds >= 2 * unit:
             return f"{seconds / unit:.1f} {name}"
     return f"{seconds:.0f} s"
-
-
-def _wrong_addresses(host: ReportedHost, cluster: Cluster) -> Iterator[Finding]:
-    """Compares the advertised address of a node with the interfaces of its host, the inventory and the other hosts."""
-    address = host.membership.node_addr
-    if host.membership.state != "active" or not address:
-        return
-    source = cluster.sources.get(host.membership.node_id, "")
-    seen = f". The managers see connections from {source}" if source not in ("", address) else ""
-    if host.address_here is False:
-        reason = f"this node advertises {address}, but its host no longer has this address{seen}"
-        yield Finding(
-            ADDRESS_GONE,
-            host.name,
-            reason,
-            "Add the address to the host again. Or set its new address in the inventory, and run the playbook readdress",
-        )
-        return
-    if host.manager_addr_here is False:
-        yield _restored_elsewhere(host)
-    others = [other.name for other in cluster.advertisers.get(address, ()) if other is not host]
-    if host.interface in _ON_EVERY_HOST or others:
-        cause = f"{', '.join(others)} advertises it, too" if others else f"every host has its own {host.interface}"
-        reason = f"this node advertises {address}, but other nodes cannot reach it there, because {cause}{seen}"
-        yield Finding(
-            ADDRESS_UNREACHABLE,
-            host.name,
-            reason,
-            f"Correct its swarm_address ({host.requested.advertise_addr}), then run the playbook readdress",
-        )
-        return
-    differences = address_differences(host.requested, host.membership, host.interfaces)
-    if differences:
-        reason = f"the addresses of this node differ from the inventory: {', '.join(str(each) for each in differences)}"
-        yield Finding(ADDRESS_DIFFERS, host.name, reason, READDRESS)
-
-
-def _restored_elsewhere(host: ReportedHost) -> Finding:
-    """A manager whose state was restored from another machine: Raft still has the address of that machine (docker/for-linux#523)."""
-    reason = (
-        f"the swarm lists this manager at {host.manager_addr}, but its host does not have this address. A new manager could not reach it, "
-        "and the swarm would lose its majority"
-    )
-    command = f"ip address add {host_part(host.manager_addr)} dev {host.interface or 'eth0'}"
-    fix = f'Add this address temporarily (`{command}`), then follow "Restored at another address" in docs/backup-and-recovery.md'
-    return Finding(ADDRESS_GONE, host.name, reason, fix)
 
 
 def _duplicate_nodes(cluster: Cluster) -> Iterator[Finding]:

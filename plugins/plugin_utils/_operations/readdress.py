@@ -4,9 +4,9 @@
 
 """The plan that moves nodes to other addresses: one node after the other, workers first, the leader last.
 
-A node cannot change its addresses. Its host must leave the swarm, and join again as a new node. Before that, a label on the old node stores
+The API cannot change the addresses of a node. So its host leaves, and joins as a new node. Before that, a label on the old node stores
 its role, availability and addresses. The old node stays in the swarm until the new one has all of them. So after an interruption, the next
-run finds the label and continues.
+run finds the label and continues. Nodes that cannot leave and join come first, and restart instead (restarts_in_place.py).
 """
 
 from __future__ import annotations
@@ -19,19 +19,19 @@ from ...module_utils._core.formats import read_words, write_words
 from ...module_utils._core.plan import Problem
 from ...module_utils._membership.addresses import (
     AddressDifference,
-    address_differences,
     address_problems,
     host_part,
     resolved,
     with_port,
     without_interface_names,
 )
-from ...module_utils._membership.model import Addresses, Interfaces, Membership, read_addresses, read_interfaces, read_shown_membership
-from ...module_utils._membership.problems import LEAVE
+from ...module_utils._membership.model import Addresses, read_addresses, read_interfaces, read_shown_membership
+from ...module_utils._membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FIRST, own_problem
 from ...module_utils._membership.quorum import arithmetic, majority
 from .._hosts.rolling_restart import running_services
 from .._site.cluster import addresses as addresses_of_site
 from .._site.run import Run
+from .restarts_in_place import Member, Node, Restart, plan_restarts
 
 RECORD = "io.meshwork.swarm.readdress"
 """The label on a node that is being moved. Its value is a Record."""
@@ -39,18 +39,6 @@ NONE = "-"
 FEWEST_MANAGERS = 3
 SWARM = "swarm"
 CONTINUED = "continues an interrupted run"
-
-Node = Mapping[str, Any]
-
-
-@dataclass(frozen=True)
-class Member:
-    """A host of the inventory: its membership, its interfaces, and its requested addresses."""
-
-    host: str
-    membership: Membership
-    interfaces: Interfaces
-    requested: Addresses
 
 
 @dataclass(frozen=True)
@@ -82,7 +70,8 @@ class Move:
 
     `node_id` is the current node of the host, and empty if it has left. `old_ids` are the nodes to remove at the end.
     `exact` is true if all other labels are removed. `renames` is true if the host gets another advertise address.
-    `manager` is the host that manages the swarm during the move, and `remote_addr` its address for the join.
+    `manager` is the host that manages the swarm during the move, and `remote_addr` its address for the join. A `stranded` host has lost
+    its address, so it does not learn of its demotion. Docker can demote only the managers that are `in_raft`.
     """
 
     host: str
@@ -97,46 +86,57 @@ class Move:
     addresses: Addresses
     description: str
     impact: str
-    rank: tuple[bool, bool, bool] = (False, False, False)
+    rank: tuple[bool, ...] = ()
+    stranded: bool = False
+    in_raft: bool = False
     manager: str = ""
     remote_addr: str = ""
 
 
 @dataclass(frozen=True)
 class Moves:
-    """The moves in their order, or the problems that prevent them."""
+    """The moves in their order and the restarts before them, or the problems that prevent them."""
 
     moves: tuple[Move, ...] = ()
     problems: tuple[Problem, ...] = ()
+    restarts: tuple[Restart, ...] = ()
 
 
-def plan_readdress(members: Sequence[Member], nodes: Sequence[Node], encrypted: Sequence[str] = ()) -> Moves:
-    """The moves of all hosts whose addresses differ, and of those whose move was interrupted.
+def plan_readdress(members: Sequence[Member], nodes: Sequence[Node], encrypted: Sequence[str] = (), interruption: bool = False) -> Moves:
+    """The work for all hosts whose addresses differ, and for those whose move was interrupted.
 
     `nodes` are the nodes of the swarm as cluster_info returns them, and empty without a live manager. `encrypted` are the names of networks
-    that must stay encrypted. Hosts that are in no swarm, and whose move has not started, are ignored.
+    that must stay encrypted. With `interruption`, the only manager can move. Hosts that are in no swarm, and whose move has not started,
+    are ignored.
     """
-    if not nodes:
-        fix = "Add the managers to the run, and check `docker info` on them"
-        return Moves(problems=(Problem(SWARM, "no live manager is in this run", fix),))
-    by_id = {str(node["id"]): node for node in nodes}
+    restarts, problems = plan_restarts(members, nodes, interruption)
+    if problems or not (nodes or restarts):
+        return Moves(problems=tuple(problems) or (_no_live_manager(members),))
+    by_id, restarted = {str(node["id"]): node for node in nodes}, {restart.host: restart for restart in restarts}
     problems = _duplicate_addresses(members)
     moves: list[Move] = []
     for member in members:
-        problem = _member_problem(member, by_id)
-        if problem:
+        if member.host in restarted:
+            problems += _address_problems(member, restarted[member.host].addresses, encrypted)
+        elif problem := _member_problem(member, by_id):
             problems.append(problem)
-            continue
-        move = _move(member, by_id)
-        if move is not None:
+        elif move := _move(member, by_id):
             moves.append(move)
-            problems += _join_problems(member, move, encrypted)
+            problems += _address_problems(member, move.addresses, encrypted) if move.joins else ()
     moves.sort(key=lambda move: move.rank)
     if moves and not problems:
-        problems = _quorum_problems(moves, nodes) or _unreachable_managers(moves, nodes)
+        returning = {member.membership.node_id for member in members if member.host in restarted}
+        problems = _quorum_problems(moves, nodes) or _unreachable_managers(moves, [node for node in nodes if node["id"] not in returning])
     if moves and not problems:
-        moves, problems = _with_managers(moves, members)
-    return Moves(() if problems else tuple(moves), tuple(problems))
+        moves, problems = _with_managers(moves, members, restarts)
+    return Moves(problems=tuple(problems)) if problems else Moves(tuple(moves), restarts=tuple(restarts))
+
+
+def _no_live_manager(members: Sequence[Member]) -> Problem:
+    stranded = [member.host for member in members if member.stranded and member.membership.role == "manager"]
+    if stranded:
+        return Problem(SWARM, f"it has no leader, and these managers no longer have their addresses: {', '.join(stranded)}", RECOVER_FIRST)
+    return Problem(SWARM, "no live manager is in this run", "Add the managers to the run, and check `docker info` on them")
 
 
 def _duplicate_addresses(members: Sequence[Member]) -> list[Problem]:
@@ -154,10 +154,10 @@ def _duplicate_addresses(members: Sequence[Member]) -> list[Problem]:
 def _member_problem(member: Member, by_id: Mapping[str, Node]) -> Problem | None:
     """A problem if the host is in an error state or in another swarm."""
     membership = member.membership
-    if membership.state not in ("active", "inactive"):
-        reason = f"the state of this host in the swarm is {membership.state}" + (f": {membership.error}" if membership.error else "")
-        return Problem(member.host, reason, f"Repair the node, or {LEAVE}, then run again")
-    if membership.state == "active" and membership.node_id not in by_id:
+    own = own_problem(membership)
+    if own and membership.state != "active" and not member.stranded:
+        return own.problem(member.host)
+    if membership.state != "inactive" and membership.node_id not in by_id:
         reason = f"this host is in another swarm, or was removed from this one (node {membership.node_id})"
         return Problem(member.host, reason, f"{LEAVE}, then run again")
     return None
@@ -166,9 +166,9 @@ def _member_problem(member: Member, by_id: Mapping[str, Node]) -> Problem | None
 def _move(member: Member, by_id: Mapping[str, Node]) -> Move | None:
     """The remaining work for a host; None if its addresses are correct and no move was interrupted."""
     membership = member.membership
-    own = by_id[membership.node_id] if membership.state == "active" else None
+    own = by_id[membership.node_id] if membership.state != "inactive" else None
     records = [(node, record) for node in by_id.values() for record in [read_record(node)] if record and record.host == member.host]
-    differences = address_differences(member.requested, membership, member.interfaces) if own else ()
+    differences = member.differences if own else ()
     if not records and not differences:
         return None
     recorded = [node for node, _record in records]
@@ -189,7 +189,9 @@ def _move(member: Member, by_id: Mapping[str, Node]) -> Move | None:
         _join_addresses(member, record),
         _describe(member, record, differences, own is None),
         f"its tasks move to other nodes{demoted}" if leaves else "",
-        (not recorded, record.role == "manager", bool(own and own["leader"])),
+        (not recorded, not member.stranded, record.role == "manager", bool(own and own["leader"])),
+        member.stranded,
+        bool(own and own["reachability"]),
     )
 
 
@@ -221,58 +223,56 @@ def _describe(member: Member, record: Record, differences: Sequence[AddressDiffe
     return f"{node}: restore the role, availability and labels ({CONTINUED})"
 
 
-def _join_problems(member: Member, move: Move, encrypted: Sequence[str]) -> list[Problem]:
-    """Everything that would prevent a host from joining again. It must be known before the host leaves."""
-    if not move.joins:
-        return []
+def _address_problems(member: Member, addresses: Addresses, encrypted: Sequence[str]) -> list[Problem]:
+    """Everything that would prevent a host from working with these addresses. It must be known before the host leaves."""
     return [
-        *address_problems(move.addresses, member.interfaces, member.membership.engine_version, member.host),
-        *_unencrypted_networks(move, encrypted),
+        *address_problems(addresses, member.interfaces, member.membership.engine_version, member.host),
+        *_unencrypted_networks(member.host, addresses, encrypted),
     ]
 
 
-def _unencrypted_networks(move: Move, encrypted: Sequence[str]) -> list[Problem]:
+def _unencrypted_networks(host: str, addresses: Addresses, encrypted: Sequence[str]) -> list[Problem]:
     """Docker negotiates IPsec for the advertise address, even if the data path has another one (moby/moby#41421)."""
-    data_path = host_part(move.addresses.data_path_addr or "")
-    if not encrypted or data_path in ("", host_part(move.addresses.advertise_addr or "")):
+    data_path = host_part(addresses.data_path_addr or "")
+    if not encrypted or data_path in ("", host_part(addresses.advertise_addr or "")):
         return []
     reason = f"with the separate address {data_path} for container traffic, Docker would not encrypt these networks: {', '.join(encrypted)}"
     fix = "Use the advertise address for container traffic, recreate the networks without encryption, or set readdress_allow_unencrypted"
-    return [Problem(move.host, reason, fix)]
+    return [Problem(host, reason, fix)]
 
 
-def _with_managers(moves: Sequence[Move], members: Sequence[Member]) -> tuple[list[Move], list[Problem]]:
+def _with_managers(moves: Sequence[Move], members: Sequence[Member], restarts: Sequence[Restart]) -> tuple[list[Move], list[Problem]]:
     """The moves, each with another host that is a live manager at that time: one that does not move, or is not moving at the moment."""
     live = [member for member in members if member.membership.live_manager]
-    moved: dict[str, Move] = {}
+    moved = {restart.host: restart.addresses for restart in restarts}
     result: list[Move] = []
     for move in moves:
         other = next((member for member in live if member.host != move.host), None)
         if other is None:
             fix = "Add the other managers to the run, or start them"
             return list(moves), [Problem(move.host, "no other live manager is in this run", fix)]
-        address = moved[other.host].addresses.advertise_addr if other.host in moved else other.membership.node_addr
-        result.append(replace(move, manager=other.host, remote_addr=with_port(str(address), {})))
-        moved[move.host] = move
+        address = moved.get(other.host, Addresses()).advertise_addr or other.membership.node_addr
+        result.append(replace(move, manager=other.host, remote_addr=with_port(address, {})))
+        moved[move.host] = move.addresses
     return result, []
 
 
 def _quorum_problems(moves: Sequence[Move], nodes: Sequence[Node]) -> list[Problem]:
     """A manager is demoted before it moves. The others must have a majority without it, and tolerate the loss of one more.
 
-    A manager that an interrupted run has demoted moves first, and is a manager again before the next one moves.
+    A manager that an interrupted run has demoted moves first, and is a manager again before the next one moves. So is one that the others
+    do not reach.
     """
-    managers = [node for node in nodes if node["role"] == "manager"]
-    leaving = [move for move in moves if move.leaves and move.node_id in {node["id"] for node in managers}]
-    returning = sum(1 for move in moves if move.record.role == "manager" and move.node_id not in {node["id"] for node in managers})
-    count = len(managers) + returning
-    reachable = sum(1 for node in managers if node["reachability"] == "reachable") + returning
+    managers = {node["id"]: node["reachability"] == "reachable" for node in nodes if node["role"] == "manager" and node["reachability"]}
+    leaving = [move for move in moves if move.leaves and managers.get(move.node_id)]
+    returning = [move for move in moves if move.record.role == "manager" and not managers.get(move.node_id)]
+    count = len(managers) + sum(move.node_id not in managers for move in returning)
+    reachable = sum(managers.values()) + len(returning)
     if not leaving:
         return []
     if count < FEWEST_MANAGERS:
-        reason = f"a manager can move only if the swarm has at least {FEWEST_MANAGERS} managers, and it has {count}"
-        fix = "Add hosts to the group swarm_managers, run the playbook site, move the nodes, and remove the hosts from the group again"
-        return [Problem(leaving[0].host, reason, fix)]
+        reason = f"a manager can leave and join again only if the swarm has at least {FEWEST_MANAGERS} managers, and it has {count}"
+        return [Problem(leaving[0].host, reason, DEMOTE_FIRST)]
     if reachable - 1 < majority(count - 1):
         reason = f"the swarm would lose the majority while this manager moves: {arithmetic(count - 1, reachable - 1)}"
         return [Problem(leaving[0].host, reason, "Start the other managers first")]
@@ -300,11 +300,13 @@ def read_members(hosts: Sequence[Mapping[str, Any]]) -> list[Member]:
 
 def show_moves(plan: Moves) -> dict[str, Any]:
     """The plan as the result of the filter: for the role, and as lines for the user."""
-    lines = [f"{number}. {move.description}" + (f" ({move.impact})" if move.impact else "") for number, move in enumerate(plan.moves, 1)]
+    work: list[Restart | Move] = [*plan.restarts, *plan.moves]
+    lines = [f"{number}. {each.description}" + (f" ({each.impact})" if each.impact else "") for number, each in enumerate(work, 1)]
     return {
+        "restarts": [{**vars(restart), "addresses": vars(restart.addresses)} for restart in plan.restarts],
         "moves": [
             {
-                **{name: value for name, value in vars(move).items() if name not in ("rank", "renames")},
+                **{name: value for name, value in vars(move).items() if name not in ("rank", "renames", "stranded", "in_raft")},
                 "role": move.record.role,
                 "availability": move.record.availability,
                 "record": str(move.record),
@@ -330,11 +332,20 @@ def decide_moves(run: Run) -> dict[str, Any]:
     info = run.info_of(run.live_manager) if run.live_manager else {}
     members = read_members([{**run.info_of(host), "host": host, **requested_addresses(run, host, "readdress")} for host in run.active])
     networks = () if run.own.value("readdress_allow_unencrypted") else info.get("networks", ())
-    shown = show_moves(plan_readdress(members, info.get("nodes", ()), [each["name"] for each in networks if each["encrypted"]]))
-    for move in shown["moves"]:
+    encrypted = [each["name"] for each in networks if each["encrypted"]]
+    plan = plan_readdress(members, info.get("nodes", ()), encrypted, run.own.value("readdress_allow_interruption"))
+    shown = show_moves(plan)
+    for planned, move in zip(plan.moves, shown["moves"]):
+        move["force"], move["demotes"] = planned.stranded, planned.in_raft
         move["merge_labels"] = move["joins"] or not move["exact"]
         move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
         move["servers"] = [*move["old_ids"], run.info_of(move["host"])["membership"]["hostname"]]
         move["old_nodes"] = [{"id": node_id, "state": "absent"} for node_id in move["old_ids"]]
+    never = "Docker must restart on this host, but engine_restart is never. Run again with `-e engine_restart=direct`."
+    shown["problems"] += [
+        f"{each.host}: {never}" for each in plan.restarts if each.impact and run.site[each.host].engine_restart == "never"
+    ]
     batches = [[move["node_id"]] for move in shown["moves"] if move["leaves"]]
-    return {**shown, "batches": batches, "running_services": running_services(info.get("services", ()))}
+    services = info.get("services", ())
+    waits = {"running_services": running_services(services), "other_services": [{"name": s["name"]} for s in services if not s["stable"]]}
+    return {**shown, **waits, "batches": batches, "changes": bool(plan.moves or plan.restarts)}

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
+from ...module_utils._membership.addresses import host_part
 from ...module_utils._membership.quorum import majority
 from .._site.run import Run
 from .readdress import requested_addresses
@@ -34,12 +35,38 @@ def confirm(run: Run) -> Json:
 def plan_recovery(run: Run) -> Json:
     """The addresses of the new cluster and the names of the `lost` nodes, or the first reason against it."""
     host = run.own.value("recover_host")
-    problems = [f"{reason} Nothing was changed." for reason in _second_swarm(run, host)][:1]
-    return {"addresses": requested_addresses(run, host, "recover"), "lost": _lost(run, host), "problems": problems}
+    problems = [f"{reason} Nothing was changed." for reason in (*_only_moved(run, host), *_second_swarm(run, host))][:1]
+    moved = f"{host}: it no longer has its address, so the other nodes will not find the new cluster. Run the playbook readdress next."
+    warnings = [moved] if _address_gone(run, host) and not problems else []
+    return {"addresses": requested_addresses(run, host, "recover"), "lost": _lost(run, host), "problems": problems, "warnings": warnings}
 
 
 def _lost(run: Run, host: str) -> list[str]:
-    return [name.strip() for entry in run.site[host].value("recover_remove") for name in entry.split(",") if name.strip()]
+    """The entries of recover_remove. An old address of the remaining manager is no lost node."""
+    names = [name.strip() for entry in run.site[host].value("recover_remove") for name in entry.split(",") if name.strip()]
+    return [name for name in names if name not in _old_addresses(run, host)]
+
+
+def _old_addresses(run: Run, host: str) -> set[str]:
+    """The addresses that the swarm has for a host, but the host does not."""
+    info = run.info_of(host)
+    facts = info.get("host") or {}
+    stored = {"address_here": info.get("membership", {}).get("node_addr"), "manager_addr_here": facts.get("manager_addr")}
+    return {host_part(address) for here, address in stored.items() if facts.get(here) is False}
+
+
+def _address_gone(run: Run, host: str) -> bool:
+    return run.info_of(host)["host"].get("address_here") is False
+
+
+def _only_moved(run: Run, host: str) -> Iterator[str]:
+    """A new cluster would keep the old address in Raft, and the workers would stay down."""
+    membership = run.info_of(host)["membership"]
+    if _address_gone(run, host) and membership["live_manager"] and len(membership["managers"]) == 1:
+        yield (
+            f"{host}: the swarm has not lost its majority, but its only manager no longer has the address {membership['node_addr']}. Set "
+            "the new address in the inventory, and run the playbook readdress."
+        )
 
 
 def _second_swarm(run: Run, host: str) -> Iterator[str]:
@@ -53,7 +80,8 @@ def _second_swarm(run: Run, host: str) -> Iterator[str]:
             f"The swarm has a leader, so it has not lost its majority: {', '.join(live)} can manage it. Remove lost managers with the "
             "playbook remove_node, and add new ones with the playbook site."
         )
-    unlisted = [address for address in run.view["unlisted"] if address not in _lost(run, host)]
+    explained = {*_lost(run, host), *(address for name in run.names for address in _old_addresses(run, name))}
+    unlisted = [address for address in run.view["unlisted"] if address not in explained]
     if unlisted:
         yield (
             f"{host}: it knows managers that are not in the inventory: {', '.join(unlisted)}. They could be up and have a majority. Add "
@@ -73,11 +101,14 @@ def lost_nodes(run: Run) -> Json:
     names, listed = _lost(run, run.host), run.result("recover_listed")["nodes"]
     found = {name: [node for node in listed if name in (node["id"], node["hostname"], node["address"])] for name in names}
     nodes = {node["id"]: node for each in found.values() for node in each}
-    unknown = ", ".join(name for name in names if not found[name])
+    # the role asks for the addresses of managers outside of the inventory, but a former leader can be listed at 0.0.0.0
+    unknown = ", ".join(name for name in names if not found[name] and name not in run.view["unlisted"])
+    hint = "the swarm lists no node at this address. Find its ID with `docker node ls`, and remove it with the playbook remove_node."
     up = ", ".join(node["hostname"] for node in nodes.values() if node["state"] == "ready")
     state = "The new cluster exists, but no node was removed."
     if unknown:
         raise SwarmError(f"recover_remove: the swarm has no node {unknown}. {state} To remove one, run the playbook remove_node.")
     if up:
         raise SwarmError(f"recover_remove: these nodes are up: {up}. {state} Remove these nodes from recover_remove, and run again.")
-    return {"nodes": [{"id": node_id, "state": "absent"} for node_id in nodes]}
+    warnings = [f"recover_remove: {name}: {hint}" for name in names if not found[name]]
+    return {"nodes": [{"id": node_id, "state": "absent"} for node_id in nodes], "warnings": warnings}

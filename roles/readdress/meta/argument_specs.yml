@@ -29,6 +29,12 @@ argument_specs:
           - Docker then sends their traffic unencrypted, and drops it at the receiver (moby/moby#41421).
         type: bool
         default: false
+      readdress_allow_interruption:
+        description:
+          - Move the only manager, although its host still has the old address. Docker restarts on it, and on all workers if its advertise
+            address changes.
+        type: bool
+        default: false
       readdress_wait_timeout:
         description: How long each step can take, in seconds.
         type: int

@@ -23,16 +23,26 @@
   vars:
     __maintenance_plan: "{{ readdress_plan }}"
 
+- name: Accept the old and the new addresses in the firewalls
+  ansible.builtin.include_role:
+    name: meshwork.swarm.firewall
+  when:
+    - readdress_plan.changes
+    - readdress_firewall | bool
+    - not ansible_check_mode
+
+- name: Restart the nodes that cannot leave and join again
+  ansible.builtin.include_tasks: restart.yml
+  loop: "{{ readdress_plan.restarts }}"
+  loop_control:
+    loop_var: readdress_restart
+    label: "{{ readdress_restart.description }}"
+
 - name: Move the nodes
   when:
-    - readdress_plan.moves | length > 0
+    - readdress_plan.changes
     - not ansible_check_mode
   block:
-    - name: Accept the old and the new addresses in the firewalls
-      ansible.builtin.include_role:
-        name: meshwork.swarm.firewall
-      when: readdress_firewall | bool
-
     - name: Move one node
       ansible.builtin.include_tasks: move.yml
       loop: "{{ readdress_plan.moves }}"
@@ -48,3 +58,7 @@
       ansible.builtin.include_role:
         name: meshwork.swarm.firewall
       when: readdress_firewall | bool
+
+    - name: Wait for the services after the restarts
+      ansible.builtin.include_tasks: services.yml
+      when: readdress_plan.restarts | length > 0

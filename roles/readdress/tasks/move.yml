@@ -19,7 +19,7 @@
         labels:
           io.meshwork.swarm.readdress: "{{ readdress_move.record }}"
         availability: drain
-        role: worker
+        role: "{{ 'worker' if readdress_move.demotes else omit }}"
     wait_timeout: "{{ readdress_wait_timeout }}"
   run_once: true
   delegate_to: "{{ readdress_move.manager }}"
@@ -28,6 +28,7 @@
 - name: Make the host leave the swarm
   meshwork.swarm.membership:
     state: left
+    force: "{{ readdress_move.force }}"
     restart_docker: "{{ hostvars[readdress_move.host].engine_restart | default | meshwork.swarm._may_restart }}"
     wait_timeout: "{{ readdress_wait_timeout }}"
   register: readdress_left

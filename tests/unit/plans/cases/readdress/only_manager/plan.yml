@@ -1,7 +1,7 @@
 ---
 problems:
-  - 'node1: a manager can move only if the swarm has at least 3 managers, and it has 1. Add hosts to the group swarm_managers, run the
-    playbook site, move the nodes, and remove the hosts from the group again.'
+  - 'node1: this is the only manager, so it cannot leave and join again. Docker must restart on it, and on the workers to find it. To
+    accept this, run the playbook readdress with `-e readdress_allow_interruption=true`.'
 summary:
-  - 'node1: a manager can move only if the swarm has at least 3 managers, and it has 1. Add hosts to the group swarm_managers, run the
-    playbook site, move the nodes, and remove the hosts from the group again.'
+  - 'node1: this is the only manager, so it cannot leave and join again. Docker must restart on it, and on the workers to find it. To
+    accept this, run the playbook readdress with `-e readdress_allow_interruption=true`.'

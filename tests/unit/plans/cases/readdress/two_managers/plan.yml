@@ -1,7 +1,9 @@
 ---
 problems:
-  - 'node1: a manager can move only if the swarm has at least 3 managers, and it has 2. Add hosts to the group swarm_managers, run the
-    playbook site, move the nodes, and remove the hosts from the group again.'
+  - 'node1: a manager can leave and join again only if the swarm has at least 3 managers, and it has 2. Move a manager with a new address
+    to the group swarm_workers, and run the playbook site with `--tags nodes`. Then run the playbook readdress, move the host back,
+    and run site.'
 summary:
-  - 'node1: a manager can move only if the swarm has at least 3 managers, and it has 2. Add hosts to the group swarm_managers, run the
-    playbook site, move the nodes, and remove the hosts from the group again.'
+  - 'node1: a manager can leave and join again only if the swarm has at least 3 managers, and it has 2. Move a manager with a new address
+    to the group swarm_workers, and run the playbook site with `--tags nodes`. Then run the playbook readdress, move the host back,
+    and run site.'

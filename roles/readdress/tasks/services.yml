@@ -1,0 +1,28 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Wait until the services that ran have all their tasks again
+  meshwork.swarm.services:
+    services: "{{ readdress_plan.running_services }}"
+    wait_timeout: "{{ readdress_wait_timeout }}"
+  run_once: true
+  delegate_to: "{{ live_manager_host }}"
+  when: readdress_plan.running_services | length > 0
+
+# they can have waited for a node that is back, or have a problem of their own
+- name: Wait for the other services
+  meshwork.swarm.services:
+    services: "{{ readdress_plan.other_services }}"
+    wait_timeout: "{{ [readdress_wait_timeout | int, 60] | min }}"
+  register: readdress_others
+  failed_when: false
+  run_once: true
+  delegate_to: "{{ live_manager_host }}"
+  when: readdress_plan.other_services | length > 0
+
+- name: Show the services that still do not run
+  ansible.builtin.debug:
+    msg: "{{ readdress_others.msg }}"
+  run_once: true
+  when: readdress_others.msg is defined
