@@ -22,7 +22,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("peers", "networks", "default_addr_pool", "data_path_port", "ignore"))
+    _VALID_ARGS = frozenset(("peers", "networks", "encrypted", "default_addr_pool", "data_path_port", "ignore"))
 
     @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:

@@ -123,8 +123,6 @@ options:
       - The availability of the node when it joins. To change it later, use M(meshwork.swarm.nodes).
     type: str
     choices: [active, pause, drain]
-requirements:
-  - pyroute2 on the host, to read the addresses of its interfaces
 """
 
     HOST_ADDRESSES = r"""
@@ -133,6 +131,7 @@ options:
     description:
       - Subnets that hosts of the swarm use, such as their routes, addresses and nameservers. The module refuses new overlay networks that
         overlap them, and warns about existing ones.
+      - If they overlap the default address pools, the module chooses a free subnet for each new overlay network without one.
       - The filter P(meshwork.swarm.host_addresses#filter) returns this list.
     type: list
     elements: dict
@@ -160,11 +159,11 @@ options:
         type: str
         required: true
       interface:
-        description: The interface with the data-path address.
+        description: The interface through which the host reaches the other ones.
         type: str
         required: true
       mtu:
-        description: The MTU of the interface.
+        description: The MTU of the interface, or the smaller one of a route to another host.
         type: int
         required: true
       ipv6:
@@ -172,4 +171,9 @@ options:
         type: bool
         default: false
         version_added: 1.1.0
+  _site:
+    description: Internal. The default address pools of a swarm that does not exist yet, and the other networks of the run.
+    type: dict
+    default: {}
+    version_added: 1.3.0
 """

@@ -50,11 +50,9 @@ def archive_name(manifest: Mapping[str, Any]) -> str:
 
 def old_address_advice(host: Mapping[str, Any], name: str) -> str:
     """What to do about a manager that was restored at another address. `host` is this part of the result of cluster_info."""
-    command = f"ip address add {host['manager_addr'].rpartition(':')[0].strip('[]')} dev {host.get('address_interface') or 'eth0'}"
     return (
-        f"Docker still gives other managers the old address of {name}, {host['manager_addr']}, and cannot change it now. Before another "
-        f'manager joins, add this address to the host ({command}), and follow "Restored at another address" in '
-        "docs/backup-and-recovery.md. Until then, site stops with a message about this address."
+        f"Docker still gives the other nodes the old address of {name}, {host['manager_addr']}. Run the playbook readdress, which changes "
+        "it. Until then, site stops with a message about this address."
     )
 
 

@@ -21,7 +21,7 @@ extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.reading
 requirements:
-  - pyroute2 on the host, to read V(interfaces)
+  - pyroute2 on the host, for V(addresses) to have the routes outside of the main table
 options:
   gather:
     description:
@@ -135,7 +135,7 @@ addresses:
   type: dict
   contains:
     routes:
-      description: The destinations (C(subnet)) of the main routing table, with C(interface).
+      description: The destinations (C(subnet)) of the main routing table and of the tables that rules look up, with C(interface).
       type: list
       elements: dict
     addresses:
@@ -268,7 +268,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.plain import reading_engine
 from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.host_network import interfaces
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses, name_addresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
 
@@ -307,6 +307,8 @@ def read_engine(module: Any) -> Mapping[str, Any]:
     if OVERLAYS in gather:
         host[OVERLAYS] = overlays(engine)
     cluster = read_cluster(engine, gather, module.params["reference_clock"])
+    if ADDRESSES in gather:
+        host[ADDRESSES]["_paths"] = peer_paths({**cluster, **host})
     if HAS_MASKING:
         register_secrets([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
     return {**cluster, **host}

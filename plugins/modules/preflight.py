@@ -35,6 +35,11 @@ options:
     type: list
     elements: dict
     default: []
+  encrypted:
+    description: Whether the swarm has an encrypted network, also one that is not in O(networks).
+    type: bool
+    default: false
+    version_added: 1.3.0
   default_addr_pool:
     description: The default address pools of the swarm.
     type: list

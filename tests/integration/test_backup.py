@@ -138,14 +138,12 @@ def lost(cluster: Machines) -> Iterator[str]:
 
 
 def follow_the_documentation(cluster: Machines, ansible: Ansible, host: str, other: str, lost: str) -> None:
-    """The steps in docs/backup-and-recovery.md: the other manager is reached through the address of the lost one, and replaces it."""
+    """The steps in docs/backup-and-recovery.md: readdress corrects the address in Raft, and then another manager can join."""
     without = ("--limit", f"!{lost}")
     refused = ansible.playbook("site.yml", *without, managers=f"{host},{other}").refused()
     assert refused.startswith(f"{host}: the swarm lists this manager at {cluster.addresses[lost]}:2377, but its host does not have")
-    cluster.shell(host, f"ip address add {cluster.addresses[lost]} dev eth0")
-    for managers in (f"{host},{other}", other, f"{host},{other}"):
-        ansible.playbook("site.yml", *without, managers=managers).succeeded()
-    cluster.shell(host, f"ip address delete {cluster.addresses[lost]} dev eth0")
+    for playbook in ("readdress.yml", "site.yml"):
+        ansible.playbook(playbook, *without, managers=f"{host},{other}").succeeded()
     own = {f"{cluster.addresses[node]}:2377" for node in (host, other)}
     eventually(lambda: addresses_of_managers(cluster, host), own.__eq__, 60, "the managers use their own addresses")
 

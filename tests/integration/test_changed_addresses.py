@@ -114,7 +114,7 @@ def test_one_of_three_managers_joins_again(swarm: Machines, ansible: Ansible) ->
 def test_all_managers_get_new_addresses(swarm: Machines, ansible: Ansible) -> None:
     for number, node in enumerate(swarm.nodes, 41):
         change_address(swarm, node, f"10.97.1.{number}")
-    assert "run the playbook recover for one of these managers" in play(ansible, "readdress", managers=3).refused()
+    assert "run the playbook recover for one manager" in play(ansible, "readdress", managers=3).refused()
     assert play(ansible, "recover", *RECOVER, managers=3).succeeded().shows("Run the playbook readdress next")
     play(ansible, "readdress", managers=3).succeeded()
     assert_serving(swarm)

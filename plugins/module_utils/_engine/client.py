@@ -193,6 +193,7 @@ def host_address_options() -> dict[str, Any]:
     return {
         "used_subnets": {"type": "list", "elements": "dict", "default": [], "options": {"subnet": dict(text), "used_by": dict(text)}},
         "underlay": {"type": "list", "elements": "dict", "default": [], "options": underlay},
+        "_site": {"type": "dict", "default": {}},
     }
 
 

@@ -19,7 +19,8 @@ from .._engine import client
 from .._engine.client import Engine
 from .._membership.apply_manager import ManagerWork
 from .._networks.address_plan import HostAddresses, parse_host_addresses
-from .._networks.model import NETWORK, check_network, is_allocated
+from .._networks.model import NETWORK, Networks, check_network, is_allocated
+from .._networks.pools import read_default_pools
 from .._networks.subnets import SWARM_POOLS
 from .._secrets.use import IN_PROGRESS
 from .._services.convergence import Progress, unfinished
@@ -51,7 +52,7 @@ class IngressWork(ManagerWork[Ingress]):
         if params["attachable"]:
             raise InvalidOption(f"{WHERE}.attachable", "false", True, "Create another network for standalone containers")
         self.requested = RequestedIngress(network, params["replace"] == "in_use", params["resume_only"])
-        addresses = parse_host_addresses(params["used_subnets"], params["underlay"])
+        addresses = parse_host_addresses(params)
         self._host_addresses = HostAddresses() if params["resume_only"] else addresses
         self._repair_nodes: list[str] = params["repair_nodes"]
         self._bypass = bypass.parse_request(params["_bypass"], params["_stage"], bool(module.check_mode))
@@ -64,12 +65,16 @@ class IngressWork(ManagerWork[Ingress]):
 
     def read(self) -> Ingress:
         if not self.on_manager():
-            return Ingress(None)
+            return Ingress(None, Networks(default_pools=self._host_addresses.new_pools))
         broken_nodes = tuple(node for node in self._repair_nodes if node not in self._refreshed)
         found = replace(read_ingress(self.engine), broken_nodes=broken_nodes)
         plan = plan_ingress(self.requested, found)
         if plan.steps or plan.problems or self._updated or broken_nodes or found.bypass.networks:
             found = read_ingress_users(self.engine, found)
+            pools = (
+                read_default_pools(self.engine.get("/info")["Swarm"].get("Cluster") or {}) if self._host_addresses.used_subnets else None
+            )
+            found = replace(found, others=replace(found.others, default_pools=pools))
             found = read_bypass(self.engine, found) if self._bypass else found
         self.uninterruptible = not (self._bypass and bypass.can_pause(self._bypass, found))
         if found.suspended and self._suspended_at is None:

@@ -22,6 +22,7 @@ from .._core.wording import value_text
 from .._membership.addresses import overlap
 from .._membership.model import instant
 from .._networks.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
+from .._networks.free_subnets import with_ingress_subnet
 from .._networks.model import NETWORK, is_allocated, subnets_of
 from .._networks.problems import name_problems
 from .._networks.steps import create_step, network_body, predicted_network, remove_step
@@ -101,7 +102,9 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
         warnings = _check_addresses(requested.network, None, current, hosts)[1]
         return Plan(current, after if steps else current, tuple(steps), (), (*_old_network_warnings(current), *warnings))
 
-    requested = replace(requested, network=with_chosen_mtu(requested.network, hosts))
+    asked = requested.network
+    chosen = with_ingress_subnet(with_chosen_mtu(asked, hosts), current.others.items, current.others.default_pools, hosts)
+    requested = replace(requested, network=chosen)
     after = replace(after, network=predicted_network(requested.network))
     problems = _creation_problems(requested.network, current)
     warnings = []
@@ -112,7 +115,7 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
         problems += _replacement_problems(requested, current, changes)
         warnings = [*_lost_options(requested.network, existing), *_warnings(current), *_old_network_warnings(current)]
         steps = _replacement_steps(existing, creation, current)
-    address_problems, address_warnings = _check_addresses(requested.network, after.network, current, hosts)
+    address_problems, address_warnings = _check_addresses(asked, after.network, current, hosts)
     return Plan(current, after, tuple(steps), (*problems, *address_problems), (*warnings, *address_warnings))
 
 
@@ -140,8 +143,7 @@ def _replacement_steps(existing: Item, creation: Sequence[Step], current: Ingres
 def _check_addresses(requested: Item, new: Item | None, current: Ingress, hosts: HostAddresses) -> tuple[list[Problem], list[str]]:
     existing = [current.network] if current.network and not new else []
     local = [item for item in current.others.items if item.values.get("driver") != "overlay"]
-    with_mtu = [requested.name] if "mtu" in requested.values else []
-    return check_host_addresses({requested.where: new} if new else {}, [*existing, *local], with_mtu, hosts)
+    return check_host_addresses({requested.where: new} if new else {}, [*existing, *local], [requested], hosts)
 
 
 def seconds_suspended(current: Ingress, clock: float | None) -> float:

@@ -11,7 +11,9 @@ import socket
 import struct
 from pathlib import Path
 
-from . import netlink
+from .._core.errors import MissingLibrary
+from . import netlink, routing
+from .routing import MAIN, Route
 
 _ROUTES4 = Path("/proc/thread-self/net/route")
 _ROUTES6 = Path("/proc/net/ipv6_route")
@@ -52,26 +54,35 @@ def interface_of(address: str) -> str:
 
 
 def routes() -> list[tuple[str, str]]:
-    """The destinations in the main routing table, with their interfaces. Routes that reject packets (blackhole) are omitted."""
-    return [*((subnet, interface) for subnet, interface, _gateway in _routes4()), *_routes6(_lines(_ROUTES6))]
+    """The destinations of the routes, with their interfaces. Routes that reject packets (blackhole) are omitted."""
+    # every interface has a link-local and a multicast route
+    return list(dict.fromkeys((route.subnet, route.interface) for route in _routes() if not route.subnet.startswith(("fe80:", "ff00:"))))
 
 
 def gateways() -> dict[str, str]:
-    """The gateway of each IPv4 route in the namespace of this thread, by its subnet: "" if the subnet is reached directly."""
+    """The gateway of each IPv4 route of the main table in the namespace of this thread, by its subnet: "" if it is reached directly."""
     found: dict[str, str] = {}
-    for subnet, _interface, gateway in _routes4():
-        found.setdefault(subnet, gateway)
+    for route in _routes():
+        if route.table == MAIN and ":" not in route.subnet:
+            found.setdefault(route.subnet, route.gateway)
     return found
 
 
-def _routes4() -> list[tuple[str, str, str]]:
-    """The subnet, the interface and the gateway of each route."""
+def _routes() -> list[Route]:
+    """A new host is planned before it gets pyroute2. /proc then has the main table."""
+    try:
+        return routing.routes()
+    except MissingLibrary:
+        return [*_routes4(), *_routes6()]
+
+
+def _routes4() -> list[Route]:
     found = []
     for line in _lines(_ROUTES4)[1:]:
         interface, destination, gateway, flags, *_counts, mask = line.split()[:8]
         if int(flags, 16) & _RTF_UP and not int(flags, 16) & _RTF_REJECT:
             prefix = bin(int(mask, 16)).count("1")
-            found.append((f"{_address4(destination)}/{prefix}", interface, _address4(gateway) if int(gateway, 16) else ""))
+            found.append(Route(f"{_address4(destination)}/{prefix}", interface, _address4(gateway) if int(gateway, 16) else "", MAIN))
     return found
 
 
@@ -80,15 +91,13 @@ def _address4(hexadecimal: str) -> str:
     return socket.inet_ntoa(struct.pack("=L", int(hexadecimal, 16)))
 
 
-def _routes6(lines: list[str]) -> list[tuple[str, str]]:
+def _routes6() -> list[Route]:
     found = []
-    for line in lines:
+    for line in _lines(_ROUTES6):
         destination, prefix, *_middle, flags, interface = line.split()
         network = ipaddress.IPv6Address(bytes.fromhex(destination))
-        # every interface has a link-local and a multicast route
-        is_global = not (network.is_link_local or network.is_multicast)
-        if is_global and int(flags, 16) & _RTF_UP and not int(flags, 16) & (_RTF_REJECT | _RTF_ANYCAST | _RTF_LOCAL):
-            found.append((f"{network}/{int(prefix, 16)}", interface))
+        if int(flags, 16) & _RTF_UP and not int(flags, 16) & (_RTF_REJECT | _RTF_ANYCAST | _RTF_LOCAL):
+            found.append(Route(f"{network}/{int(prefix, 16)}", interface, "", MAIN))
     return found
 
 

@@ -7,11 +7,9 @@
 from __future__ import annotations
 
 import glob
-import socket
 from collections.abc import Iterable
 
-from .._core.errors import MissingLibrary
-from . import netlink
+from . import netlink, routing
 from .namespaces import DOCKER_NAMESPACES, Namespace, in_namespace
 
 
@@ -25,24 +23,8 @@ def mtu_by_address(namespace: Namespace) -> dict[str, int]:
 
 
 def egress_interfaces(addresses: Iterable[str]) -> dict[str, str]:
-    """The interface through which the host reaches each address (`ip route get`). Addresses without a route are omitted."""
-    try:
-        # the import takes longer than everything else that most modules do
-        from pyroute2 import IPRoute, NetlinkError
-    except ImportError:
-        raise MissingLibrary("pyroute2", "python3-pyroute2") from None
-    found: dict[str, str] = {}
-    with IPRoute() as kernel:
-        for address in addresses:
-            try:
-                routes = kernel.route("get", dst=address, family=socket.AF_INET6 if ":" in address else socket.AF_INET)
-            except NetlinkError:
-                continue
-            for route in routes:
-                index = route.get_attr("RTA_OIF")
-                if index:
-                    found[address] = socket.if_indextoname(index)
-    return found
+    """The interface through which the host reaches each address. Addresses without a route are omitted."""
+    return {address: path.interface for address, path in routing.paths(addresses).items()}
 
 
 def vteps(network_id: str) -> dict[str, str]:

@@ -4,9 +4,14 @@
 
 """Reads interfaces, addresses, neighbors, VXLAN forwarding, queues and IPsec from the kernel, over netlink (RFC 3549).
 
-Each function reads the network namespace of its thread. A host can have hundreds of namespaces with thousands of neighbors, and pyroute2
-needs 1 s to be imported and 0.1 ms for each of them. It also has no messages for IPsec (NETLINK_XFRM). So these few messages are parsed
-here. Their structures are in linux/rtnetlink.h, linux/if_link.h, linux/neighbour.h and linux/xfrm.h.
+Each function reads the network namespace of its thread. routing.py has what pyroute2 reads. The messages here are parsed without it:
+
+- pyroute2 has no messages for IPsec (NETLINK_XFRM).
+- A host can have hundreds of namespaces and thousands of neighbors. pyroute2 0.7.2 to 0.9.8 needs 10 to 20 ms for a namespace with 22
+  interfaces, and 85 to 150 ms for 1000 neighbors. That is about ten times as long as this file needs.
+- The plan of a new host needs its interfaces before pyroute2 is installed.
+
+The structures are in linux/rtnetlink.h, linux/if_link.h, linux/neighbour.h and linux/xfrm.h.
 """
 
 from __future__ import annotations

@@ -34,9 +34,7 @@ KEEP_CLUSTER = (
     "`journalctl -u docker` on them"
 )
 RECOVER = "If too few managers can return, run the playbook recover, which continues with a single manager"
-RECOVER_FIRST = (
-    "Set the new addresses in the inventory, run the playbook recover for one of these managers, and then the playbook readdress"
-)
+RECOVER_FIRST = "Set the new addresses in the inventory, run the playbook recover for one manager, and then the playbook readdress"
 DEMOTE_FIRST = (
     "Move a manager with a new address to the group swarm_workers, and run the playbook site with `--tags nodes`. Then run the playbook "
     "readdress, move the host back, and run site"

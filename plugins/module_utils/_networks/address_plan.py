@@ -11,8 +11,8 @@ InferReservedNetworks is for local networks only), and the overlay driver assume
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, Union
 
@@ -20,15 +20,18 @@ from .._core.errors import InvalidOption
 from .._core.item import Item
 from .._core.plan import Problem
 from .._core.values import subnet
-from .._membership.addresses import host_part, is_address, overlap
+from .._membership.addresses import is_address, overlap
 from .model import DEFAULT_MTU, container_mtu, is_encrypted, requested_driver, subnets_of, underlay_mtu
 from .pools import DefaultPools
+from .underlay import collect_underlays
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 IPV6_HEADER = 20
 """The outer header of IPv6 is this many bytes larger than that of IPv4, for which the driver calculates (moby overlay.go: vxlanEncap)."""
 DEFAULT_ROUTE_PREFIX = 1
 """Routes to /0 are default routes. VPNs replace them with two routes to /1."""
+SMALLEST_SUMMARY = 2**17
+"""A route to at least so many addresses, such as 10.0.0.0/8 in a cloud, is a summary: most of them are not in use."""
 SHOWN_NAMES = 3
 
 
@@ -41,6 +44,11 @@ class UsedSubnet:
 
     def __str__(self) -> str:
         return f"{self.subnet} ({self.used_by})"
+
+    @property
+    def summary(self) -> bool:
+        """Whether this is a wide route, and not a network with hosts."""
+        return _is_summary(_network(self.subnet))
 
 
 @dataclass(frozen=True)
@@ -60,10 +68,17 @@ class Underlay:
 
 @dataclass(frozen=True)
 class HostAddresses:
-    """The subnets and underlays of all hosts. If empty, nothing is checked."""
+    """The subnets and underlays of all hosts. If empty, nothing is checked.
+
+    In `site`, the plan also needs what the run will have created before: the `new_pools` of a swarm that does not exist yet, and the
+    `networks` of the inventory, by name with their requested subnets. `ingress_subnet` is the one that was chosen for a new swarm.
+    """
 
     used_subnets: tuple[UsedSubnet, ...] = ()
     underlays: tuple[Underlay, ...] = ()
+    new_pools: DefaultPools | None = None
+    networks: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    ingress_subnet: str = ""
 
     @cached_property
     def smallest_underlay(self) -> Underlay | None:
@@ -77,16 +92,17 @@ class HostAddresses:
         return {"mtu": container_mtu(room, is_encrypted(options))} if room < DEFAULT_MTU and options.get("mtu") is None else {}
 
 
-def parse_host_addresses(used_subnets: Sequence[Mapping[str, Any]], underlay: Sequence[Mapping[str, Any]]) -> HostAddresses:
-    """The options `used_subnets` and `underlay` of the modules. Raises InvalidOption."""
-    used = []
-    for index, entry in enumerate(used_subnets):
+def parse_host_addresses(options: Mapping[str, Any]) -> HostAddresses:
+    """The options `used_subnets`, `underlay` and `_site` of the modules. Raises InvalidOption."""
+    used, underlay, site = [], options["underlay"], options.get("_site") or {}
+    for index, entry in enumerate(options["used_subnets"]):
         try:
             used.append(UsedSubnet(subnet(entry["subnet"]), str(entry["used_by"])))
         except ValueError as error:
             raise InvalidOption(f"used_subnets[{index}].subnet", str(error), entry["subnet"]) from None
     underlays = (Underlay(str(each["host"]), str(each["interface"]), int(each["mtu"]), bool(each.get("ipv6"))) for each in underlay)
-    return HostAddresses(tuple(used), tuple(underlays))
+    pools = DefaultPools(tuple(site["pools"]), int(site["size"])) if site.get("pools") else None
+    return HostAddresses(tuple(used), tuple(underlays), pools, dict(site.get("networks") or ()), site.get("ingress_subnet", ""))
 
 
 def with_chosen_mtu(item: Item, hosts: HostAddresses) -> Item:
@@ -101,20 +117,25 @@ def overlap_problem(where: str, own: str, other: object) -> Problem:
 
 
 def check_host_addresses(
-    new: Mapping[str, Item], existing: Sequence[Item], with_mtu: Iterable[str], hosts: HostAddresses
+    new: Mapping[str, Item], existing: Sequence[Item], requested: Sequence[Item], hosts: HostAddresses
 ) -> tuple[list[Problem], list[str]]:
     """Problems of `new` networks and warnings about `existing` ones.
 
-    The keys of `new` name the networks in messages. `with_mtu` are the names of the networks whose MTU is set by the user.
+    The keys of `new` name the networks in messages. Only what the user has `requested` can be a problem.
     """
     problems: list[Problem] = []
     warnings: list[str] = []
-    mtu_is_set = set(with_mtu)
+    mtu_is_set = {item.name for item in requested if "mtu" in item.values}
+    chosen = {item.name for item in requested if subnets_of(item) in ((), (hosts.ingress_subnet,))}
     local_subnets = {own for item in existing if item.values.get("driver") != "overlay" for own in subnets_of(item)}
     for where, item in new.items():
         # an overlap with a local network of the manager is already reported as an overlap of two networks
         used = [each for each in _overlapped(item, hosts) if each.subnet not in local_subnets]
-        problems += [overlap_problem(where, own, each) for each in used for own in subnets_of(item) if overlap(own, each.subnet)]
+        overlaps = [overlap_problem(where, own, each) for each in used for own in subnets_of(item) if overlap(own, each.subnet)]
+        if item.name in chosen and all(each.summary for each in used):
+            warnings += map(str, overlaps)
+        else:
+            problems += overlaps
         reason, mtu = _mtu_fault(item, hosts)
         if reason and item.name in mtu_is_set:
             problems.append(Problem(where, f"mtu {item.values['mtu']} is too large: {reason}", f"Set `mtu: {mtu}` or less"))
@@ -158,62 +179,18 @@ def _mtu_fault(item: Item, hosts: HostAddresses) -> tuple[str, int]:
     return f"packets between the nodes have up to {needed}, but {limit}", largest
 
 
-def check_default_pools(
-    new: Mapping[str, Item], existing: Sequence[Item], pools: DefaultPools | None, hosts: HostAddresses
-) -> tuple[list[Problem], list[str]]:
-    """Problems of new networks that need a subnet from the default pools, and a warning if these pools overlap addresses of hosts.
-
-    If no subnet is free, the Engine accepts the network (HTTP 201) but never allocates a subnet for it.
-    """
-    needing = {where: item for where, item in new.items() if item.values.get("driver") == "overlay" and not subnets_of(item)}
-    if pools is None or not needing:
-        return [], []
-    problems, warnings = [], []
-    if pools.size:
-        used = [own for item in [*existing, *new.values()] if item.values.get("driver") == "overlay" for own in subnets_of(item)]
-        free = pools.free(used)
-        reason = (
-            f"the default address pools ({pools}) have {free} of {pools.free(())} subnets free, and {len(needing)} new networks need one"
-        )
-        problems = [Problem(where, reason, "Set a subnet outside of these pools") for where in list(needing)[free:]]
-    overlapped = [str(each) for each in hosts.used_subnets if any(overlap(each.subnet, pool) for pool in pools.subnets)]
-    if overlapped:
-        names = ", ".join(item.name for item in needing.values())
-        warnings.append(
-            f"network {names}: no subnet is set, so Docker uses the default address pools ({pools}). They overlap addresses of hosts: "
-            f"{'; '.join(overlapped)}. Set a subnet that is free on every host."
-        )
-    return problems, warnings
-
-
 def collect_host_addresses(hosts: Sequence[Mapping[str, Any]]) -> dict[str, list[dict[str, Any]]]:
     """The options `used_subnets` and `underlay` from the variables of all hosts. The role live_manager has read their `addresses`.
 
     Hosts without this information are left out.
     """
     users: dict[tuple[str, str], list[str]] = {}
-    underlay = []
-    for host in hosts:
-        addresses = (host.get("live_manager_info") or {}).get("addresses")
-        if not addresses:
-            continue
-        name = str(host["inventory_hostname"])
-        for key in dict.fromkeys(_used_subnets(addresses)):
-            users.setdefault(key, []).append(name)
-        found = _underlay(_data_path(host), addresses)
-        if found:
-            underlay.append({"host": name, **found})
+    read = [host for host in hosts if (host.get("live_manager_info") or {}).get("addresses")]
+    for host in read:
+        for key in dict.fromkeys(_used_subnets(host["live_manager_info"]["addresses"])):
+            users.setdefault(key, []).append(str(host["inventory_hostname"]))
     used = [{"subnet": own, "used_by": f"{user} of {list_names(names)}"} for (own, user), names in users.items()]
-    return {"used_subnets": used, "underlay": underlay}
-
-
-def _data_path(host: Mapping[str, Any]) -> str:
-    """The address or interface for the traffic of containers: the current one of a member, otherwise the one in the inventory."""
-    membership = host["live_manager_info"].get("membership") or {}
-    address = host.get("swarm_address")
-    inventory = (host.get("swarm_data_path_addr"), address if isinstance(address, str) else "", host.get("ansible_host"))
-    candidates = (membership.get("data_path_addr"), membership.get("node_addr"), *inventory)
-    return host_part(str(next((candidate for candidate in candidates if candidate), "")))
+    return {"used_subnets": used, "underlay": collect_underlays(read)}
 
 
 def list_names(names: Sequence[str]) -> str:
@@ -228,7 +205,7 @@ def _used_subnets(host: Mapping[str, Any]) -> list[tuple[str, str]]:
     for route in host["routes"]:
         if route["interface"] not in bridges and _can_conflict(_network(route["subnet"])):
             used.append((str(_network(route["subnet"])), f"route on {route['interface']}"))
-    covered = [_network(own) for own, _user in used]
+    covered = [network for network in (_network(own) for own, _user in used) if not _is_summary(network)]
     for address in host["addresses"]:
         own = _network(address)
         if _can_conflict(own) and not any(own.version == each.version and own.subnet_of(each) for each in covered):  # type: ignore[arg-type]
@@ -242,25 +219,11 @@ def _network(text: str) -> Network:
     return ipaddress.ip_network(text, strict=False)
 
 
+def _is_summary(network: Network) -> bool:
+    return network.version == 4 and network.num_addresses >= SMALLEST_SUMMARY
+
+
 def _can_conflict(network: Network) -> bool:
     """False for default routes, and for addresses that are valid on one host or link only."""
     local = network.is_loopback or network.is_link_local or network.is_multicast or network.is_unspecified
     return network.prefixlen > DEFAULT_ROUTE_PREFIX and not local
-
-
-def _underlay(data_path: str, host: Mapping[str, Any]) -> dict[str, Any] | None:
-    """The interface of the data path, which is given by its name or address, and its MTU."""
-    if data_path in host["mtus"]:
-        return {"interface": data_path, "mtu": int(host["mtus"][data_path])}
-    try:
-        address = ipaddress.ip_address(data_path)
-    except ValueError:
-        return None
-    routes = [
-        each for each in host["routes"] if _network(each["subnet"]).prefixlen > DEFAULT_ROUTE_PREFIX and address in _network(each["subnet"])
-    ]
-    if str(address) not in host["addresses"] or not routes:
-        return None
-    interface = str(max(routes, key=lambda route: _network(route["subnet"]).prefixlen)["interface"])
-    mtu = host["mtus"].get(interface)
-    return {"interface": interface, "mtu": int(mtu), **({"ipv6": True} if address.version == 6 else {})} if mtu else None

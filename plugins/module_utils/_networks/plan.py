@@ -11,7 +11,8 @@ from dataclasses import replace
 
 from .._core.item import Item, owned
 from .._core.plan import Plan, Problem, empty_exclusive_list
-from .address_plan import HostAddresses, check_default_pools, check_host_addresses, with_chosen_mtu
+from .address_plan import HostAddresses, check_host_addresses, with_chosen_mtu
+from .free_subnets import pool_problems, with_chosen_subnets
 from .model import Networks, RequestedNetworks, subnets_of
 from .problems import change_problems, creation_problems, missing_config_warnings, overlap_problems, removal_problems
 from .steps import create_step, network_body, predicted_network, remove_step
@@ -30,6 +31,7 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     removed_ids = {item.id for item in removed}
     remaining = tuple(item for item in networks.items if item.id not in removed_ids)
     missing = [with_chosen_mtu(item, host_addresses) for item in present if item.name not in existing]
+    missing = with_chosen_subnets(missing, remaining, networks.default_pools, host_addresses)
 
     problems = [*recreated.problems, *empty_exclusive_list("networks", present, [item.name for item in unlisted])]
     for item in removed:
@@ -81,7 +83,5 @@ def _check_addresses(
     where = {item.name: item.where for item in requested.items}
     new = {where.get(item.name) or f"network {item.name}": item for item in after.items if item.id not in ids}
     kept = [item for item in after.items if item.id in ids]
-    with_mtu = [item.name for item in requested.items if "mtu" in item.values]
-    problems, warnings = check_host_addresses(new, kept, with_mtu, host_addresses)
-    pool_problems, pool_warnings = check_default_pools(new, kept, after.default_pools, host_addresses)
-    return [*problems, *pool_problems], [*warnings, *pool_warnings]
+    problems, warnings = check_host_addresses(new, kept, requested.items, host_addresses)
+    return [*problems, *pool_problems(new, kept, after.default_pools, host_addresses)], warnings

@@ -9,6 +9,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from .._membership.addresses import overlap
@@ -31,23 +32,39 @@ class DefaultPools:
         """The number of subnets that overlap none of the `used` ones."""
         return sum(_free(ipaddress.ip_network(pool), self.size, used) for pool in self.subnets)
 
+    def first_free(self, used: Sequence[str]) -> str:
+        """The first subnet that overlaps none of the `used` ones, or ""."""
+        for pool in map(ipaddress.ip_network, self.subnets):
+            step, first = 1 << (pool.max_prefixlen - self.size), int(pool.network_address)
+            for end, begin, version in sorted(map(_range, used), key=lambda each: each[1]):
+                if version == pool.version and begin < first + step and end >= first:
+                    first = end // step * step + step
+            if first + step - 1 <= int(pool.broadcast_address):
+                return f"{ipaddress.ip_address(first)}/{self.size}"
+        return ""
+
     def last_free(self, size: int, used: Sequence[str]) -> str:
         """The last subnet with the prefix length `size` that overlaps none of the `used` ones, or "".
 
         Docker allocates the first free subnets, so the last one rarely conflicts with a later network.
         """
-        networks = [ipaddress.ip_network(subnet) for subnet in used]
         for pool in map(ipaddress.ip_network, self.subnets):
             step = 1 << (pool.max_prefixlen - size)
             first = int(pool.broadcast_address) + 1 - step
-            while first >= int(pool.network_address):
-                candidate = f"{ipaddress.ip_address(first)}/{size}"
-                conflicts = [int(network.network_address) for network in networks if overlap(candidate, str(network))]
-                if not conflicts:
-                    return candidate
-                # continue below all conflicts at once: the route of a host can cover a whole pool
-                first = min(first, *conflicts) - step
+            # from the highest range down, so that one pass is enough. The route of a host can cover a whole pool
+            for end, begin, version in sorted(map(_range, used), reverse=True):
+                if version == pool.version and begin < first + step and end >= first:
+                    first = begin // step * step - step
+            if first >= int(pool.network_address):
+                return f"{ipaddress.ip_address(first)}/{size}"
         return ""
+
+
+@cache
+def _range(subnet: str) -> tuple[int, int, int]:
+    """The last and the first address as numbers, and the IP version. Each new network is compared with the same subnets."""
+    network = ipaddress.ip_network(subnet)
+    return int(network.broadcast_address), int(network.network_address), network.version
 
 
 def read_default_pools(cluster: Mapping[str, Any]) -> DefaultPools:

@@ -7,10 +7,13 @@
 from __future__ import annotations
 
 import socket
+from collections.abc import Mapping
 from typing import Any
 
+from .._core.errors import MissingLibrary
 from .._engine.client import Engine
-from .._kernel import host_network
+from .._kernel import host_network, routing
+from .._membership.addresses import host_part
 from .model import read_network, subnets_of
 
 NAME_OPTION = "com.docker.network.bridge.name"
@@ -25,6 +28,7 @@ def host_addresses(engine: Engine | None) -> dict[str, Any]:
         "addresses": host_network.addresses(),
         "nameservers": host_network.nameservers(),
         "mtus": host_network.mtus(),
+        "_interfaces": {name: list(own) for name, own in host_network.interfaces().items() if own},
         "networks": [
             {
                 "name": str(each["Name"]),
@@ -35,6 +39,20 @@ def host_addresses(engine: Engine | None) -> dict[str, Any]:
             for each in bridges
         ],
     }
+
+
+def peer_paths(report: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """The interfaces and MTUs of the kernel's routes to the nodes in a result of cluster_info, each with these `peers`."""
+    peers = {*report.get("overlays", {}).get("peers", ()), *map(host_part, report["membership"]["managers"])}
+    peers.update(node["address"] for node in report.get("nodes", ()) if node["address"])
+    try:
+        paths = routing.paths(sorted(peers)) if peers else {}
+    except MissingLibrary:
+        return []
+    found: dict[tuple[str, int], list[str]] = {}
+    for peer, path in paths.items():
+        found.setdefault((path.interface, path.mtu), []).append(peer)
+    return [{"interface": interface, "mtu": mtu, "peers": addresses} for (interface, mtu), addresses in found.items()]
 
 
 def name_addresses(name: str) -> list[str]:

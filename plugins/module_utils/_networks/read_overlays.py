@@ -25,6 +25,7 @@ def overlays(engine: Engine) -> dict[str, Any]:
     networks = engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ()
     ingress = next((str(each["Id"]) for each in networks if each.get("Ingress")), "")
     return {
+        "_ingress_mtu": next((read_network(each).values["mtu"] for each in networks if each["Id"] == ingress), None),
         "peers": sorted(set(_addresses(read_endpoints(engine, ingress)))) if ingress else [],
         "encrypted": sorted(str(each["Name"]) for each in networks if read_network(each).values["encrypted"]),
     }

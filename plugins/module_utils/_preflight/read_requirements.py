@@ -17,7 +17,7 @@ from .._core.errors import CommandFailed
 from .._evidence.read_host import read_disks
 from .._host.model import FEATURES
 from .._host.read_features import check_features
-from .._kernel import host_network
+from .._networks.read_host_addresses import host_addresses
 from .._system.host import Host
 
 
@@ -35,13 +35,7 @@ def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:
         "hostname": socket.gethostname(),
         "clock_offset": None if reference is None else round(time.time() - float(reference), 1),
         "disks": read_disks(),
-        "addresses": {
-            "routes": [{"subnet": subnet, "interface": interface} for subnet, interface in host_network.routes()],
-            "addresses": host_network.addresses(),
-            "nameservers": host_network.nameservers(),
-            "mtus": host_network.mtus(),
-            "networks": [],
-        },
+        "addresses": host_addresses(None),
     }
 
 

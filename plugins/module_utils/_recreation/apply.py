@@ -50,7 +50,7 @@ class NetworksWork(ManagerWork[Networks]):
         self._container_nodes = None if nodes is None else frozenset(nodes)
         self._move: ContainerMove | None = None
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
-        self._host_addresses = parse_host_addresses(module.params["used_subnets"], module.params["underlay"])
+        self._host_addresses = parse_host_addresses(module.params)
         super().__init__(module, "networks")
         for item in items:
             check_api(NETWORK, item.values, self.engine.api, item.where)
@@ -59,7 +59,7 @@ class NetworksWork(ManagerWork[Networks]):
         if self.requested.scope == "local":
             return list_local_networks(self.engine, interface_names() if self.engine.on_this_host else None)
         if not self.on_manager():
-            return Networks()
+            return Networks(default_pools=self._host_addresses.new_pools)
         found = list_networks(self.engine, windows=self._low_vnis)
         if self._updated_earlier:
             users = {network: tuple(name for name in names if name not in self._updated_earlier) for network, names in found.users.items()}

@@ -155,6 +155,9 @@ def _member_problem(member: Member, by_id: Mapping[str, Node]) -> Problem | None
     """A problem if the host is in an error state or in another swarm."""
     membership = member.membership
     own = own_problem(membership)
+    if own and membership.node_addr and member.interfaces and not (member.has(membership.node_addr) or member.stranded):
+        reason = f"this host no longer has the address {membership.node_addr} of its node, and the inventory has no other one"
+        return Problem(member.host, reason, "Set the new address as its swarm_address, or add the old one to the host again")
     if own and membership.state != "active" and not member.stranded:
         return own.problem(member.host)
     if membership.state != "inactive" and membership.node_id not in by_id:

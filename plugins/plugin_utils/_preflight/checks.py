@@ -17,7 +17,7 @@ from ...module_utils._evidence.cluster import engine_version
 from ...module_utils._host.model import FEATURES
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._networks.address_plan import collect_host_addresses
-from ...module_utils._networks.model import DEFAULT_MTU, container_mtu, underlay_mtu
+from ...module_utils._networks.model import DEFAULT_MTU, container_mtu, is_encrypted, underlay_mtu
 from ...module_utils._preflight.peers import DENIED, Peer, expected
 from .._hosts.engine_versions import has_other_spi
 
@@ -59,7 +59,7 @@ class Preflight:
     """What the checks compare.
 
     `facts` has the requirements, the sent and the arrived packets of each host by name. `networks` are the entries of swarm_networks and
-    swarm_ingress, `pools` the default address pools.
+    swarm_ingress, `pools` the default address pools. `swarm_encrypts` is true if a network of the swarm is or will be encrypted.
     """
 
     peers: tuple[Peer, ...]
@@ -67,10 +67,11 @@ class Preflight:
     data_path_port: int = 4789
     networks: Sequence[Document] = field(default_factory=tuple)
     pools: Sequence[str] = ()
+    swarm_encrypts: bool = False
 
     @property
     def encrypted(self) -> bool:
-        return any(network.get("encrypted") for network in self.networks)
+        return self.swarm_encrypts or any(map(is_encrypted, self.networks))
 
 
 def port_reachable(preflight: Preflight) -> Iterator[Problem]:
@@ -110,10 +111,10 @@ def _names(names: Sequence[str], everyone: int, what: str = "hosts") -> str:
 
 
 def path_mtu(preflight: Preflight) -> Iterator[Problem]:
-    """Whether the packets of the networks fit between the hosts. A new network without an MTU gets one that fits the interfaces."""
+    """Whether the packets of the networks fit between the hosts. A new network without an MTU gets one that fits the routes."""
     sizes: dict[tuple[str, str], int] = {}
     networks = preflight.networks or ({"name": "ingress"},)
-    largest = max(underlay_mtu(int(each["mtu"]), bool(each.get("encrypted"))) if each.get("mtu") else DEFAULT_MTU for each in networks)
+    largest = max(underlay_mtu(int(each["mtu"]), is_encrypted(each)) if each.get("mtu") else DEFAULT_MTU for each in networks)
     for sender in preflight.peers:
         for receiver in preflight.peers:
             sent = preflight.facts.get(sender.name, {}).get("sent", {}).get(receiver.name, {}).get("mtu")
@@ -129,11 +130,10 @@ def path_mtu(preflight: Preflight) -> Iterator[Problem]:
         text = f"large packets from {pair[0]} to {pair[1]} are lost, although the interface of {pair[0]} can send them"
         yield Problem(text, "Set the same MTU on the hosts and on all networks between them")
         return
-    fits_interfaces = smallest in preflight.facts[pair[0]]["addresses"]["mtus"].values()
     for network in networks:
-        encrypted = bool(network.get("encrypted"))
-        needed = underlay_mtu(int(network["mtu"]), encrypted) if network.get("mtu") else DEFAULT_MTU
-        if needed > smallest and (network.get("mtu") or network["name"] == "ingress" or not fits_interfaces):
+        encrypted = is_encrypted(network)
+        needed = underlay_mtu(int(network["mtu"]), encrypted) if network.get("mtu") else 0
+        if needed > smallest:
             text = f"network {network['name']} sends packets of {needed} bytes, but {pair[0]} can send only {smallest} bytes to {pair[1]}"
             yield Problem(text, f"Set `mtu: {container_mtu(smallest, encrypted)}` for this network")
 

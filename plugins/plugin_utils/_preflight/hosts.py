@@ -24,8 +24,15 @@ def check_hosts(options: Mapping[str, Any], hosts: Mapping[str, Mapping[str, Any
         int(options.get("data_path_port") or 4789),
         tuple(filter(_is_overlay, options.get("networks") or ())),
         tuple(options.get("default_addr_pool") or ()),
+        bool(options.get("encrypted")),
     )
     return run_checks(preflight, options.get("ignore") or ())
+
+
+def route_mtu(variables: Mapping[str, Any]) -> int:
+    """The smallest MTU of the kernel's routes from a host to the others; 0 if the preflight has not run on it."""
+    sent = [each for name in REGISTERED for each in variables.get(name, {}).get("facts", {}).get("sent", {}).values()]
+    return min((int(each["mtu"]) for each in sent if each.get("mtu")), default=0)
 
 
 def _is_overlay(network: Mapping[str, Any]) -> bool:

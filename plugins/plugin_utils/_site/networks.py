@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from ipaddress import ip_network
 from typing import Any
 
 from ...module_utils._core.errors import SwarmError
@@ -14,8 +15,12 @@ from ...module_utils._core.table import Json
 from ...module_utils._core.values import subnet
 from ...module_utils._firewall.peers import with_separate_data_path
 from ...module_utils._networks.address_plan import collect_host_addresses, list_names, parse_host_addresses
+from ...module_utils._networks.free_subnets import first_ingress_subnet
 from ...module_utils._networks.model import is_encrypted
+from ...module_utils._networks.pools import DEFAULT
+from ...module_utils._swarm.model import DEFAULT_SUBNET_SIZE
 from .._hosts.local_networks import local_network_problems, parse_host
+from .._preflight.hosts import route_mtu
 from .run import Run
 from .variables import Variables
 
@@ -75,17 +80,50 @@ def encryption_problems(run: Run, networks: Sequence[Json]) -> list[str]:
 
 def host_addresses(run: Run) -> Json:
     """The subnets that networks of the swarm must not overlap, and the MTUs that they must fit."""
-    return collect_host_addresses(run.documents(run.active))
+    hosts = [{**document, "route_mtu": route_mtu(run.site[name].raw)} for name, document in zip(run.active, run.documents(run.active))]
+    return {**collect_host_addresses(hosts), "_site": _earlier_phases(run) if run.planning or run.in_site else {}}
+
+
+def _earlier_phases(run: Run) -> Json:
+    """What the plan of a network must know of the swarm and the networks that the same run creates."""
+    own = run.own
+    overlays = [each for each in present(own.networks_list) if (each.get("driver") or "overlay") == "overlay"]
+    reserved = [(each["name"], defined_network(each)["subnets"]) for each in (*requested_ingress(own), *overlays)]
+    # only a network that the run creates without a subnet of its own takes one from the end of the pools
+    networks = [[name, subnets] for name, subnets in reserved if subnets or (name in names(overlays) and run.selects("networks"))]
+    return {"networks": networks, **({} if run.live_manager else _new_pools(own))}
+
+
+def _new_pools(own: Variables) -> Json:
+    """The default address pools of the swarm that the role cluster creates. Its plan reports values that are not valid."""
+    pools, size = (
+        own.cluster_settings.get("default_addr_pool") or [DEFAULT],
+        str(own.cluster_settings.get("subnet_size") or DEFAULT_SUBNET_SIZE),
+    )
+    valid = size.isdigit() and all(_is_subnet(pool) and ":" not in pool and ip_network(pool).prefixlen <= int(size) <= 32 for pool in pools)
+    return {"pools": list(pools), "size": int(size)} if valid else {}
 
 
 def ingress(run: Run) -> Json | None:
-    """Without a requested network, only an interrupted replacement is completed. A new swarm gets an MTU that fits its hosts."""
+    """Without a requested network, only an interrupted replacement is completed. That of a new swarm is made to fit its hosts."""
     own, hosts = run.own, host_addresses(run)
-    mtu = {} if run.live_manager else parse_host_addresses([], hosts["underlay"]).chosen_mtu(own.ingress_network)
-    requested = {**own.ingress_network, **mtu}
+    requested = dict(own.ingress_network)
+    if not run.live_manager:
+        addresses = parse_host_addresses({**hosts, "_site": _earlier_phases(run)})
+        free = "" if requested.get("subnets") else first_ingress_subnet(addresses)
+        requested.update({**addresses.chosen_mtu(requested), **({"subnets": [{"subnet": free}]} if free else {})})
+        hosts["_site"]["ingress_subnet"] = free
     if not (requested or run.live_manager):
         return None
     return {"name": "ingress", **requested, "resume_only": not requested, **own.options("ingress", "replace", "wait_timeout"), **hosts}
+
+
+def preflight_networks(run: Run) -> Json:
+    """The networks that the preflight compares with the hosts. An ingress network that exists keeps its MTU."""
+    acting = run.site[run.hosts.manager or run.host]
+    mtu = run.info_of(run.live_manager).get("overlays", {}).get("_ingress_mtu") if run.live_manager else None
+    existing = [] if requested_ingress(acting) else [{"name": "ingress", "mtu": mtu}]
+    return {"networks": [*existing, *swarm_networks(acting)], "encrypted": run.hosts.encrypted}
 
 
 def networks(run: Run) -> Json | None:

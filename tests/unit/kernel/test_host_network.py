@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import sys
 from pathlib import Path
 
 import pytest
@@ -26,7 +27,8 @@ fd97000000000000000000000000000b 80 {ZERO} 00 {ZERO} 00000000 00000002 00000000 
 
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A host with example files in place of those of the kernel."""
+    """A host without pyroute2, with example files in place of those of the kernel."""
+    monkeypatch.setitem(sys.modules, "pyroute2", None)
     for name, text in (("_ROUTES4", ROUTES4), ("_ROUTES6", ROUTES6)):
         (tmp_path / name).write_text(text)
         monkeypatch.setattr(host_network, name, tmp_path / name)

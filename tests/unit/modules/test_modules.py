@@ -326,7 +326,7 @@ def test_the_tested_api_has_every_option() -> None:
         assert max(row.since for row in table) <= (client.SERVICES_API if name == "services" else client.TESTED_API)
 
 
-def test_pyroute2_is_required_only_for_addresses(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_library_is_named_with_its_package(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
     def missing() -> None:
         raise MissingLibrary("pyroute2", "python3-pyroute2")
 

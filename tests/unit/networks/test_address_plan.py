@@ -121,6 +121,9 @@ def test_free_subnets_overlap_no_used_subnet(used: list[str], length: int) -> No
     cut = [each for pool in pools.subnets for each in ipaddress.ip_network(pool).subnets(new_prefix=length)]
     left = [each for each in cut if not any(each.overlaps(ipaddress.ip_network(one)) for one in used)]
     assert (pools.free(used), pools.free(())) == (len(left), len(cut))
+    assert pools.first_free(["::/96", *used]) == str(next(iter(left), ""))
+    in_first_pool = [each for each in left if each.subnet_of(ipaddress.ip_network(pools.subnets[0]))]
+    assert pools.last_free(length, ["::/96", *used]) == str((in_first_pool or left or [""])[-1])
 
 
 def test_the_free_subnets_of_a_large_pool_are_counted_fast() -> None:

@@ -172,10 +172,10 @@ def test_stacks_of_a_variable_are_loaded_without_a_deprecation_warning(ansible: 
 
 def test_the_warning_of_a_module_is_shown_and_fails_nothing(engine: FakeEngine, ansible: Ansible, tmp_path: Path) -> None:
     (tmp_path / "compose.yml").write_text("services: {web: {image: 'web:1'}}")
-    hosts = {"used_subnets": [{"subnet": "10.97.0.0/24", "used_by": "route on eth0 of node1"}], "underlay": []}
+    hosts = {"used_subnets": [{"subnet": "10.0.0.0/8", "used_by": "route on eth0 of node1"}], "underlay": []}
     with served(engine) as address:
         options = {"stacks": [{"name": "shop", "files": ["compose.yml"]}], "docker_host": address, "_host_addresses": hosts}
         play = {"hosts": "localhost", "gather_facts": False, "tasks": [{"meshwork.swarm.stacks": options}]}
         (tmp_path / "play.yml").write_text(json.dumps([play]))
         done = ansible.play([str(tmp_path / "play.yml")], tmp_path, {"ANSIBLE_COLLECTIONS_PATH": str(COLLECTIONS)})
-    assert (done.returncode, "no subnet is set" in done.output) == (0, True), done.output
+    assert (done.returncode, "overlaps 10.0.0.0/8" in done.output) == (0, True), done.output

@@ -1,0 +1,59 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""IPVS forgets idle connections through a virtual IP. The test shortens its timeout, and tries the remedies of docs/troubleshooting.md."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+import pytest
+from stories.machines import Machines, eventually
+
+ECHO = "--detach --network idle --entrypoint nc meshwork-lab:1 -ll -p 5432 -e cat"
+CLIENT = """
+import json, socket, sys, time
+sockets = {name: socket.create_connection((address, 5432), 10) for name, address in json.loads(sys.argv[1]).items()}
+sockets["keepalive"].setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+def answers(connection):
+    try:
+        connection.sendall(b"hello\\n")
+        return connection.recv(20) == b"hello\\n"
+    except OSError:
+        return False
+fresh = {name: answers(each) for name, each in sockets.items()}
+time.sleep(30)
+print(json.dumps([fresh, {name: answers(each) for name, each in sockets.items()}]))
+"""
+
+
+@pytest.fixture
+def node(bare: None, machines: Machines) -> Iterator[str]:
+    """A swarm of one node, with two services that return what they get, and a container with short keepalives."""
+    lines = [
+        "docker swarm init --advertise-addr 10.97.0.11",
+        "docker network create --driver overlay --attachable idle",
+        f"docker service create --name vip --stop-grace-period 1s {ECHO}",
+        f"docker service create --name dnsrr --stop-grace-period 1s --endpoint-mode dnsrr {ECHO}",
+        "docker run --detach --name client --network idle --sysctl net.ipv4.tcp_keepalive_time=5 meshwork-lab:1",
+    ]
+    machines.shell(machines.manager, " && ".join(lines), timeout=240)
+    yield machines.manager
+    machines.shell(machines.manager, "docker rm --force client; docker service rm vip dnsrr")
+    machines.leave([machines.manager])
+
+
+def test_keepalives_and_dnsrr_keep_an_idle_connection(machines: Machines, node: str) -> None:
+    for service in ("vip", "dnsrr"):
+        eventually(lambda name=service: machines.tasks(name), bool, 120, f"{service} runs")
+    (vip,), (task,) = (machines.lookup(node, "client", name) - {"127.0.0.11"} for name in ("vip", "dnsrr"))
+    balancer = f"nsenter --net=/var/run/docker/netns/lb_{machines.inspect('network', 'idle')['Id'][:9]} ipvsadm"
+    assert machines.shell(node, f"{balancer} --list --timeout").split()[-3] == "900"
+    machines.shell(node, f"{balancer} --set 15 0 0")
+
+    inside = f"nsenter --net={machines.inspect('container', 'client')['NetworkSettings']['SandboxKey']}"
+    addresses = json.dumps({"idle": vip, "keepalive": vip, "dnsrr": task})
+    fresh, later = json.loads(machines.shell(node, f"{inside} python3 - '{addresses}'", stdin=CLIENT, timeout=120))
+    assert fresh == {"idle": True, "keepalive": True, "dnsrr": True}
+    assert later == {"idle": False, "keepalive": True, "dnsrr": True}
