@@ -15,6 +15,7 @@ NEWEST_PYTHON ?= $(or $(lastword $(shell ls -v $${PYENV_ROOT:-$$HOME/.pyenv}/ver
 DEMO_LAB := $(or $(LAB_NAME),demo)
 TEST_LAB := $(or $(LAB_NAME),test)
 BENCH_LAB := $(or $(LAB_NAME),bench)
+SOAK_LAB := $(or $(LAB_NAME),soak)
 LAB_NAME ?= main
 NODES ?= 3
 NICS ?= 2
@@ -162,6 +163,11 @@ firewall-matrix: venv lab-up ## run the firewall tests with every backend on NOD
 .PHONY: fault-matrix
 fault-matrix: venv lab-up ## inject FAULTS (all of tests/faults/faults.yml) on the lab LAB_NAME, and check the playbooks doctor and mend
 	@.venv/bin/python tests/bin/fault_matrix.py $(FAULTS)
+
+.PHONY: soak
+soak: venv system ## run STEPS (10) random operations of SEED on an application with a database, on a new lab; FROM continues with a step
+	@PYTHONPATH=tests:tests/integration LAB_NAME=$(SOAK_LAB) python -m soak $(if $(SEED),--seed $(SEED)) $(if $(STEPS),--steps '$(STEPS)') $(if $(FROM),--from $(FROM))
+	@$(LAB) --name $(SOAK_LAB) down
 
 .PHONY: migrate-proof
 migrate-proof: venv lab-up ## recreate networks while services send requests; ends with "requests N failed M"
