@@ -11,10 +11,14 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import Verdict, judge, read_review, reviewed_plan, write_plan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import RESULT
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import review as reviews
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.diffs import diff_lines, object_diffs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.masking import ansible_mask, masking_warning
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import host_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import planning_run, refusal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run, planning_run, refusal
 
 
 class ActionModule(ActionBase):
@@ -23,22 +27,25 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("path",))
+    _VALID_ARGS = frozenset(("path", "_applied"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The plan. Fails if it has problems, if it is not the approved one, and on request if it has changes."""
         super().run(tmp, task_vars)
+        path, checking = self._task.args.get("path") or "", self._task.check_mode
+        if self._task.args.get("_applied"):
+            return self._record(current_run(self, task_vars or {}), path)
         run = planning_run(self, task_vars or {})
-        plan = reviewed_plan(run)
-        # Ansible shows the summary of a failure
-        for line, color in render(plan, details=Display().verbosity > 0)[: -1 if plan.problems else None]:
-            Display().display(line, color=color or None)
-        found = [each for host in run.active for each in run.site[host].result(RESULT)["plans"].values()] if self._task.diff else []
-        diffs = [diff for each in found for diff in each["diff"]]
+        plan = reviews.reviewed_plan(run)
+        diffs = object_diffs({host: result["plans"] for host, result in host_results(run).items()}) if self._task.diff else []
+        # Ansible shows a diff only for a task that has changed something
+        _show(run, plan, [] if checking else diffs)
+        includes = [] if checking else plan.includes
         try:
-            review = read_review(run, self._task.args.get("path") or "")
-            verdict = Verdict(summary(plan)) if plan.problems else judge(review, plan)
-            write_plan(review, plan, diffs, verdict.status)
+            review = reviews.read_review(run, path)
+            verdict = reviews.Verdict(summary(plan)) if plan.problems else reviews.judge(review, plan)
+            outcome = NOT_APPLIED if checking or verdict.refusal else INCOMPLETE if includes else APPLIED
+            reviews.write_plan(review, plan, diffs, verdict.status, outcome)
         except SwarmError as error:
             return refusal(self, [f"{error} Nothing was changed."])
         if verdict.refusal:
@@ -47,9 +54,39 @@ class ActionModule(ActionBase):
             Display().warning(verdict.warning)
         if verdict.note:
             Display().display(verdict.note, color="green")
-        return {
-            "changed": bool(plan.changes) and self._task.check_mode,
-            "roles": plan.roles,
-            "_includes": [] if self._task.check_mode else plan.includes,
-            "diff": diffs,
-        }
+        return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, "_includes": includes, **_kept(run, plan)}
+
+    def _record(self, run: Run, path: str) -> dict[str, Any]:
+        """After the last phase. A host that has failed since the plan can lack its changes."""
+        before = run.result("site_plan")
+        if set(before["_planned"]) - set(run.active):
+            return {"changed": False}
+        try:
+            if path:
+                reviews.record_applied(path)
+        except SwarmError as error:
+            return refusal(self, [str(error)])
+        if before["_unplanned"]:
+            Display().warning(f"The plan was applied. These hosts are unreachable, and not part of it: {', '.join(before['_unplanned'])}.")
+        return {"changed": False}
+
+
+def _kept(run: Run, plan: SitePlan) -> dict[str, Any]:
+    """What the later tasks need."""
+    plans = [each for result in host_results(run).values() for each in result["plans"].values()]
+    awaited = {each["phase"]: each["awaited"] for each in plans if each.get("awaited")}
+    return {"_planned": [*run.active], "_unplanned": [*plan.unplanned], "_awaited": awaited}
+
+
+def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]]) -> None:
+    # Ansible shows the summary of a failure
+    lines = render(plan, details=Display().verbosity > 0)[: -1 if plan.problems else None]
+    for line, color in lines:
+        Display().display(line, color=color or None)
+    for diff in diffs:
+        Display().display(f"\n{diff['after_header']}")
+        for line in diff_lines(diff):
+            Display().display(line, color={"+": "green", "-": "red"}.get(line[0]))
+    warning = masking_warning("\n".join(line for line, _color in lines), run.site[run.hosts.manager or run.host].raw, ansible_mask())
+    if warning:
+        Display().warning(warning)

@@ -17,9 +17,9 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import module_runs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import PREFIX, module_runs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merge_results, without_log
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import COMMON, load_stacks, readable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import COMMON, load_stacks, readable, waits_last
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible
 
@@ -34,6 +34,8 @@ def options() -> dict[str, Any]:
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "image_references": {"type": "dict", "default": {}},
         "_host_addresses": {"type": "dict", "default": {}},
+        "_planned": {"type": "dict", "default": {}},
+        "_only_changed": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
         "docker_host": {"type": "str", "default": "unix:///var/run/docker.sock"},
         "timeout": {"type": "int", "default": 60},
@@ -66,7 +68,10 @@ class ActionModule(ActionBase):
         if self._task.check_mode or not any(plan["steps"] or plan["pending"] for plan in plans.values()):
             return result
         result = {"changed": False, "steps": [], "diff": [], "warnings": [*request.warnings]}
-        for module, module_options in module_runs(request.stacks, request.entries, plans):
+        stacks = waits_last(request.stacks, plans.get(f"{PREFIX}services", {}), not arguments["_only_changed"])
+        for module, module_options in module_runs(stacks, request.entries, plans):
+            if not module_options[module]:
+                continue
             common = {name: arguments[name] for name in COMMON}
             result = merge_results(result, self._run_module(module, {**module_options, **common}, task_vars))
             if result.get("failed"):

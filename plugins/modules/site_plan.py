@@ -36,6 +36,9 @@ options:
     description:
       - A file on the controller for the plan as JSON, for example for a merge request.
     type: path
+  _applied:
+    description: Internal. Records in O(path) that the run has applied the plan.
+    type: bool
 seealso:
   - module: meshwork.swarm.host_plan
 """

@@ -41,8 +41,8 @@ class Request:
     warnings: tuple[str, ...]
 
 
-def load_stacks(options: Mapping[str, Any], planned: Mapping[str, Any] | None = None) -> Request:
-    """Load the files of the module `stacks`. `planned` has the names of networks, secrets and configs that an earlier plan creates."""
+def load_stacks(options: Mapping[str, Any]) -> Request:
+    """Load the files of the module `stacks`. Its option `_planned` has the networks, secrets and configs that an earlier plan creates."""
     stacks, problems, pruned = [], [], []
     for given in options["stacks"]:
         tally = Tally()
@@ -55,12 +55,30 @@ def load_stacks(options: Mapping[str, Any], planned: Mapping[str, Any] | None = 
         stacks.append(stack)
         problems += stack.problems
         pruned += [stack.name] if entry.get("prune") or entry.get("state") == "absent" else []
-    entries = plan_entries(stacks, pruned, options.get("registries") or (), planned)
+    entries = plan_entries(stacks, pruned, options.get("registries") or (), options.get("_planned"))
     common = {name: options[name] for name in COMMON if name in options}
     # the roles give the subnets and MTUs of the hosts, with which the networks are compared
     more = {"networks": {**common, **options.get("_host_addresses", {})}}
     with_common = tuple({**entry, "options": {**entry["options"], **more.get(entry["module"], common)}} for entry in entries)
     return Request(tuple(stacks), with_common, tuple(problems), tuple(warning for stack in stacks for warning in stack.warnings))
+
+
+def waits_last(stacks: Sequence[Stack], plan: Mapping[str, Any], waits: bool) -> list[Stack]:
+    """The stacks with waves in which a service that does not run and does not change stops only those that depend on it.
+
+    `plan` is that of all their services. The others of these services come in a last wave, if the task `waits` for them.
+    """
+    broken, changed = set(plan.get("awaited", ())), {step["item"].partition(" ")[2] for step in plan.get("steps", ())}
+    if not (broken and changed):
+        return list(stacks)
+    longest, found = max(len(stack.waves) for stack in stacks), []
+    for stack in stacks:
+        blocking = broken & {name for service in changed for name in stack.dependencies.get(service, ())}
+        later = broken - blocking
+        waves = [*[()] * (longest if blocking else 0), *(tuple(name for name in wave if name not in later) for wave in stack.waves)]
+        last = tuple(name for wave in stack.waves for name in wave if name in later and waits)
+        found.append(replace(stack, waves=(*waves, *[()] * (2 * longest - len(waves)), last)))
+    return found
 
 
 def readable(message: str) -> str:

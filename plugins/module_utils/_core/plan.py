@@ -107,12 +107,8 @@ class Plan(Generic[State]):
 
     def table(self) -> str:
         """The steps as lines of a table, for the diff."""
-        width = max((len(step.action) for step in self.steps), default=0)
-        lines = [
-            f"{number:>3}  {step.action:<{width}}  {step.description}" + (f" ({step.impact})" if step.impact else "")
-            for number, step in enumerate(self.steps, 1)
-        ]
-        return "".join(f"{line}\n" for line in lines)
+        texts = [step.description + (f" ({step.impact})" if step.impact else "") for step in self.steps]
+        return "".join(f"{number:>3}  {text}\n" for number, text in enumerate(texts, 1))
 
 
 def planned(steps: Sequence[tuple[str, str]]) -> dict[str, Any]:

@@ -134,6 +134,7 @@ class Outcome:
                 {
                     "before": hide({name: before[name] for name in changed if name in before}),
                     "after": hide({name: after[name] for name in changed if name in after}, before),
+                    **dict.fromkeys(("before_header", "after_header"), ", ".join(dict.fromkeys(step.item for step in plan.steps))),
                 }
             )
 

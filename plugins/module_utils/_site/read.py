@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any, Callable
 
@@ -14,7 +15,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._core.item import Item
-from .._core.plan import planned
+from .._core.plan import Step, planned
 from .._core.renames import renamed_options
 from .._core.table import write
 from .._core.work import Outcome, Reconciliation
@@ -138,12 +139,13 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
     outcome = Outcome()
     try:
         params = {**validated.validated_parameters, client.OPEN_ENGINE: engine}
-        work = build(SimpleNamespace(params=params, check_mode=True))
+        work: Any = build(SimpleNamespace(params=params, check_mode=True))
         current = work.read()
         plan = work.plan(current)
         outcome.planned(work, plan)
-        shown.update(_digests(name, options, work, plan, engine))
-        shown["pending"] = [] if plan.steps or plan.problems else _pending(work, current)
+        shown.update(_digests(name, options, work, plan, engine, params))
+        shown["pending"] = [] if plan.problems else _pending(name, work, current, plan.steps)
+        shown.update({"awaited": [each.name for each in work.found if not each.done]} if name == "services" else {})
     except NoLeader:
         raise
     except SwarmError as error:
@@ -160,17 +162,27 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
     }, plan.after
 
 
-def _digests(name: str, options: Mapping[str, Any], work: Reconciliation[Any], plan: Any, engine: Any) -> dict[str, Any]:
+def _digests(name: str, options: Mapping[str, Any], work: Any, plan: Any, engine: Any, params: Mapping[str, Any]) -> dict[str, Any]:
     """What an approved plan is compared with."""
     if not plan.steps:
         return {}
+    from .outcome_options import outcome_options
     from .read_digests import step_digests
 
-    return {"_digests": step_digests(name, options, work, plan, engine)}
+    deciding = outcome_options(name, _module(name)[0], params, plan.steps)
+    return {"_digests": [{**each, "options": own} for each, own in zip(step_digests(name, options, work, plan, engine), deciding)]}
 
 
-def _pending(work: Reconciliation[Any], current: Any) -> list[str]:
-    """What the module will wait for. An update that has failed is no problem of the plan: the other changes can be the fix."""
+def _pending(name: str, work: Any, current: Any, steps: Sequence[Step]) -> list[str]:
+    """What the module will wait for besides its steps. An update that has failed is no problem: the other changes can be the fix."""
+    changed = {each for step in steps for each in (step.name, step.item.partition(" ")[2])}
+    if name == "services":
+        work.awaited = [service for service in work.awaited if service not in changed]
+    elif name in ("containers", "networks"):
+        work.requested = replace(work.requested, items=tuple(item for item in work.requested.items if item.name not in changed))
+    elif steps:
+        # the module has one object, or waits only for its own steps
+        return []
     try:
         return list(work.pending(current))
     except NotReady as error:

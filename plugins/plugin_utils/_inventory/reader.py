@@ -7,8 +7,9 @@
 from __future__ import annotations
 
 import datetime
+import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any, Callable, NamedTuple
 
@@ -73,9 +74,13 @@ class At(NamedTuple):
 
 
 class Reader:
-    """Each method returns plain data, or INVALID after it has added a problem. `family` is for a list of secrets or configs."""
+    """Each method returns plain data, or INVALID after it has added a problem. `family` is for a list of secrets or configs.
 
-    def __init__(self, template: Callable[[Any], Any], family: Family | None) -> None:
+    With `only`, it reads only the entries of a list that have one of these names.
+    """
+
+    def __init__(self, template: Callable[[Any], Any], family: Family | None, only: Collection[str] | None = None) -> None:
+        self._only = only
         self.problems: list[str] = []
         self.warnings: list[str] = []
         self._sources = Sources()
@@ -216,7 +221,7 @@ class Reader:
             return self._problem(at, f"must be a list, not {_kind(at.value)}.")
         entries = self._inner(at) if isinstance(at.value, LISTS) else [at] if expand else self._words(at, option)
         found = []
-        for entry in entries:
+        for entry in entries if at.outer or self._only is None else filter(self._is_selected, entries):
             if entry.value is None:
                 self._problem(entry, "this entry is empty.")
             elif expand and isinstance(entry.value, (str, *NUMBERS)) and not _PAIRS.match(str(entry.value)):
@@ -225,6 +230,12 @@ class Reader:
             else:
                 found.append(self._read(entry, element, option))
         return [each for each in found if each is not INVALID]
+
+    def _is_selected(self, entry: At) -> bool:
+        """A folder has a path in place of a name."""
+        given = (entry.value.get("name") or entry.value.get("path")) if isinstance(entry.value, dict) else None
+        names = self._evaluated(At(given, "name", entry, entry.final))
+        return any(posixpath.normpath(str(self._text(each))) in (self._only or ()) for each in names if each.value not in (None, INVALID))
 
     def _words(self, at: At, option: str) -> list[At]:
         """The entries of a list that is one string."""

@@ -78,10 +78,16 @@ class Parsed:
     warnings: tuple[str, ...]
 
 
-def parse_variable(name: str, raw: Any, template: Callable[[Any], Any], spec: Spec | None = None) -> Parsed:
-    """Parse a value as Ansible has loaded it. `template` is Templar.template. A variable of a role needs its `spec`."""
+def parse_variable(
+    name: str, raw: Any, template: Callable[[Any], Any], spec: Spec | None = None, only: Collection[str] | None = None
+) -> Parsed:
+    """Parse a value as Ansible has loaded it. `template` is Templar.template. A variable of a role needs its `spec`.
+
+    With `only`, a list has only the entries with these names, and their mistakes.
+    """
     spec = VARIABLES[name] if spec is None else spec
-    reader = Reader(template, SECRET if spec == VARIABLES["swarm_secrets"] else CONFIG if spec == VARIABLES["swarm_configs"] else None)
+    family = SECRET if spec == VARIABLES["swarm_secrets"] else CONFIG if spec == VARIABLES["swarm_configs"] else None
+    reader = Reader(template, family, only)
     old_keys = renames.VARIABLE_KEYS.get(renames.VARIABLES.get(name, name))
     if old_keys and spec.get("options"):
         spec = {**spec, "options": {**spec["options"], **{old: spec["options"][new] for old, new in old_keys.items()}}}

@@ -33,10 +33,14 @@ class Key(NamedTuple):
 
 
 class Comparison(NamedTuple):
-    """The plan is the approved one if there are no `differences`. `unsigned` is true if only descriptions could be compared."""
+    """The plan is the approved one if there are no `differences`. `unsigned` is true if only descriptions could be compared.
+
+    `uncompared` are the options of the new plan, if the approved one is of a release that did not write them.
+    """
 
     differences: list[str]
     unsigned: bool
+    uncompared: list[str]
 
 
 def parse_plan(text: str, where: str) -> Json:
@@ -58,12 +62,17 @@ def _are_texts(value: Any) -> bool:
 
 
 def _is_change(value: Any) -> bool:
-    return isinstance(value, dict) and _are_texts(value.get("where")) and _are_texts([value.get(name, "") for name in (*TEXTS, "digest")])
+    if not isinstance(value, dict):
+        return False
+    return all(map(_are_texts, (value.get("where"), value.get("options", []), [value.get(name, "") for name in (*TEXTS, "digest")])))
 
 
 def compare_plans(approved: Json, plan: SitePlan) -> Comparison:
     """The differences, one for each line. Their order does not count, since Docker lists its objects in any order."""
-    old, new = _digests(approved), _digests(plan.shown())
+    # the outcome and the options are in all plans after 1.2.1
+    shown, earlier = plan.shown(), "outcome" not in approved
+    old, new = _digests(_reworded(approved, shown) if earlier else approved), _digests(shown)
+    old_options, new_options = _options(approved), _options(shown)
     hidden = {_key({**vars(change), "role": change.role}) for change in plan.changes if change.hidden}
     found = [f"only in the approved plan: {key}" for key in old if key not in new]
     found += [f"only in the new plan: {key}" for key in new if key not in old]
@@ -75,10 +84,33 @@ def compare_plans(approved: Json, plan: SitePlan) -> Comparison:
             unsigned = True
         elif old[key] != new[key]:
             found.append(f"with other values{', which can be hidden ones' if key in hidden else ''}: {key}")
+        if not earlier and old_options[key] != new_options[key]:
+            before, after = (", ".join(sorted(each[key])) or "the default options" for each in (old_options, new_options))
+            found.append(f"approved with {before}, but planned with {after}: {key}")
     missing = set(approved.get("unplanned", ()))
     found += [f"{host} has a plan only in the new one" for host in sorted(missing.difference(plan.unplanned))]
     found += [f"{host} is unreachable or has failed, so it has no plan" for host in plan.unplanned if host not in missing]
-    return Comparison(found, unsigned)
+    return Comparison(found, unsigned, sorted({each for key in new for each in new_options[key]}) if earlier else [])
+
+
+def _reworded(approved: Json, plan: Json) -> Json:
+    """The plan of an earlier release in today's words. Changes with the same digest write the same values to the same object."""
+    today = {change["digest"]: change["description"] for change in plan["changes"] if change.get("digest")}
+    described = {(change.get("digest"), change["description"]) for change in plan["changes"]}
+    changes = [
+        {**change, "description": today[change["digest"]]}
+        if change.get("digest") in today and (change["digest"], change.get("description")) not in described
+        else change
+        for change in approved["changes"]
+    ]
+    return {**approved, "changes": changes}
+
+
+def _options(plan: Json) -> dict[Key, set[str]]:
+    found: dict[Key, set[str]] = {}
+    for change in plan["changes"]:
+        found.setdefault(_key(change), set()).update(change.get("options", ()))
+    return found
 
 
 def _key(change: Mapping[str, Any]) -> Key:

@@ -16,7 +16,6 @@ from ..stacks import load_stacks, readable
 from .networks import absent, names
 from .phases import PHASES, TASKS, Phase, selected
 from .run import Run
-from .services import planned_objects
 from .site import OF_MANAGER
 
 LISTS = {
@@ -54,7 +53,7 @@ def requested_plans(run: Run) -> HostPlans:
                 found.entries.append(entry)
                 found.phases[entry["name"]] = phase.name
     # also those that no phase has used
-    for name in run.own.defined():
+    for name in () if run.selection else run.own.defined():
         if run.host == run.hosts.manager or name not in OF_MANAGER:
             run.own.value(name)
     found.problems += run.site.problems
@@ -72,7 +71,7 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
     if options is None or (run.hosts.address_problems and phase.name in ("firewall", "cluster")):
         return
     if phase.name == "stacks":
-        stacks = load_stacks(options, planned_objects(run.own))
+        stacks = load_stacks(options)
         found.problems += stacks.problems
         found.warnings += stacks.warnings
         yield from stacks.entries

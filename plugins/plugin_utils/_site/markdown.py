@@ -9,12 +9,11 @@ Names and errors come from hosts. So all of them are inside of code blocks, wher
 
 from __future__ import annotations
 
-import difflib
-import json
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from ...module_utils._core.table import Json
+from .diffs import diff_lines
 from .plan import SitePlan, places_text
 from .table import CREATE, REMOVE, shown_changes, sign_of, summary, unlisted_text
 
@@ -34,7 +33,7 @@ def markdown(plan: SitePlan, diffs: Sequence[Json] = ()) -> str:
         parts += ["**Warnings**", _block(plan.warnings)]
     if plan.unlisted:
         parts.append(_block([unlisted_text(plan)]))
-    objects = [line for text in dict.fromkeys(map(_diff, diffs)) for line in text.splitlines()]
+    objects = [line for diff in diffs for line in (f"# {diff['after_header']}", *diff_lines(diff))]
     if objects:
         parts += ["<details><summary>The objects before and after</summary>", _block(objects, "diff"), "</details>"]
     return "\n\n".join(parts) + "\n"
@@ -51,16 +50,8 @@ def _changes(plan: SitePlan) -> Iterator[str]:
         yield f"{sign if sign in (CREATE, REMOVE) else '!'} {places_text(change.where, plan.hosts)}: {change.description}"
         if change.impact:
             yield f"    impact: {change.impact}"
-
-
-def _diff(diff: Json) -> str:
-    """Each object under its name, with the lines that differ."""
-    before, after = diff.get("before") or {}, diff.get("after") or {}
-    lines = []
-    for name in {**before, **after}:
-        old, new = (json.dumps(side[name], indent=2, sort_keys=True).splitlines() if name in side else [] for side in (before, after))
-        lines += [f"# {name}", *(line for line in list(difflib.unified_diff(old, new, n=1, lineterm=""))[2:] if line[0] != "@")]
-    return "\n".join(lines)
+        if change.options:
+            yield f"    options: {', '.join(change.options)}"
 
 
 def _block(lines: Iterable[str], language: str = "text", limit: int = OF_OTHERS) -> str:

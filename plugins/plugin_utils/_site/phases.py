@@ -11,7 +11,21 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 from ...module_utils._core.table import Json
-from . import access, cluster, compare, containers, hosts, ingress, networks, services, volume_users, volumes
+from . import (
+    access,
+    cluster,
+    compare,
+    containers,
+    earlier_roles,
+    hosts,
+    ingress,
+    networks,
+    one_manager,
+    services,
+    volume_users,
+    volumes,
+    waits,
+)
 from .run import Run
 
 
@@ -70,17 +84,22 @@ TASKS = {
     "start_bypass": Task(ingress.start_bypass),
     "remove_bypass": Task(ingress.remove_bypass),
     "local_networks": Task(networks.local_networks),
-    "networks": replace(_swarm(networks.networks, "networks_list", encrypted=lambda own: own.networks_list), after=networks.after_networks),
+    "networks": replace(
+        _swarm(one_manager.swarm_networks, "networks_list", encrypted=lambda own: own.networks_list), after=networks.after_networks
+    ),
     "move_containers": Task(networks.move_containers),
     "absent_local_networks": Task(networks.absent_local_networks),
     "absent_networks": _swarm(networks.absent_networks),
     **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
-    "services": _swarm(services.services, "services_list", "services_registries", refused=access.service_problems),
+    "services": _swarm(
+        waits.without_waits("services", services.services), "services_list", "services_registries", refused=access.service_problems
+    ),
+    "await_services": _swarm(waits.await_services),
+    "await_stacks": _swarm(waits.await_stacks),
     **{f"old_{kind}": _swarm(services.old_contents(kind)) for kind in services.USERS},
     **{f"absent_{kind}": _swarm(services.absent_contents(kind)) for kind in services.USERS},
-    "stacks": _swarm(services.stacks, "stacks_list", encrypted=networks.stack_networks, refused=access.stack_problems),
-    "stack": Task(
-        services.stacks, lambda run: [*networks.encryption_problems(run, networks.stack_networks(run.own)), *access.stack_problems(run)]
+    "stacks": _swarm(
+        waits.without_waits("stacks", services.stacks), "stacks_list", encrypted=networks.stack_networks, refused=access.stack_problems
     ),
     "swarm_containers": Task(networks.swarm_containers, reads=True),
     "volumes": Task(volumes.volumes),
@@ -90,6 +109,18 @@ TASKS = {
     "stack_containers": Task(containers.after_stacks),
     "attachments": Task(networks.attachments, access.attachment_problems),
 }
+
+
+def _in_check_mode(name: str, task: Task) -> Task:
+    """A task that tells later roles what it would change, and that knows this of the earlier ones."""
+    return replace(
+        task,
+        options=lambda run: earlier_roles.with_planned(run, name, task.options(run)),
+        after=lambda run, result: earlier_roles.recorded(run, name, task.after(run, result)),
+    )
+
+
+TASKS.update({name: _in_check_mode(name, TASKS[name]) for name in earlier_roles.TASKS})
 
 
 @dataclass(frozen=True)
@@ -154,6 +185,8 @@ PHASES = (
     Phase("absent_networks", "networks", "removed", "networks", manager=True),
     Phase("attachments", "attachments", "attachments", "attachments"),
     Phase("absent_volumes", "volumes", "absent", follows=("volumes",)),
+    Phase("await_services", "services", "await", manager=True),
+    Phase("await_stacks", "stacks", "await", manager=True),
 )
 BY_NAME = {phase.name: phase for phase in PHASES}
 

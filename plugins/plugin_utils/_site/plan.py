@@ -14,10 +14,13 @@ from itertools import chain, repeat
 from ...module_utils._core.formats import versioned
 from ...module_utils._core.table import Json
 from .phases import BY_NAME, PHASES, Phase, includes
+from .waits import LATER
 
 SWARM = "swarm"
 """The place of changes that apply to the whole swarm."""
 MAX_PLACES = 3
+NOT_APPLIED, INCOMPLETE, APPLIED = "not_applied", "incomplete", "applied"
+"""The `outcome` of a run."""
 RESTORES = "restarts Docker, unless it restores them"
 
 
@@ -27,6 +30,7 @@ class Change:
 
     The table has one line for all changes with the same `topic`, such as the files and values that prepare a kernel.
     The `digest` stands for all values that the change writes. `hidden` is true if no output shows some of them.
+    `options` decide how the change ends, such as "on_failure=rollback".
     """
 
     phase: str
@@ -38,6 +42,7 @@ class Change:
     topic: str = ""
     digest: str = field(default="", compare=False)
     hidden: bool = field(default=False, compare=False)
+    options: Sequence[str] = field(default=(), compare=False)
 
     @property
     def role(self) -> str:
@@ -59,6 +64,8 @@ class SitePlan:
     """The hosts of the run that have no plan, since they are unreachable or have failed."""
     unlisted: tuple[Json, ...] = ()
     """The objects of the swarm that the inventory lacks, each with its `kind` and `name`, and a container with its `host`."""
+    subject: str = ""
+    """What the plan is limited to, such as "stack shop"."""
 
     @property
     def status(self) -> str:
@@ -87,10 +94,10 @@ class SitePlan:
 
     def shown(self) -> Json:
         """The plan as JSON."""
-        fields = ("role", "where", "action", "description", "impact", "call", "digest")
+        fields = ("role", "where", "action", "description", "impact", "call", "digest", "options")
         changes = [{name: getattr(change, name) for name in fields if getattr(change, name)} for change in self.changes]
         lists = {name: [*getattr(self, name)] for name in ("problems", "warnings", "roles", "unplanned", "unlisted")}
-        return versioned("plan", {"status": self.status, "changes": changes, **lists})
+        return versioned("plan", {"status": self.status, "outcome": NOT_APPLIED, "changes": changes, **lists})
 
 
 def plan_site(
@@ -110,7 +117,7 @@ def plan_site(
             for kind, places in texts.items():
                 for text in plan[kind]:
                     places.setdefault(text, {}).update({} if phase.manager else {host: None})
-    merged = tuple(map(_merged, changes.values()))
+    merged = tuple(sorted(map(_merged, changes.values()), key=lambda change: change.phase in LATER.values()))
     found = (_texts(places, len(hosts)) for places in texts.values())
     return SitePlan(merged, next(found), next(found), len(hosts), frozenset((*by_phase, *other_phases)))
 
@@ -123,6 +130,7 @@ def _merged(same: Sequence[Change]) -> Change:
         where=tuple(dict.fromkeys(place for change in same for place in change.where)),
         digest=hashlib.sha256(" ".join(digests).encode()).hexdigest() if all(digests) else "",
         hidden=any(change.hidden for change in same),
+        options=sorted({option for change in same for option in change.options}),
     )
 
 
@@ -159,7 +167,7 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
         ("needs_drain", "replace", "recreate docker_gwbridge", "its tasks move to other nodes"),
     )
     yield from (Change(phase.name, place, action, text, impact) for key, action, text, impact in others if results.get(key))
-    yield from (Change(phase.name, place, "wait", f"wait: {pending}") for pending in plan["pending"])
+    yield from (Change(LATER.get(phase.name, phase.name), place, "wait", f"wait: {pending}") for pending in plan["pending"])
 
 
 def _topic(phase: Phase, action: str, plan: Json) -> str:

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import difflib
+import functools
 import json
 import os
 from collections.abc import Iterator, Mapping, Sequence
@@ -15,13 +16,15 @@ from pathlib import Path
 
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
+from ...module_utils._site.outcome_options import is_switch, option_text
 from .._inventory.variables import Spec, parse_variable
 from ..files import write_file
 from .approval import compare_plans, parse_plan
 from .markdown import markdown
-from .plan import SitePlan
+from .plan import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
 from .run import Run
 from .site_plans import RESULT, whole_plan
+from .variables import role_variables
 
 VARIABLES: Mapping[str, Spec] = {
     "site_plan_markdown_path": {"type": "str"},
@@ -30,6 +33,8 @@ VARIABLES: Mapping[str, Spec] = {
 }
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
 ROLES_OF_SWARM = {"networks": "networks", "services": "services", "secrets": "services", "configs": "services"}
+DRAINING = {"maintenance", "drain"}
+"""These roles do the restarts for the others."""
 UNSIGNED = "The approved plan has no digests, as those of earlier releases. Only the descriptions of its changes were compared."
 
 
@@ -61,10 +66,16 @@ def read_review(run: Run, path: str) -> Review:
     if _real(file) in map(_real, (review.path, review.markdown_path)):
         raise SwarmError(f"site_approved_plan: the new plan would overwrite {file}, and then count as approved. Write it to another file.")
     try:
-        text = Path(file).expanduser().read_text(encoding="utf-8", errors="replace")
+        text = _read_json_text(file)
     except OSError as error:
         raise SwarmError(f"site_approved_plan: cannot read {file}: {error.strerror}.") from None
     return replace(review, approved_path=file, approved=parse_plan(text, f"site_approved_plan: {file}"))
+
+
+def _read_json_text(path: str) -> str:
+    """Editors add a byte order mark, and PowerShell writes UTF-16. Raises OSError."""
+    content = Path(path).expanduser().read_bytes()
+    return content.decode(json.detect_encoding(content), "replace").removesuffix("\x1a")
 
 
 def _misspelled(raw: Mapping[str, object]) -> Iterator[str]:
@@ -79,15 +90,35 @@ def _real(path: str) -> str:
 
 def compared_kinds(run: Run) -> list[str]:
     """The kinds of objects of which the plan of this host has all entries of the inventory. Stacks can have each kind of the swarm."""
+    if run.selection:
+        return []
     roles = ROLES_OF_SWARM if run.host == run.live_manager and run.selects("stacks") else {}
     return [kind for kind, role in {**roles, "containers": "containers"}.items() if run.selects(role)]
 
 
 def reviewed_plan(run: Run) -> SitePlan:
     """The plan, and what it does not cover. With a mistake in the inventory, its entries can be incomplete."""
-    plan = replace(whole_plan(run), unplanned=tuple(host for host in run.targeted if host not in run.active))
+    unplanned = () if run.selection else tuple(host for host in run.targeted if host not in run.active)
+    plan = replace(whole_plan(run), unplanned=unplanned, subject=str(run.selection.get("subject", "")))
+    plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
     found = () if plan.problems else sorted({each for host in run.active for each in _unlisted(run, host)})
     return replace(plan, unlisted=tuple({"kind": kind, "name": name, **({"host": host} if host else {})} for kind, name, host in found))
+
+
+def _with_variables(run: Run, changes: Sequence[Change]) -> Iterator[Change]:
+    """The changes, each with the variables of its role that differ from their default, such as "services_wait_timeout=60"."""
+    switches = {name: spec for name, spec in role_variables().items() if is_switch(spec)}
+
+    @functools.cache
+    def options(host: str, role: str) -> list[str]:
+        own = run.site[(run.hosts.manager or run.host) if host == SWARM else host]
+        values = {name: own.value(name) for name in switches if name.startswith(f"{role}_") and own.source(name)}
+        return [option_text(name, value) for name, value in values.items() if value != switches[name].get("default")]
+
+    for change in changes:
+        roles = {change.role, *(DRAINING if change.action in ("restart", "replace", "repair") and change.where != (SWARM,) else ())}
+        found = {option for host in change.where for role in roles for option in options(host, role)}
+        yield replace(change, options=sorted({*change.options, *found}))
 
 
 def _unlisted(run: Run, host: str) -> Iterator[tuple[str, str, str]]:
@@ -99,12 +130,30 @@ def _unlisted(run: Run, host: str) -> Iterator[tuple[str, str, str]]:
             yield each["kind"], each["name"], host if each["kind"] == "container" else ""
 
 
-def write_plan(review: Review, plan: SitePlan, diffs: Sequence[Json], status: str = "") -> None:
+def write_plan(review: Review, plan: SitePlan, diffs: Sequence[Json], status: str = "", outcome: str = NOT_APPLIED) -> None:
     """Write the files that were asked for. Raises SwarmError, before the JSON can tell a script that all is well."""
     if review.markdown_path:
         write_file(review.markdown_path, markdown(plan, diffs), "the plan")
     if review.path:
-        write_file(review.path, json.dumps({**plan.shown(), "status": status or plan.status}, indent=2) + "\n", "the plan")
+        _write_json(review.path, {**plan.shown(), "status": status or plan.status}, outcome)
+
+
+def record_applied(path: str) -> None:
+    """Add to the JSON of a plan that the run has applied it. Raises SwarmError."""
+    if not os.path.isfile(os.path.expanduser(path)):
+        # a pipe has passed the plan on
+        return
+    try:
+        document = json.loads(_read_json_text(path))
+    except (OSError, ValueError) as error:
+        raise SwarmError(f"The plan was applied, but {path} cannot be read to record this: {error}.") from None
+    _write_json(path, document, APPLIED)
+
+
+def _write_json(path: str, document: Json, outcome: str) -> None:
+    # an applied plan had no problems, so its only error is a host without a plan
+    status = "unreachable" if outcome == APPLIED and document["unplanned"] else document["status"]
+    write_file(path, json.dumps({**document, "status": status, "outcome": outcome}, indent=2) + "\n", "the plan")
 
 
 @dataclass(frozen=True)
@@ -128,7 +177,9 @@ def judge(review: Review, plan: SitePlan) -> Verdict:
         if plan.assumed and plan.changes:
             reason = "Docker does not answer on the managers, so the plan lacks the changes of the swarm"
             return Verdict(f"site_approved_plan: {reason}. Nothing was changed. Start Docker, and review a new plan.", "error")
-        verdict = Verdict(note=f"The plan equals {review.approved_path}.", warning=UNSIGNED if found.unsigned else "")
+        lacking = f"The approved plan is of an earlier release, so these options were not compared: {', '.join(found.uncompared)}."
+        warning = UNSIGNED if found.unsigned else lacking if found.uncompared else ""
+        verdict = Verdict(note=f"The plan equals {review.approved_path}.", warning=warning)
     if review.fail_on_changes and plan.unplanned:
         return Verdict(f"{', '.join(plan.unplanned)}: unreachable or failed, so the plan is incomplete. Nothing was changed.")
     if review.fail_on_changes and plan.changes:

@@ -69,6 +69,8 @@ class Run:
     """True for the plan of `site`, which the run follows with all selected roles."""
     caller: str = ""
     """The host of the play whose task this is, if it is delegated. Tasks register their results there."""
+    selection: Mapping[str, Any] = field(default_factory=dict)
+    """The objects to which the playbook `stack` or `service` limits the run. See selection.py."""
 
     @property
     def own(self) -> Variables:
@@ -97,8 +99,8 @@ class Run:
 
     @property
     def changes_swarm(self) -> bool:
-        """False if `--limit` excludes the live manager. The swarm itself does not change then."""
-        return self.live_manager in ("", *self.targeted)
+        """False if `--limit` excludes the live manager. The swarm itself does not change then, unless the user names objects."""
+        return bool(self.selection) or self.live_manager in ("", *self.targeted)
 
     @cached_property
     def hosts(self) -> Hosts:

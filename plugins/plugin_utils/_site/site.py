@@ -44,6 +44,10 @@ class Site:
             self._hosts[host] = self._variables_of(host)
         return self._hosts[host]
 
+    def changed(self, change: Callable[[Variables], Variables]) -> Site:
+        """The same hosts with other variables."""
+        return Site(self._groups, lambda host: change(self[host]), self._first)
+
     @cached_property
     def groups(self) -> Groups:
         """The hosts of the swarm, and its managers."""

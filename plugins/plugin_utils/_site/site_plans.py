@@ -22,28 +22,43 @@ from .._preflight.checks import site_messages
 from .._preflight.hosts import REGISTERED, check_hosts
 from . import cluster, engine, hosts, networks, volumes
 from .groups import CHOICE_VARIABLE
+from .one_manager import deploy_warnings
 from .phases import PHASES, selected
 from .plan import SitePlan, plan_site
 from .run import HOSTS_RESULT, Run
+from .selection import HOSTS
 
 RESULT = "site_host_plan"
 Plans = dict[str, dict[str, Json]]
 """The plans of each host, by their names."""
 
 
+def host_results(run: Run) -> dict[str, Mapping[str, Any]]:
+    """The results of host_plan by host."""
+    found = {name: run.site[name].result(RESULT) for name in run.active}
+    if run.selection:
+        others = found if run.result(HOSTS)["all"] else {}
+        return {**{name: each for name, each in others.items() if "plans" in each}, run.live_manager: run.result("__stacks_plan")}
+    return found
+
+
 def whole_plan(run: Run) -> SitePlan:
     """The plan of the site from the results of host_plan."""
-    results = {name: run.site[name].result(RESULT) for name in run.active}
+    results = host_results(run)
     plans: Plans = {name: dict(result["plans"]) for name, result in results.items()}
     manager, groups = run.hosts.manager, run.site.groups
-    mistakes = [*run.site.unknown_variables(run.active), *(text for result in results.values() for text in result["mistakes"])]
-    problems = [*_failures(run), *mistakes, *(run.site.differences(manager, run.active) if manager else ()), *_unseen(run)]
+    # a misspelled variable can belong to any other object
+    unknown = run.site.unknown_variables(run.active)
+    mistakes = [*(() if run.selection else unknown), *(text for result in results.values() for text in result["mistakes"])]
+    compared = [*dict.fromkeys((*run.active, *(groups.managers if run.selection else ())))]
+    problems = [*_failures(run), *mistakes, *(run.site.differences(manager, compared) if manager else ()), *_unseen(run)]
     problems += _other_hosts(run)
     warnings = [text for result in results.values() for text in result["notes"]]
+    warnings += [*deploy_warnings(run, run.result(HOSTS)), *unknown] if run.selection else []
     warnings += volumes.move_warnings(plans)
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
-    if manager and manager not in run.active:
+    if manager and manager not in results:
         warnings.append(f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit.")
     for found in (_plan_members(run, plans), _plan_nodes(run, plans)):
         problems += found.get("problems", ())
@@ -52,7 +67,7 @@ def whole_plan(run: Run) -> SitePlan:
     if not problems and run.selects("networks"):
         problems = networks.compare_local_networks(run, "live_manager_info")
     unfit, doubts = _preflight(run)
-    restarts = engine.planned_restarts(run)
+    restarts = {"problems": [], "warnings": []} if run.selection else engine.planned_restarts(run)
     plan = plan_site(plans, _other_phases(run), [*problems, *unfit, *restarts["problems"]], [*warnings, *restarts["warnings"], *doubts])
     return replace(plan, assumed=not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active))
 
@@ -65,12 +80,14 @@ def _other_phases(run: Run) -> list[str]:
         "first_images": images and not run.live_manager,
         "choose_again": len(run.view["managers"]) > 1,
         "moved_images": images,
-        "compare_local_networks": networks.uses_local_networks(run),
+        "compare_local_networks": not run.selection and networks.uses_local_networks(run),
         "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
         "absent_volumes": any(networks.absent(run.site[name].volumes_list) for name in run.active),
         "old_contents": bool(acting.source("services_secrets") or acting.source("services_configs")),
     }
-    return [phase.name for phase in PHASES if not phase.module and selected(run, phase) and needed.get(phase.name, True)]
+    return [
+        phase.name for phase in PHASES if not phase.module and not phase.manager and selected(run, phase) and needed.get(phase.name, True)
+    ]
 
 
 def _failures(run: Run) -> Iterator[str]:

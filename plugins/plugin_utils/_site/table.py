@@ -62,13 +62,15 @@ def summary(plan: SitePlan, details: bool = False) -> str:
     if plan.problems:
         count = len(plan.problems)
         return f"{count} problem{'' if count == 1 else 's'}. Nothing was changed."
+    if not plan.changes and plan.subject:
+        return f"Nothing to do for {plan.subject}."
     if not plan.changes:
         verb = "is" if plan.hosts == 1 and not plan.swarm else "are"
         return f"Nothing to do: {hosts}{' and the swarm' if plan.swarm else ''} {verb} as defined in the inventory."
     shown = shown_changes(plan, details)
     counts = Counter(map(sign_of, shown))
     numbers = f"{counts[CREATE]} to create, {counts[CHANGE] + counts[REPLACE]} to change, {counts[REMOVE]} to remove"
-    return f"Plan for {hosts}: {numbers}.{' Add -v for details.' if any(change.topic for change in shown) else ''}"
+    return f"Plan for {plan.subject or hosts}: {numbers}.{' Add -v for details.' if any(change.topic for change in shown) else ''}"
 
 
 def shown_changes(plan: SitePlan, details: bool) -> list[Change]:

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -177,6 +177,10 @@ class Variables:
         value = self._parsed[source].value if source else None
         return spec.get("default") if value is None else value
 
+    def only(self, name: str) -> Collection[str] | None:
+        """The names of the entries of a list that the run is limited to. None for all."""
+        return None
+
     def text(self, name: str) -> str:
         """The value of any variable as text, "" if it is not set."""
         return str(self.template(self.raw[name]) or "") if name in self.raw else ""
@@ -200,7 +204,7 @@ class Variables:
         spec = VARIABLES.get(name) or role_variables()[name]
         # the argument specs of the roles do not repeat the options of the entries
         spec = VARIABLES[OF_INVENTORY[name]] if name in OF_INVENTORY and spec.get("type") in ("list", "dict") else spec
-        parsed = parse_variable(source, self.raw[source], self.template, spec)
+        parsed = parse_variable(source, self.raw[source], self.template, spec, self.only(name))
         # a boolean or a null has no place of its own
         problems = [located(where(self.raw, source), text) if text.startswith(source) else text for text in parsed.problems]
         old = OLD_NAMES.get(name, "")

@@ -28,7 +28,7 @@ def mounting_services(own: Variables) -> list[Json]:
     raw = own.raw.get(own.source("services_list")) or []
     if isinstance(raw, list):
         raw = [_reduced(each) if isinstance(each, Mapping) else each for each in raw if not isinstance(each, Mapping) or "mounts" in each]
-    services = parse_variable("swarm_services", raw, own.template).value or ()
+    services = parse_variable("swarm_services", raw, own.template, only=own.only("services_list")).value or ()
     return [each for each in present([*services, *(each for stack in own.stacks for each in stack.services)]) if each.get("mounts")]
 
 

@@ -5,5 +5,6 @@
 - name: Create, update or remove services
   meshwork.swarm.services:
     _phase: services
+  register: __services_result
   run_once: true
   delegate_to: "{{ services_manager }}"

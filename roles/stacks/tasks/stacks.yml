@@ -5,5 +5,6 @@
 - name: Deploy the Compose files
   meshwork.swarm.stacks:
     _phase: stacks
+  register: __stacks_result
   run_once: true
   delegate_to: "{{ stacks_manager }}"

@@ -58,7 +58,7 @@ def test_without_the_variable_each_node_pulls_when_it_starts_a_task(play: Play) 
 def test_check_mode_does_not_need_the_archive(play: Play) -> None:
     hosts = {"m1": Node("manager", missing=("shop:1",))}
     done = play("stack", hosts, "--check", stack="shop", file=str(FILE), swarm_images={})
-    assert (done.returncode, changes(done)) == (0, [("images", ["m1"]), ("stacks", ["m1"])]), done.output
+    assert (done.returncode, changes(done), "images ~ m1" in done.text) == (0, [], True), done.output
 
 
 def test_a_single_file_uses_the_images_too(play: Play) -> None:

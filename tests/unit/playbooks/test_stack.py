@@ -1,28 +1,62 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The playbooks stack and site deploy stacks on one live manager."""
+"""The playbooks stack, service and site deploy on one live manager."""
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
-from .conftest import Node, Play
+from .conftest import CHANGED, Node, Play
 
 HOSTS = {"m1": Node("manager", up=False), "m2": Node("manager"), "w1": Node()}
 FILE = Path(__file__).resolve().parents[2] / "integration" / "stacks" / "minimal.yml"
+SHOP = {"name": "shop", "files": [str(FILE)], "env": {"TAG": "1.2"}, "on_failure": "rollback"}
+BROKEN = {"name": "blog", "files": ["{{ undefined }}"], "prun": True}
+DEPLOYED = {"networks": [{"name": "shop_default"}]}
 
 
-def test_a_file_is_deployed_on_a_live_manager(play: Play) -> None:
-    done = play("stack", HOSTS, stack="shop", file="compose.yml,production.yml", stack_options={"prune": True})
-    assert done.changes == [("m2", "stacks")], done.output
-    assert done.of("stacks")["m2"]["stacks"] == [{"name": "shop", "files": ["compose.yml", "production.yml"], "prune": True}]
+def test_one_entry_is_deployed_and_only_one_live_manager_runs_modules(play: Play, tmp_path: Path) -> None:
+    others = {"swarm_services": [{"name": "web", "replicas": "many"}], "services_exclusive": True, "swarm_netwroks": []}
+    done = play("stack", HOSTS, listing=DEPLOYED, stack="shop", swarm_stacks=[BROKEN, SHOP], site_plan_path="plan.json", **others)
+    assert [(call.host, call.module) for call in done.calls] == [("m2", "cluster_info"), ("m2", "host_plan"), ("m2", "stacks")], done.output
+    assert (done.returncode, done.of("stacks")["m2"]["stacks"]) == (0, [SHOP])
+    assert "Plan for stack shop:" in done.text
+    plan = json.loads((tmp_path / "plan.json").read_text())
+    assert (plan["status"], plan["outcome"], plan["unplanned"]) == ("changes", "applied", [])
 
 
-def test_a_stack_needs_a_file(play: Play) -> None:
-    done = play("stack", HOSTS, stack="shop")
-    assert done.returncode != 0 and done.changes == []
-    assert "stack and file are required. Set both, for example -e stack=shop -e file=compose.yml." in done.text
+def test_a_file_with_a_new_network_is_compared_with_the_hosts_that_answer(play: Play) -> None:
+    hosts = {**HOSTS, "w2": Node(up=False)}
+    done = play("stack", hosts, stack="shop", file=f"{FILE},{FILE}", stack_options={"prune": True})
+    assert (done.returncode, done.changes, sorted(done.of("cluster_info"))) == (0, [("m2", "stacks")], ["m2", "w1"]), done.output
+    assert done.of("stacks")["m2"]["stacks"] == [{"name": "shop", "files": [str(FILE)] * 2, "prune": True}]
+    assert "m1, w2: these hosts did not answer" in done.text
+
+
+def test_a_service_is_deployed_also_if_the_limit_excludes_the_managers(play: Play) -> None:
+    services = [{"name": name, "image": "web:1"} for name in ("web", "api")]
+    done = play("service", HOSTS, "--limit", "w1", service="api", swarm_services=services, services_exclusive=True, swarm_stacks=[BROKEN])
+    assert (done.returncode, done.changes) == (0, [("m2", "services")]), done.output
+    assert (done.of("services")["m2"]["services"], done.of("services")["m2"]["exclusive"]) == (services[1:], False)
+
+
+def test_without_a_live_manager_nothing_is_deployed(play: Play) -> None:
+    done = play("stack", {**HOSTS, "m2": Node("manager", leader=False)}, stack="shop", swarm_stacks=[SHOP])
+    assert (done.returncode, done.changes) == (2, []), done.output
+    assert "m2 (The swarm does not have a leader)" in done.text
+
+
+def test_a_service_that_does_not_run_and_does_not_change_is_waited_for_last(play: Play) -> None:
+    services = [{"name": name, "image": "web:1"} for name in ("flaky", "web")]
+    waiting = {**CHANGED, "pending": ["service flaky: 0 of 1 tasks running"], "awaited": ["flaky"]}
+    variables = {"swarm_services": services, "swarm_stacks": [SHOP]}
+    done = play("site", {"m1": Node("manager")}, "--tags", "services,stacks", plans={"*": {"services": waiting}}, **variables)
+    assert done.changes == [("m1", "services"), ("m1", "stacks"), ("m1", "services")], done.output
+    first, last = (call.options for call in done.calls if call.module == "services")
+    assert (first["_only_changed"], last["services"], "_only_changed" in last) == (True, services[:1], False)
+    assert "wait: service flaky: 0 of 1 tasks running" in done.text
 
 
 def test_site_deploys_the_stacks_only_if_their_plan_has_changes(play: Play) -> None:

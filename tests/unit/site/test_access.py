@@ -40,12 +40,11 @@ def test_services(entry, reason):
     assert found == ([f"services[0] (web): network pay allows only team bank, stack shop, {reason}"] if reason else [])
 
 
-@pytest.mark.parametrize("phase", ["stacks", "stack"])
 @pytest.mark.parametrize("network", ["{external: true, name: pay}", "{name: pay}"])
 @pytest.mark.parametrize(("stack", "allowed"), [({"name": "shop"}, True), ({"name": "x", "team": "bank"}, True), ({"name": "x"}, False)])
-def test_stacks(tmp_path, phase, network, stack, allowed):
+def test_stacks(tmp_path, network, stack, allowed):
     (tmp_path / "compose.yml").write_text(f'services: {{web: {{image: "web:1", networks: [n]}}}}\nnetworks: {{n: {network}}}')
-    found = problems(phase, swarm_stacks=[{**stack, "files": [str(tmp_path / "compose.yml")]}])
+    found = problems("stacks", swarm_stacks=[{**stack, "files": [str(tmp_path / "compose.yml")]}])
     assert [each.partition(": network pay")[0] for each in found] == ([] if allowed else ["stacks[0] (x): service x_web"])
 
 

@@ -54,7 +54,7 @@ def test_encrypted_networks_of_stacks_count_too(stack, options, encrypted):
     assert (hosts.kernel(run)["encrypted"], hosts.firewall(run)["encrypted"]) == (encrypted, encrypted)
 
 
-@pytest.mark.parametrize("phase", ["ingress", "networks", "stacks", "stack"])
+@pytest.mark.parametrize("phase", ["ingress", "networks", "stacks"])
 @pytest.mark.parametrize(("encrypted", "skipped", "refused"), [(True, False, True), (False, False, False), (True, True, False)])
 def test_no_kind_of_network_is_encrypted_only_in_name(stack, phase, encrypted, skipped, refused):
     common = {

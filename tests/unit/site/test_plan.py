@@ -96,6 +96,7 @@ def test_the_plan_can_be_written_as_json() -> None:
     assert json.loads(json.dumps(plan.shown())) == {
         "format_version": 1,
         "status": "error",
+        "outcome": "not_applied",
         "changes": [{"role": "cluster", "where": ["n1"], "action": "init", "description": "create a swarm"}],
         "problems": ["n2: too old"],
         "warnings": [],

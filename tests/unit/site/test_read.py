@@ -84,7 +84,11 @@ def test_a_new_secret_updates_the_services_that_use_it(engine: FakeEngine, plan:
     assert planned("hunter2") == {"secrets": [], "services": []}
     changed = planned("correct horse")
     assert len(changed["secrets"]) == 1
-    assert [step for step in changed["services"] if step.startswith("update service web: secrets")] == changed["services"] != []
+    assert (
+        [step for step in changed["services"] if step.startswith("update service web: secret password -> password-2")]
+        == changed["services"]
+        != []
+    )
 
 
 def test_services_are_planned_on_the_nodes_after_the_run(engine: FakeEngine, plan: Plan) -> None:
@@ -181,3 +185,15 @@ def test_a_swarm_without_a_leader_is_an_error_and_no_plan(engine: FakeEngine, pl
     monkeypatch.setattr(engine, "get", refuse)
     with pytest.raises(NoLeader):
         plan(engine, entry("networks", networks=[]))
+
+
+def test_the_plan_names_what_the_run_waits_for_beside_its_steps(
+    engine: FakeEngine, plan: Plan, run_module: Runner, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    services = [{"name": name, "image": "web:1"} for name in ("flaky", "web")]
+    run_module("services", engine, {"services": services})
+    get = engine.get
+    monkeypatch.setattr(engine, "get", lambda path, query=None: [] if path == "/tasks" else get(path, query))
+    found = plan(engine, entry("services", services=[services[0], {**services[1], "labels": {"v": "2"}}]))
+    assert steps(found) == {"services": ["update service web: labels (v added)"]}
+    assert (found["services"]["pending"], found["services"]["awaited"]) == (["service flaky: 0 of 1 tasks running"], ["flaky"])

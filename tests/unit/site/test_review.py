@@ -164,6 +164,44 @@ def test_a_plan_of_an_earlier_release_is_applied_unless_it_has_hidden_values(pla
     assert verdict(released(plan(OPTIONS), version), plan(OPTIONS)).refusal.count("a plan has no digest of them") == 5
 
 
+def test_a_plan_without_its_rollback_is_stale(plan: Planner) -> None:
+    approved = plan({"services": {"services": [{**WEB, "replicas": 2, "on_failure": "rollback"}]}})
+    assert "options: on_failure=rollback" in markdown(approved)
+    found = verdict(approved, plan(SCALE))
+    assert (found.status, "approved with on_failure=rollback, but planned with the default options" in found.refusal) == ("stale", True)
+
+
+def test_the_variables_of_a_role_are_part_of_its_changes(plan: Planner, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(review, "whole_plan", lambda _run: replace(plan(SCALE), changes=(*plan(SCALE).changes, RESTART)))
+
+    def reviewed(**variables: Any) -> SitePlan:
+        return review.reviewed_plan(run_of({"m1": {}, "w1": {}, "w2": {}}, common=variables))
+
+    assert not verdict(reviewed(), reviewed(services_wait_timeout="300", networks_wait_timeout=5)).refusal
+    assert "planned with services_wait_timeout=5: update service web" in verdict(reviewed(), reviewed(services_wait_timeout=5)).refusal
+    assert "engine_allow_interruption=true: restart Docker" in verdict(reviewed(), reviewed(engine_allow_interruption=True)).refusal
+
+
+def test_a_plan_of_1_2_1_is_applied_although_its_words_differ(plan: Planner) -> None:
+    def labeled(value: str) -> SitePlan:
+        return plan({"services": {"services": [{**WEB, "labels": {"x": value}, "on_failure": "rollback"}]}})
+
+    (change,) = labeled("1").shown()["changes"]
+    change = {name: change[name] for name in ("role", "where", "action", "call", "digest")}
+    change["description"] = "update service web: labels from {} to {'x': '1'}"
+    stored = {"format_version": 1, "status": "changes", "changes": [change], "problems": [], "unplanned": []}
+    found = verdict(stored, labeled("1"))
+    assert (found.refusal, found.warning.endswith("these options were not compared: on_failure=rollback.")) == ("", True)
+    assert verdict(stored, labeled("2")).status == "stale"
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])
+def test_a_plan_can_be_saved_by_any_editor(encoding: str, tmp_path: Path) -> None:
+    text = json.dumps(site(RESTART).shown(), indent=2).replace("\n", "\r\n")
+    (tmp_path / "saved.json").write_bytes(text.encode(encoding))
+    assert not judge(read_review(run_of({"m1": {"site_approved_plan": str(tmp_path / "saved.json")}}), ""), site(RESTART)).refusal
+
+
 def test_the_difference_names_the_changes_of_each_plan(plan: Planner) -> None:
     other = copy.deepcopy(SCALE)
     other["services"]["services"][0]["replicas"] = 3
@@ -299,14 +337,14 @@ def test_the_unlisted_objects_are_one_line_and_no_drift() -> None:
 
 def test_markdown_has_the_text_of_hosts_only_in_code_blocks() -> None:
     label = Change("services", ("swarm",), "create", "create service a: ```\n/merge\n@all <b>", "restarts 2 tasks")
-    diff = {"before": {"web": {"env": {"A": "(hidden)"}}}, "after": {"web": {"env": {"A": "(hidden, changed)"}}}}
-    text = markdown(site(RESTART, label, warnings=("late",)), [diff, diff])
+    diff = {"before": "A: (hidden)\n", "after": "A: (hidden, changed)\n", "after_header": "swarm: service web"}
+    text = markdown(site(RESTART, label, warnings=("late",)), [diff])
     assert text.startswith(
         "### Plan for 3 hosts: 1 to create, 1 to change, 0 to remove.\n\n"
         "````diff\n# engine\n! w1, w2: restart Docker\n# services\n+ swarm: create service a: ``` /merge @all <b>\n"
         "    impact: restarts 2 tasks\n````\n\n**Warnings**\n\n```text\nlate\n```\n"
     )
-    assert text.count('+    "A": "(hidden, changed)"') == 1
+    assert "```diff\n# swarm: service web\n-A: (hidden)\n+A: (hidden, changed)\n```" in text
 
 
 def test_markdown_fits_into_a_comment_and_says_what_it_omits() -> None:

@@ -1,0 +1,18 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# ansible-playbook -i inventory meshwork.swarm.service -e service=web
+- name: Deploy services
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
+  gather_facts: false
+  become: true
+  vars:
+    __stacks_kind: service
+  tasks:
+    - name: Plan and apply the selected entries
+      ansible.builtin.import_role:
+        name: meshwork.swarm.stacks
+        tasks_from: deploy
+        rolespec_validate: false

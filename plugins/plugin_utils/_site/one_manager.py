@@ -1,0 +1,80 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A deploy of selected objects needs one manager. It reads the other hosts only if their state can change its plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ...module_utils._core.table import Json
+from . import networks
+from .networks import names, present, stack_networks
+from .run import Run
+
+
+def needed_hosts(run: Run) -> Json:
+    """The hosts that stay in the play, and those of them that it must still `read`.
+
+    The `first` runs the tasks for the manager, also if `--limit` excludes this one.
+    """
+    tried = {each["stacks_host"]: each for each in run.result("__stacks_managers").get("results", ())}
+    manager = next((name for name, info in tried.items() if info.get("membership", {}).get("live_manager")), "")
+    first = manager if manager in run.active else run.active[0]
+    reasons = [*dict.fromkeys(_reasons(run, manager, tried[manager]))] if manager else []
+    answered = [name for name in run.active if "membership" in tried.get(name, {})]
+    unread = [name for name in run.active if name not in tried] if reasons else []
+    # without a live manager, the message has the state of each one
+    kept = [first, *(answered if reasons or not manager else ()), *unread]
+    return {"first": first, "kept": kept, "read": unread, "all": bool(reasons), "reason": " and ".join(reasons)}
+
+
+def _reasons(run: Run, manager: str, info: Mapping[str, Any]) -> Iterator[str]:
+    own = run.site[manager]
+    if own.source("swarm_images") and "images" not in run.skipped_tags:
+        yield "swarm_images is set"
+    existing = names(info.get("networks", ()))
+    replaced = [each for each in stack_networks(own) if each.get("replace", "never") != "never"]
+    if replaced or any(name not in existing for name in names([*own.networks_list, *stack_networks(own)])):
+        yield "a network is new"
+    listed = {each["name"]: each for each in info.get("services", ())}
+    for service in present([*own.services_list, *(each for stack in own.stacks for each in stack.services)]):
+        if _needs_other_mounts(service, listed.get(service["name"], {})):
+            yield "a service has new mounts"
+    if len(info.get("nodes", ())) < len(run.site.groups.hosts):
+        yield "the swarm has fewer nodes than the inventory"
+
+
+def _needs_other_mounts(requested: Mapping[str, Any], found: Mapping[str, Any]) -> bool:
+    """Whether a task can need a volume or a folder that no task has needed on its node."""
+
+    def sources(service: Mapping[str, Any]) -> set[str]:
+        return {str(mount["source"]) for mount in service.get("mounts") or () if mount.get("source")}
+
+    def constraints(service: Mapping[str, Any]) -> set[str]:
+        return {"".join(each.split()) for each in (service.get("placement") or {}).get("constraints") or ()}
+
+    widens = constraints(found) - constraints(requested) and "placement" in requested and not requested.get("pinned")
+    return bool(sources(requested) - sources(found) or (sources(requested) and widens))
+
+
+def swarm_networks(run: Run) -> Json | None:
+    """The options of the module networks. Other services share a network, so a deploy only creates those that are missing.
+
+    One with `config_from` needs local networks on all hosts, which only `site` creates.
+    """
+    options = networks.networks(run)
+    if not (options and run.selection):
+        return options
+    existing = names(run.info_of(run.live_manager).get("networks", ()))
+    new = [each for each in options["networks"] if each["name"] not in existing and "config_from" not in each]
+    return {**options, "networks": new} if new else None
+
+
+def deploy_warnings(run: Run, hosts: Mapping[str, Any]) -> list[str]:
+    """For the plan: what the run overrides, and the hosts that it has not seen. `hosts` is the result of `needed_hosts`."""
+    unread = [name for name in run.targeted if name not in run.active or "membership" not in run.info_of(name)] if hosts["all"] else []
+    lacking = f"{', '.join(unread)}: these hosts did not answer, so the plan does not cover them, although {hosts['reason']}."
+    return [*run.selection["notes"], *([lacking] if unread else [])]

@@ -1,0 +1,167 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The playbooks `stack` and `service` are `site` with a smaller inventory: the named entries, and those that they use."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import PurePosixPath
+from typing import Any
+
+from ansible.errors import AnsibleError
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Json
+from ...module_utils._networks.address_plan import list_names
+from .._compose.options import stack_options
+from .._inventory.variables import VARIABLES, Parsed, parse_variable
+from .networks import names, present
+from .run import Run
+from .variables import OF_INVENTORY, Variables
+
+KIND, SELECTION, HOSTS = "__stacks_kind", "__stacks_selection", "__stacks_hosts"
+"""The variable of the play that is "stack" or "service", and the results of `select` and of `needed_hosts`."""
+LISTS = {
+    "stacks_list": "stack",
+    "services_list": "service",
+    "networks_list": "network",
+    "services_secrets": "secret",
+    "services_configs": "config",
+    "volumes_list": "volume",
+}
+KINDS = {**LISTS, **{OF_INVENTORY[name]: kind for name, kind in LISTS.items()}}
+SAME = {"images_stacks": "stacks_list", "images_services": "services_list"}
+LEFT_OUT = (
+    *("services_exclusive", "networks_exclusive", "networks_local", "swarm_host_local_networks"),
+    *("containers_list", "attachments_list", "ingress_network", "cluster_settings"),
+)
+"""With `exclusive`, the run would remove everything that is not selected."""
+OVERRIDES = {"type": "dict", "options": {name: {**spec, "required": False} for name, spec in stack_options().items()}}
+
+
+class Selected(Variables):
+    """The variables of a host as if the inventory had only the selected entries. `selection` has their names by kind."""
+
+    def __init__(self, whole: Variables, selection: Mapping[str, Any]) -> None:
+        super().__init__(whole.raw, whole.template, whole._strict)
+        self._selection = selection
+
+    def only(self, name: str) -> Collection[str] | None:
+        """The selected names of a list."""
+        return frozenset(self._selection.get(KINDS[name], ())) if name in KINDS else None
+
+    def source(self, name: str) -> str:
+        """A variable that is left out is not set."""
+        return "" if name in LEFT_OUT else super().source(SAME.get(name, name))
+
+    def value(self, name: str) -> Any:
+        """What the services use is never removed."""
+        if name == "live_manager_gather":
+            return ["addresses", "overlays", "networks", *(["services"] if self._selection.get("volume") else [])]
+        name = SAME.get(name, name)
+        found = super().value(name)
+        if name == "stacks_list" and self._selection.get("stack"):
+            return self._overridden(found)
+        return present(found) if LISTS.get(name) in ("network", "secret", "config", "volume") else found
+
+    def overrides(self) -> Json:
+        """The options of the stack that the variables `file` and `stack_options` set."""
+        if "stack_options" not in self._parsed:
+            given = self.raw.get("stack_options")
+            self._parsed["stack_options"] = (
+                parse_variable("stack_options", given, self.template, OVERRIDES) if given else Parsed({}, (), ())
+            )
+        files = {"files": self.text("file").split(",")} if "file" in self.raw else {}
+        return {**files, **(self._parsed["stack_options"].value or {})}
+
+    def _overridden(self, entries: Sequence[Json]) -> list[Json]:
+        """`env` is changed by name, so that a new tag keeps the other variables."""
+        given = self.overrides()
+        found = entries or [{"name": name} for name in self._selection["stack"]]
+        return [{**each, **given, **({"env": {**each.get("env", {}), **given["env"]}} if "env" in given else {})} for each in found]
+
+
+def limited(run: Run) -> Run:
+    """The run with only the selected entries, if its play has any. Results of an earlier play do not count."""
+    selection = run.result(SELECTION)
+    if not selection or KIND not in run.site[run.caller or run.host].raw:
+        return run
+    # the volumes of one host would be a part of the truth
+    skipped = (*run.skipped_tags, *(() if run.result(HOSTS).get("all") else ("volumes",)))
+    site = run.site.changed(lambda whole: Selected(whole, selection))
+    return replace(run, site=site, selection=selection, tags=("networks", "services", "stacks"), skipped_tags=skipped)
+
+
+def select(run: Run) -> Json:
+    """The names of the entries by kind, and the `managers` in the order in which the run tries them. Raises SwarmError."""
+    kind = run.own.text(KIND)
+    managers = sorted(run.site.groups.managers, key=lambda name: name not in run.active)
+    whole = run.site[next(iter(managers), run.host)]
+    chosen = _chosen(run.own, kind)
+    own = Selected(whole, {kind: chosen})
+    warnings = [*_check(own, kind, chosen)]
+    used = _used(present([*own.services_list, *(each for stack in own.stacks for each in stack.services)]))
+    subject = f"{kind}{'s' if len(chosen) > 1 else ''} {list_names(chosen)}"
+    return {kind: chosen, **used, "subject": subject, "managers": managers, "notes": warnings}
+
+
+def _chosen(own: Variables, kind: str) -> list[str]:
+    parsed = parse_variable(kind, own.raw.get(kind), own.template, {"type": "list", "elements": "str"})
+    if parsed.problems:
+        raise SwarmError("\n".join(parsed.problems))
+    chosen = [*dict.fromkeys(filter(None, (name.strip() for name in parsed.value or ())))]
+    if not chosen:
+        other = " For services of swarm_services, use the playbook meshwork.swarm.service." if kind == "stack" else ""
+        raise SwarmError(f"{kind} is not set. Name an entry of swarm_{kind}s with -e {kind}=NAME. Separate several with commas.{other}")
+    return chosen
+
+
+def _check(own: Selected, kind: str, chosen: Sequence[str]) -> Iterator[str]:
+    """Raises SwarmError if the run cannot tell what to deploy. Returns warnings."""
+    variable = f"{kind}s_list"
+    known = names(Variables.value(own, variable))
+    given = own.overrides() if kind == "stack" else {}
+    if own.problems:
+        raise SwarmError("\n".join(own.problems))
+    if given and len(chosen) > 1:
+        raise SwarmError("file and stack_options are for one stack. Name only one in the variable stack.")
+    if given.get("files") == [""]:
+        raise SwarmError("file is empty. Set the Compose file, or remove the variable to use the files in the inventory.")
+    missing = [name for name in chosen if name not in known]
+    if missing and not (given.get("files") or given.get("state") == "absent"):
+        raise SwarmError("\n".join(_unknown(own, kind, name) for name in missing))
+    if given and known:
+        options = ", ".join(option for name in given for option in ([f"env.{each}" for each in given[name]] if name == "env" else [name]))
+        yield f"stack {chosen[0]}: this run overrides {options}. The next run without this applies the inventory again."
+
+
+def _unknown(own: Variables, kind: str, name: str) -> str:
+    source = own.source(f"{kind}s_list") or f"swarm_{kind}s"
+    known: list[str] = []
+    with suppress(AnsibleError):
+        known = names(parse_variable(source, own.raw.get(source), own.template, VARIABLES[f"swarm_{kind}s"]).value or ())
+    meant = difflib.get_close_matches(name, known, 1)
+    fix = f"Did you mean {meant[0]}?" if meant else f"It has {list_names(known)}." if known else "It has no entries."
+    more = {"stack": "For a stack without an entry, add -e file=compose.yml.", "service": "The playbook stack deploys those of stacks."}
+    return f"{kind} {name}: {source} has no entry with this name. {fix} {more[kind]}"
+
+
+def _used(services: Sequence[Json]) -> Json:
+    """The names of what these services use, by kind. The volumes include the sources of bind mounts, and the folders above them."""
+
+    def named(option: str, key: str) -> list[str]:
+        return sorted({str(entry[key]) for each in services for entry in each.get(option) or () if entry.get(key)})
+
+    specs = [str(each.get("credential_spec") or "").partition("config://")[2] for each in services]
+    paths = [PurePosixPath(source) for source in named("mounts", "source")]
+    return {
+        "network": named("networks", "name"),
+        "secret": named("secrets", "source"),
+        "config": [*named("configs", "source"), *filter(None, specs)],
+        "volume": sorted({str(each) for path in paths for each in (path, *path.parents)} - {"."}),
+    }
