@@ -6,6 +6,7 @@ action_groups:
     - _drain_impact
     - _engine_documents
     - _ingress_bypass
+    - _node_addresses
     - _node_traffic
     - _rebalance
     - _wait_for_tasks

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils._core.table import Json
 from ...module_utils._daemon.role import VARIABLES as ENGINE_VARIABLES
-from .networks import requested_ingress, swarm_networks
+from .networks import preflight_networks
 from .run import Run
 from .start_order import start_needs
 
@@ -169,7 +169,7 @@ def preflight(run: Run) -> Json:
     acting = run.site[run.hosts.manager or run.host]
     return {
         **_preflight(run),
-        "networks": [*([] if requested_ingress(acting) else [{"name": "ingress"}]), *swarm_networks(acting)],
+        **preflight_networks(run),
         "default_addr_pool": acting.cluster_settings.get("default_addr_pool") or [],
         "ignore": [*run.own.preflight_ignore, *(["ManagerCount"] if run.limited else [])],
     }

@@ -126,11 +126,10 @@ def test_an_even_number_of_managers_is_a_warning(facts: Facts) -> None:
 
 def test_networks_need_a_smaller_mtu_on_a_route_that_is_smaller_than_the_cards(facts: Facts) -> None:
     use_smaller_cards(facts)
-    (result,) = (result for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS)) if result.name == "PathMTU")
+    fixed = [{**network, "mtu": 1400} for network in NETWORKS]
+    (result,) = (result for result in run_checks(Preflight(PEERS, facts, networks=fixed)) if result.name == "PathMTU")
     assert [problem.fix for problem in result.problems] == ["Set `mtu: 1350` for this network", "Set `mtu: 1324` for this network"]
-    for host in facts.values():
-        host["addresses"]["mtus"]["eth0"] = 1400
-    # the networks then get an MTU that fits
+    # networks without an MTU get one that fits
     assert [result.problems for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS)) if result.name == "PathMTU"] == [()]
 
 

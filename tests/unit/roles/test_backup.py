@@ -109,9 +109,8 @@ def test_the_leader_is_stopped_only_if_it_is_the_only_manager(managers: list[str
     assert choose_manager([{"membership": {"node_id": f"id-{host}"}, "nodes": nodes} for host in managers], managers) == chosen
 
 
-@pytest.mark.parametrize(("address", "bare"), [("10.0.0.11:2377", "10.0.0.11"), ("[fd00::11]:2377", "fd00::11")])
-def test_the_advice_after_a_restore_has_the_command_for_the_old_address(address: str, bare: str) -> None:
-    assert f"(ip address add {bare} dev ens3)" in old_address_advice({"manager_addr": address, "address_interface": "ens3"}, "one")
+def test_the_advice_after_a_restore_has_the_command_for_the_old_address() -> None:
+    assert "of one, 10.0.0.11:2377. Run the playbook readdress" in old_address_advice({"manager_addr": "10.0.0.11:2377"}, "one")
 
 
 def test_a_host_with_only_a_name_is_restored_at_the_chosen_address(play: Play) -> None:
