@@ -122,6 +122,14 @@ options:
           - Create all secrets of the stack again, and update the services that use them. This is a change in each run.
         type: bool
         default: false
+  _planned:
+    description: Private. The networks, secrets and configs that earlier roles would create in check mode.
+    type: dict
+    default: {}
+  _only_changed:
+    description: Private. A later task waits for the services that do not change.
+    type: bool
+    default: false
   _host_addresses:
     description: Private. The subnets and MTUs of the hosts, with which the networks are compared.
     type: dict

@@ -10,13 +10,15 @@ from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
 from ._operations import batches, commands, readdress, recovery, removal
-from ._site import cluster, compare, engine, hosts, networks, services
+from ._site import cluster, compare, engine, hosts, networks, one_manager, selection, services
 from ._site.run import Run
 from ._verify import role as verify
 
 DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "view": compare.compare_reports,
     "role": compare.compare_for_role,
+    "selection": selection.select,
+    "needed_hosts": one_manager.needed_hosts,
     "engine_waiting": engine.waiting,
     "engine_restarts": engine.restarts,
     "gwbridge_members": hosts.gwbridge_members,
@@ -49,5 +51,5 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "verify_plan": verify.plan,
     "verify_report": verify.combine,
 }
-BEFORE_PLAN = ("view", "role", "images_source", "verify_plan", "verify_report")
+BEFORE_PLAN = ("view", "role", "selection", "needed_hosts", "images_source", "verify_plan", "verify_report")
 """These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""

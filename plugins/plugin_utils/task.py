@@ -14,10 +14,13 @@ from typing import Any
 
 from ansible.utils.display import Display
 
+from ..module_utils._core.errors import SwarmError
 from ..module_utils._core.table import Json
+from ._inventory.module_options import long_forms
 from ._site.engine import planned_drains
 from ._site.phases import TASKS
 from ._site.run import Run
+from ._site.selection import limited
 from ._site.site import Site
 from ._site.variables import Variables, role_variables
 from .ansible_internals import host_variables, without_origin
@@ -43,7 +46,7 @@ WITH_FREE = ("edge", "firewall", "host")
 """These roles need no other host, until they look for a live manager."""
 NOTHING_TO_DO = {"changed": False, "nothing_to_do": True}
 """The result of a task whose module did not need to run."""
-OF_FAILURE = ("failed", "unreachable", "changed", "msg", "exception", "warnings", "steps", "module_stderr", "module_stdout")
+OF_FAILURE = ("failed", "unreachable", "changed", "msg", "exception", "warnings", "module_stderr", "module_stdout")
 ActionRun = Callable[..., Json]
 
 # Ansible imports this file before it forks, so no task reads the files again
@@ -82,7 +85,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         return templars[host]
 
     roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
-    return Run(
+    run = Run(
         site=Site(variables["groups"], variables_of, caller),
         host=action._task.delegate_to or caller,
         targeted=targeted_hosts(variables),
@@ -95,6 +98,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         planning=planning,
         caller=caller,
     )
+    return limited(run)
 
 
 def planning_run(action: Any, variables: Mapping[str, Any]) -> Run:
@@ -134,6 +138,19 @@ def variable_warnings(run: Run) -> list[str]:
     return [] if run.in_site else run.site.warnings
 
 
+def _with_long_forms(action: Any, run_module: Callable[[], Json]) -> Json:
+    """Run the module of a user's task, whose options can have the short forms of the inventory."""
+    given = action._task.args
+    try:
+        action._task.args = long_forms(action._task.action.rpartition(".")[2], given)
+    except SwarmError as error:
+        return {"failed": True, "changed": False, "msg": str(error)}
+    try:
+        return run_module()
+    finally:
+        action._task.args = given
+
+
 def with_phase(run_module: ActionRun) -> ActionRun:
     """For the method `run` of an action plugin: a task with the private option `_phase` gets its options from `TASKS`."""
 
@@ -141,7 +158,7 @@ def with_phase(run_module: ActionRun) -> ActionRun:
     def run_phase(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
         given = action._task.args
         if PHASE not in given:
-            return run_module(action, tmp, task_vars)
+            return _with_long_forms(action, lambda: run_module(action, tmp, task_vars))
         task, run = TASKS[given[PHASE]], current_run(action, task_vars or {})
         acts = run.changes_swarm or not task.swarm
         options = task.options(run) if acts else None
@@ -163,6 +180,8 @@ def with_phase(run_module: ActionRun) -> ActionRun:
         elif not result.get("failed"):
             # `after` has accepted a failure, which Ansible would still print
             result.pop("exception", None)
+            # the plan has shown each diff once for all hosts
+            result.update({"diff": []} if run.in_site and result.get("diff") else {})
         for note in result.get("notes", ()):
             Display().display(f"{run.host}: {note}")
         for warning in () if task.reads else variable_warnings(run):
