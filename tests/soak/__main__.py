@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import argparse
 import random
+import signal
 import subprocess
 import sys
 import time
@@ -24,7 +25,7 @@ def arguments() -> tuple[argparse.Namespace, list[Step]]:
     parser = argparse.ArgumentParser(prog="soak", description=__doc__)
     parser.add_argument("--seed", type=int, default=random.randrange(10000), help="default: a random one")
     parser.add_argument("--steps", default="10", help='a number of steps, or a list such as "deploy reboot:db@3" (default: 10)')
-    parser.add_argument("--from", dest="first", type=int, default=0, metavar="N", help="continue with step N, on the lab of the last run")
+    parser.add_argument("--from", dest="first", type=int, metavar="N", help="continue with step N, on the lab of the last run")
     options = parser.parse_args()
     try:
         return options, sequence.draw(options.seed, int(options.steps)) if options.steps.isdigit() else sequence.parse(options.steps)
@@ -57,7 +58,7 @@ def main() -> int:
     drawn, began = options.steps.isdigit(), time.monotonic()
     title = f"seed {options.seed}" if drawn else "list"
     print(f"{title}: {sequence.text(steps)}", flush=True)
-    if not options.first:
+    if options.first is None:
         lab("down")
     lab("up", "--nodes", "4")
     soak = Soak(Machines(LAB_NAME))
@@ -66,7 +67,7 @@ def main() -> int:
     registry.serve(soak.machines, "postgres", "notes")
     make = f"make soak SEED={options.seed} STEPS={len(steps)}" if drawn else f"make soak STEPS='{sequence.text(steps)}'"
     with soak.client.writing():
-        if not run_steps(soak, steps, options.first, make):
+        if not run_steps(soak, steps, options.first or 0, make):
             return 1
     rows = f"{len(soak.client.acknowledged)} of {soak.client.sent} rows acknowledged, none lost"
     print(f"{title}: {len(steps)} steps passed in {time.monotonic() - began:.0f} s, {rows}")
@@ -74,4 +75,6 @@ def main() -> int:
 
 
 if __name__ == "__main__":
+    # A playbook has its own session, so only the cleanup of Python ends it.
+    signal.signal(signal.SIGTERM, lambda *_signal: sys.exit(143))
     sys.exit(main())
