@@ -36,7 +36,7 @@ IMAGES = {
             "usr/share/postgresql/17",
             "usr/share/zoneinfo/Etc/UTC",
         ),
-        folders=("var/lib/postgresql/data", "run/postgresql"),
+        folders=("var/lib/postgresql/data", "var/run/postgresql"),
         config={
             "Cmd": ["/start"],
             "Env": ["PATH=/usr/lib/postgresql/17/bin:/usr/bin", "PGDATA=/var/lib/postgresql/data", "TZ=Etc/UTC"],
