@@ -33,6 +33,8 @@ options:
     description:
       - The addresses of the managers, in the order in which the plugin asks them.
       - The forms are V(unix:///var/run/docker.sock), V(ssh://user@host:22) and V(tcp://host:2376).
+      - An C(ssh) address can end with the path of another socket.
+      - The plugin reads neither E(DOCKER_HOST) nor the contexts of the docker CLI.
     type: list
     elements: str
     default: [unix:///var/run/docker.sock]

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import re
+import shlex
 import socket
 import ssl
 import subprocess
@@ -14,7 +16,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from typing import IO
-from urllib.parse import SplitResult, urlsplit
+from urllib.parse import SplitResult, unquote, urlsplit
 
 from ..module_utils._core.errors import EngineUnreachable, SwarmError
 from ..module_utils._engine.client import Engine
@@ -40,8 +42,8 @@ def parse_address(address: str) -> SplitResult:
     """The parts of the address of an Engine. Raises SwarmError, without a password that the address can have."""
     try:
         url = urlsplit(address)
-        remote = url.scheme in ("ssh", "tcp") and url.hostname and url.port != 0 and url.password is None and not url.path.strip("/")
-        if remote or address.startswith(f"{UNIX}/"):
+        remote = url.scheme in ("ssh", "tcp") and url.hostname and url.port != 0 and url.password is None
+        if (remote and (url.scheme == "ssh" or not url.path.strip("/"))) or address.startswith(f"{UNIX}/"):
             return url
     except ValueError:
         pass
@@ -87,9 +89,12 @@ def _tcp(url: SplitResult, access: Access) -> socket.socket:
 @contextmanager
 def _ssh(url: SplitResult, access: Access, errors: IO[bytes]) -> Iterator[socket.socket]:
     """As the docker CLI connects. The program ssh uses the user's configuration, agent and known hosts."""
-    login = [*(["-l", url.username] if url.username else []), *(["-p", str(url.port)] if url.port else [])]
-    remote = [*(["sudo", "-n"] if access.become else []), "docker", "system", "dial-stdio"]
-    command = ["ssh", *access.ssh_args, "-T", "-o", "BatchMode=yes", *login, "--", str(url.hostname), *remote]
+    login = [*(["-l", unquote(url.username)] if url.username else []), *(["-p", str(url.port)] if url.port else [])]
+    # ssh_config distinguishes the case of a host, but url.hostname is in lowercase
+    host = re.sub(r":\d*$", "", url.netloc.rpartition("@")[2]).strip("[]")
+    other_socket = [shlex.quote(f"--host={UNIX}{unquote(url.path)}")] if url.path.strip("/") else []
+    remote = [*(["sudo", "-n"] if access.become else []), "docker", *other_socket, "system", "dial-stdio"]
+    command = ["ssh", *access.ssh_args, "-T", "-o", "BatchMode=yes", *login, "--", host, *remote]
     ours, theirs = socket.socketpair()
     with ours:
         with theirs:

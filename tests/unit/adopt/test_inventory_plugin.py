@@ -120,6 +120,20 @@ def test_ssh_runs_the_docker_cli_on_the_manager(inventory: Inventory, folder: Pa
         inventory(managers=["ssh://down"])
 
 
+@pytest.mark.parametrize(
+    ("address", "arguments"),
+    [
+        ("ssh://deploy%40corp@Manager1", "-l deploy@corp -- Manager1 docker"),
+        ("ssh://[fd00::1]:22/run/my%20docker.sock", "-p 22 -- fd00::1 docker '--host=unix:///run/my docker.sock'"),
+    ],
+)
+def test_an_ssh_address_means_what_it_means_to_the_docker_cli(inventory: Inventory, folder: Path, address: str, arguments: str) -> None:
+    (folder / "ssh.sock").unlink(missing_ok=True)
+    with served(RecordedEngine(), folder / "ssh.sock"):
+        inventory(managers=[address])
+    assert (folder / "log").read_text() == f"-T -o BatchMode=yes {arguments} system dial-stdio"
+
+
 def test_both_sides_of_tls_verify_the_other(inventory: Inventory, folder: Path) -> None:
     request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1"
     subprocess.run(["openssl", *request.split(), "-keyout", "key.pem", "-out", "cert.pem"], cwd=folder, check=True, capture_output=True)
