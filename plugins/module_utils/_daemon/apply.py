@@ -32,7 +32,7 @@ from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, argument, missi
 from .plan_role import plan_role, role_results
 from .read_saved_availability import read_saved_availability
 from .read_start_order import read_start_order
-from .read_system import read_engine_offer, read_system
+from .read_system import read_repositories, read_system
 from .role import parse_role
 from .start_order import INTERFACES_FILE, MOUNTS_FILE
 
@@ -73,9 +73,8 @@ class DaemonWork(Reconciliation[Daemon]):
         if self._needs is not None:
             root = _data_root(found.arguments, merge(found.settings or {}, self.requested.settings))
             found = replace(found, order=read_start_order(self._host, self._role.wait_for, self._needs, root))
-        system = read_system(self._host, self._role)
-        offer = read_engine_offer(self._host, self._role, system, found.member, self._checking)
-        return replace(found, files=files, system=replace(system, offer=offer))
+        system = read_repositories(self._host, self._role, read_system(self._host, self._role), found.member, self._checking)
+        return replace(found, files=files, system=system)
 
     def _read_daemon(self) -> Daemon:
         settings = read_settings(self._host.read(self.requested.path), self.requested.path)

@@ -9,9 +9,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import replace
-from glob import glob
 from typing import Any
 
 from .._core.apply_lock import BOOT_ID
@@ -22,13 +20,14 @@ from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._system.host import Host
 from .._system.packages import installed
-from .installation import OF_DOCKER, REPLACED, pinned
-from .offer import Offer, upgrade
-from .read_offer import ask, ask_repositories
+from .offer import APT
+from .read_offer import open_lists, read_held, run_when_free
+from .read_restarts import is_replaced, read_firewalls, read_jumps, reboot_reason
 from .read_saved_availability import read_saved_availability
 from .read_system import package_manager
-from .role import Role
+from .selection import Request, questions, select
 from .upgrade import RECORD, Software, describe, next_action, plan_upgrade
+from .versions import parse_packages, upstream
 
 CONTAINERD = "containerd.service"
 RECORD_SECONDS = 24 * 3600
@@ -42,46 +41,73 @@ class UpgradeWork(Reconciliation[Software]):
         params = module.params
         self._host = Host(float(params["package_timeout"]))
         self._policy, self._plan_only, self._checking = str(params["reboot"]), bool(params["plan_only"]), bool(module.check_mode)
-        self._manager = package_manager(self._host)
-        self._commands = () if params["scope"] == "none" else self._upgrade_commands(params)
+        manager = package_manager(self._host)
+        if not manager and params["scope"] != "none":
+            raise SwarmError("This host has neither apt nor dnf. Upgrade its packages yourself, and run the playbook reboot.")
+        self._request = Request(manager, params["scope"], params["engine_version"], parse_packages(params["engine_packages"], manager))
+        self._commands: tuple[Command, ...] = ()
         self._found = Software()
         self._upgraded = False
-
-    def _upgrade_commands(self, params: Mapping[str, Any]) -> tuple[Command, ...]:
-        if not self._manager:
-            raise SwarmError("This host has neither apt nor dnf. Upgrade its packages yourself, and run the playbook reboot.")
-        names = [*installed(self._host, [each.partition("=")[0] for each in params["engine_packages"]] or (*OF_DOCKER, *REPLACED))]
-        if not names and (params["scope"] == "engine" or params["engine_version"]):
-            raise SwarmError("engine_packages: this host has no package of Docker that the role knows. Set the names of its packages.")
-        own = [name for name in names if name != "runc"]
-        versions = pinned(Role(version=params["engine_version"]), own, "=" if self._manager == "apt" else "-")
-        fixed = {name: version for name, version in zip(own, versions) if version != name}
-        fixed.update({each.partition("=")[0]: each for each in params["engine_packages"] if "=" in each})
-        return upgrade(self._manager, names if params["scope"] == "engine" else None, fixed)
+        self._jumps: set[str] = set()
 
     def read(self) -> Software:
-        host, offer = self._host, Offer()
-        if self._commands and self._plan_only:
-            offer = ask_repositories(host, self._manager, self._commands, self._checking)
-        elif self._commands and not self._upgraded:
-            offer = ask(host, self._manager, self._commands)
+        host, upgrades = self._host, self._request.scope != "none"
+        found = self._read_packages() if upgrades and not self._upgraded else Software()
         recent = host.exists(RECORD) and time.time() - os.stat(RECORD).st_mtime < RECORD_SECONDS
-        self._found = Software(
-            offer=offer,
-            reboot_reason=_reboot_reason(host) if self._commands else "",
-            outdated=tuple(unit for unit in ("docker.service", CONTAINERD) if self._commands and _is_replaced(host, unit)),
+        self._found = replace(
+            self._with_restarts(found) if upgrades else found,
             boot_id=(host.read(BOOT_ID) or "").strip(),
             recorded="".join(read_words("reboot", host.read(RECORD) or "", RECORD)[:1]) if recent else "",
             starts_at_boot=host.run(Command(("systemctl", "is-enabled", "docker.service"))).output.strip() != "disabled",
         )
         return self._found
 
+    def _read_packages(self) -> Software:
+        host, request, manager = self._host, self._request, self._request.manager
+        with open_lists(host, manager, self._plan_only and self._checking) as lists:
+            if self._plan_only:
+                lists.update()
+            if self._plan_only and manager == "apt" and not self._checking:
+                # waits for the installation of an interrupted run
+                host.output(Command((*APT, "check")))
+            held = read_held(host, manager)
+            packages = installed(host, [*request.known, *held])
+            selection = select(request, packages, lists.available(questions(request, packages, held)), held)
+            if selection.problems:
+                return Software(problems=selection.problems)
+            offer = lists.ask(selection.commands(manager))
+            if offer.error and selection.containerd:
+                # the requested Engine can need the next containerd
+                selection = replace(selection, containerd={})
+                offer = lists.ask(selection.commands(manager))
+        self._commands = selection.commands(manager)
+        kept = tuple(name for name in dict.fromkeys((*offer.kept, *selection.kept)) if name not in (*selection.pins, *selection.containerd))
+        stays = "".join(map(upstream, selection.containerd.values()))
+        return Software(replace(offer, kept=kept), installed=packages, containerd_stays=stays)
+
+    def _with_restarts(self, found: Software) -> Software:
+        host, firewalls = self._host, read_firewalls(self._host)
+        restarted = " and ".join(name for name, later in firewalls.items() if later)
+        flushed = "the upgrade" if self._jumps and self._jumps - read_jumps(host) else ""
+        return replace(
+            found,
+            reboot_reason=reboot_reason(host, self._request.manager),
+            outdated=tuple(unit for unit in ("docker.service", CONTAINERD) if is_replaced(host, unit)),
+            firewalls=tuple(firewalls),
+            flushed_by=f"the start of {restarted}" if restarted else flushed,
+        )
+
     def plan(self, found: Software) -> Plan[Software]:
         plan = plan_upgrade(self._policy, self._commands, found)
         return replace(plan, steps=()) if self._plan_only else plan
 
     def apply(self, step: Step) -> None:
-        self._host.do(step.call)
+        if step.action == "upgrade":
+            self._jumps = read_jumps(self._host)
+            for command in step.call.actions:
+                run_when_free(self._host, command)
+        else:
+            self._host.do(step.call)
         self._upgraded = True
 
     def show(self, state: Software) -> Mapping[str, Any]:
@@ -101,24 +127,3 @@ class UpgradeWork(Reconciliation[Software]):
     def final_results(self, found: Software) -> Mapping[str, Any]:
         action = next_action(self._policy, found)
         return {"action": action, "restart_containerd": action == "restart" and CONTAINERD in found.outdated}
-
-
-def _reboot_reason(host: Host) -> str:
-    """Debian creates /run/reboot-required only with unattended-upgrades, and a minimal RHEL has no needs-restarting."""
-    booted = time.time() - float((host.read("/proc/uptime") or "0").split()[0])
-    kernels = [path for path in glob("/boot/vmlinu[xz]-*") if "rescue" not in path and os.lstat(path).st_ctime > booted]
-    if kernels:
-        return f"the kernel {max(kernels, key=lambda path: os.lstat(path).st_ctime).partition('-')[2]}"
-    if host.exists("/run/reboot-required"):
-        return ", ".join(sorted(set((host.read("/run/reboot-required.pkgs") or "").split()))) or "/run/reboot-required"
-    if host.has("needs-restarting") and host.run(Command(("needs-restarting", "-r"))).status == 1:
-        return "the packages that `needs-restarting -r` lists"
-    return ""
-
-
-def _is_replaced(host: Host, unit: str) -> bool:
-    """Debian's package does not restart Docker."""
-    process = host.output(Command(("systemctl", "show", unit, "--property=MainPID", "--value"))).strip()
-    with suppress(OSError):
-        return os.readlink(f"/proc/{process}/exe").endswith(" (deleted)")
-    return False

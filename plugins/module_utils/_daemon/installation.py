@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -14,11 +15,13 @@ from .._core.plan import Problem
 from .offer import Offer
 from .packages import Versions, missing_libraries, missing_packages
 from .role import Role
+from .versions import WITH_ENGINE, Wanted, engines, parse_packages, unavailable, with_version
 
-OF_DISTRIBUTION = {"debian": "docker.io", "ubuntu": "docker.io", "fedora": "moby-engine"}
+OF_DISTRIBUTION = {"debian": "docker.io", "ubuntu": "docker.io", "fedora": "moby-engine", "amzn": "docker"}
 DEBIAN_CLI = "docker-cli"
 """Since Debian 13, docker.io only recommends the command docker."""
 OF_DOCKER = ("docker-ce", "docker-ce-cli", "containerd.io")
+ONLY_AT_DOCKER = re.compile(r"docker-ce|containerd\.io|docker-\w+-plugin")
 DOCKER_FOLDERS = {name: name for name in ("debian", "ubuntu", "fedora", "rhel", "centos")} | dict.fromkeys(
     ("rocky", "almalinux", "ol"), "centos"
 )
@@ -56,8 +59,8 @@ class System:
     """The software of a host. `manager` is apt, dnf, dnf5 or "". `engine` and `cli` say whether dockerd and docker exist.
 
     `packages` are the installed ones of `relevant_packages`. `bindings` is the missing package that Ansible needs for the package manager.
-    `companions` are missing packages that Docker needs but does not depend on. `has_source`: another file of apt has Docker's repository.
-    `offer` is the answer of the package manager for a requested version of the Engine.
+    `companions` are missing packages that Docker needs but does not depend on. `has_source`: the host has its own source for docker-ce.
+    `available` are the versions in the repositories, and `offer` is what the installation would do, as far as they were asked.
     """
 
     distribution: Distribution = field(default_factory=Distribution)
@@ -70,6 +73,7 @@ class System:
     companions: tuple[str, ...] = ()
     snaps: tuple[str, ...] = ()
     has_source: bool = False
+    available: Versions = field(default_factory=dict)
     offer: Offer = field(default_factory=Offer)
 
 
@@ -79,7 +83,7 @@ class Installation:
 
     The role installs `packages` at once, and `upgrade` after it has drained the node. `engine` says whether `packages` contain the
     Engine. `replaces` are the packages that must go for Docker's. `repository` is the URL of Docker's repository, if the role needs it.
-    `requirements` are for pip.
+    `requirements` are for pip. `wanted` are the packages for the Engine, with their versions as the user has written them.
     """
 
     packages: tuple[str, ...] = ()
@@ -89,14 +93,24 @@ class Installation:
     repository: str = ""
     requirements: tuple[str, ...] = ()
     problems: tuple[Problem, ...] = ()
+    wanted: tuple[Wanted, ...] = ()
 
 
-def source_of(role: Role, distribution: Distribution) -> str:
-    """Where Docker comes from. With auto, from Docker's repository only if the distribution has no package."""
+def source_of(role: Role, system: System) -> str:
+    """Where Docker comes from. With auto, from Docker's repository if its packages are requested or installed, or are the only ones."""
     if role.source != "auto":
         return role.source
-    without_package = distribution.id in DOCKER_FOLDERS and distribution.id not in OF_DISTRIBUTION
-    return "docker" if without_package and not role.packages else "distribution"
+    if role.packages:
+        names = {each.name for each in parse_packages(role.packages, system.manager)}
+        return "docker" if any(map(ONLY_AT_DOCKER.match, names)) and names.isdisjoint(OF_DISTRIBUTION.values()) else "distribution"
+    without_package = system.distribution.id in DOCKER_FOLDERS and system.distribution.id not in OF_DISTRIBUTION
+    engine = installed_engine(system)
+    return "docker" if engine == OF_DOCKER[0] or (without_package and not engine) else "distribution"
+
+
+def installed_engine(system: System) -> str:
+    """The installed package with dockerd, "" if there is none that the role knows."""
+    return next((name for name in engines(system.manager) if name in system.packages), "")
 
 
 def repository_url(role: Role, distribution: Distribution) -> str:
@@ -109,8 +123,9 @@ def relevant_packages(role: Role, system: System) -> tuple[str, ...]:
     """The packages that the plan asks about. None on most hosts that have everything, which saves a run of the package manager."""
     if system.engine and system.cli and system.python.ready and role.python != "venv" and not _asks_for_packages(role):
         return ()
-    names = (*_engine_packages(role, system), *REPLACED, *LIBRARY_PACKAGES, *role.python_packages, *_venv_packages(role, system))
-    return tuple(dict.fromkeys(name.partition("=")[0] for name in names))
+    others = (*engines(system.manager), *WITH_ENGINE, *OF_DOCKER, *REPLACED, *LIBRARY_PACKAGES, *role.python_packages)
+    entries = (*_engine_packages(role, system), *others, *_venv_packages(role, system))
+    return tuple(dict.fromkeys(each.name for each in parse_packages(entries, system.manager)))
 
 
 def plan_installation(role: Role, system: System, member: bool) -> Installation:
@@ -131,39 +146,52 @@ def _asks_for_packages(role: Role) -> bool:
 
 
 def _engine_packages(role: Role, system: System) -> tuple[str, ...]:
-    found = system.distribution
-    if role.packages or source_of(role, found) == "docker":
+    found, engine = system.distribution, installed_engine(system)
+    if role.packages or source_of(role, system) == "docker":
         return role.packages or OF_DOCKER
+    if role.source == "auto" and engine and engine != OF_DISTRIBUTION.get(found.id):
+        return (engine, *(name for name in WITH_ENGINE if name in system.packages))
     cli = (DEBIAN_CLI,) if found.id == "debian" and not 0 < found.major < 13 else ()
     return (OF_DISTRIBUTION[found.id], *cli) if found.id in OF_DISTRIBUTION else ()
 
 
-def pinned(role: Role, names: Sequence[str], separator: str) -> tuple[str, ...]:
-    """The packages with the version of the role. containerd has its own versions."""
-    return tuple(f"{name}{separator}{role.version}" if role.version and "containerd" not in name else name for name in names)
+def _arguments(wanted: Sequence[Wanted], system: System) -> tuple[str, ...]:
+    return tuple(each.argument(system.manager, system.available) for each in wanted)
 
 
 def _plan_engine(role: Role, system: System, member: bool) -> Installation:
     if role.source == "present":
         return Installation(problems=_refuse_present(role, system))
-    names = _engine_packages(role, system)
-    separator = "=" if system.manager == "apt" else "-"
+    wanted = with_version(parse_packages(_engine_packages(role, system), system.manager), role.version)
+    names = [each.name for each in wanted]
     # the command docker can be added while the Engine runs
-    cli = (DEBIAN_CLI,) if DEBIAN_CLI in names and not role.packages else ()
-    required = pinned(role, [name for name in names if name not in cli], "=")
-    if system.engine and not (_asks_for_packages(role) and (not names or missing_packages(required, system.packages))):
-        return Installation(pinned(role, cli, separator) if "docker.io" in system.packages and not system.cli else ())
-    from_docker = source_of(role, system.distribution) == "docker"
-    packages = pinned(role, names, separator)
-    later = member and system.engine
+    cli = tuple(each for each in wanted if each.name == DEBIAN_CLI and not role.packages)
+    missing = [each for each in wanted if each not in cli and not each.among(system.packages)]
+    if system.engine and not (_asks_for_packages(role) and (not names or missing)):
+        cli = cli if "docker.io" in system.packages and not system.cli else ()
+        return Installation(_arguments(cli, system), wanted=cli)
+    from_docker, later = source_of(role, system) == "docker", member and system.engine
+    companions = [] if later else parse_packages(system.companions, system.manager)
+    # apt and dnf would upgrade an installed containerd, which has no requested version
+    needed = [each for each in wanted if each.version or each.name not in system.packages] if system.engine else wanted
+    packages = _arguments(needed, system)
     return Installation(
         packages=() if later else (*system.companions, *packages),
         upgrade=packages if later and not role.up_to_date else (),
         engine=not later,
         replaces=tuple(name for name in REPLACED if from_docker and name in system.packages and name not in names),
         repository=repository_url(role, system.distribution) if from_docker else "",
-        problems=_refuse_source(role, system, names, from_docker),
+        problems=_refuse_source(role, system, names, from_docker)
+        or (*unavailable(needed, system.available, system.packages), *_refuse_kernel(companions, system)),
+        wanted=(*companions, *needed),
     )
+
+
+def _refuse_kernel(companions: Sequence[Wanted], system: System) -> tuple[Problem, ...]:
+    """The repositories of a new minor release lack the kernel of an older image."""
+    reason = "Docker needs these modules for the running kernel, but the repositories have them only for other kernels"
+    fix = "run `dnf upgrade kernel` on this host, reboot it, and run again"
+    return tuple(Problem(each.item, reason, fix) for each in unavailable(companions, system.available, {}))
 
 
 def _refuse_present(role: Role, system: System) -> tuple[Problem, ...]:
@@ -184,9 +212,10 @@ def _refuse_source(role: Role, system: System, names: Sequence[str], from_docker
         fix = "save the data of your containers and volumes, run `snap remove docker`, which deletes them and the images, and run again"
         return (Problem(system.snaps[0], reason, fix),)
     if not names:
-        fix = "set engine_source: docker for Docker's repository, or set engine_packages. If you install Docker yourself, set it to present"
+        other = "engine_source: docker for Docker's repository, or set " if repository_url(role, system.distribution) else ""
+        fix = f"set {other}engine_packages. If you install Docker yourself, set engine_source: present"
         return (Problem("engine_source", f"{name} has no package of the Docker Engine that the role knows", fix),)
-    if from_docker and not repository_url(role, system.distribution):
+    if from_docker and not repository_url(role, system.distribution) and not system.has_source:
         fix = "set engine_repository_url and engine_repository_release to a compatible repository, or set engine_source: present"
         return (Problem("engine_source", f"Docker has no repository for {name}", fix),)
     return ()
@@ -215,10 +244,10 @@ def _plan_python(role: Role, system: System) -> Installation:
 
 
 def _packages_help(role: Role, system: System) -> bool:
-    """Whether packages would give this Python working libraries. RHEL has none, and an SDK that is too old or broken would stay."""
+    """Whether packages would give this Python working libraries. RHEL and Amazon Linux have none, and a broken SDK would stay."""
     python = system.python
     unusable = python.error or ("docker" in python.libraries and missing_libraries({**python.libraries, "pyroute2": ""}))
-    available = system.manager and python.packaged and not system.distribution.enterprise
+    available = system.manager and python.packaged and not system.distribution.enterprise and system.distribution.id != "amzn"
     return bool(role.python_packages or available) and not unusable and not python.venv
 
 

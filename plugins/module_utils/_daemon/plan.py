@@ -20,7 +20,7 @@ from .start_order import StartOrder
 DEFAULT_FILE = "/etc/docker/daemon.json"
 SERVICE = "docker.service"
 NFTABLES_REFUSED = ((29, 0), (29, 7))
-"""The first and the last Engine that refuse swarm mode with firewall-backend nftables (moby daemon/config IsSwarmCompatible)."""
+"""These Engines refuse swarm mode with firewall-backend nftables (moby daemon/config IsSwarmCompatible). Later ones can do so, too."""
 LIVE_RESTORE = ("--live-restore", "--live-restore=true")
 INCOMPATIBLE = "--live-restore daemon configuration is incompatible with swarm mode"
 """The error of dockerd."""
@@ -191,10 +191,15 @@ def _unfit_for_swarm(requested: RequestedDaemon, found: Daemon, after: Settings)
     enabled = isinstance(features, Mapping) and features.get("swarm-nftables")
     nftables = after.get("firewall-backend") == "nftables" and after.get("iptables") is not False
     first, last = NFTABLES_REFUSED
-    if nftables and not enabled and found.version and first <= found.version[:2] <= last:
-        version = f"{found.version[0]}.{found.version[1]}"
-        reason = f"firewall-backend is nftables, which Engine {version} does not support in swarm mode. {effect}"
-        problems.append(Problem(requested.path, reason, "set firewall-backend: iptables, or install an Engine newer than 29.7"))
+    # a member that runs with the setting proves that its Engine accepts it. Another host can only fail to join
+    runs_with_it = (
+        found.running and (found.settings or {}).get("firewall-backend") == "nftables" and "firewall-backend" not in found.restart
+    )
+    known = found.version[:2] <= last
+    if nftables and not enabled and found.version[:2] >= first and (known or (found.member and not runs_with_it)):
+        support = f"Engine {found.version[0]}.{found.version[1]} {'does not' if known else 'is not known to'} support"
+        reason = f"firewall-backend is nftables, which {support} in swarm mode. {effect if known else effect.replace('would', 'might')}"
+        problems.append(Problem(requested.path, reason, "set firewall-backend: iptables"))
     return problems
 
 

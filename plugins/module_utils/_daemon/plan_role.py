@@ -16,7 +16,7 @@ from .._core.plan import Plan, Problem, Step
 from .._core.private import mask
 from .certificates import plan_certificates
 from .installation import Installation, System, plan_installation, refuse_python
-from .offer import plain_version
+from .offer import containerd_warnings, plain_version
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon
 from .role import Role
 from .start_order import plan_start_order
@@ -38,9 +38,12 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     steps += [*order, *_other_steps(role, installation, found)]
     problems = [*(_still_missing(role, found.system) if role.installed else installation.problems), *settings.problems, *problems]
     problems += _unavailable(installation, found.system) if checking else ()
+    warnings += containerd_warnings(found.system.offer, found.system.packages)
     if installs and not checking:
         # the Engine that the role is about to install decides which settings are valid
-        return Plan(found, found, problems=tuple(each for each in problems if not found.objection or each not in settings.problems))
+        return Plan(
+            found, found, (), tuple(each for each in problems if not found.objection or each not in settings.problems), tuple(warnings)
+        )
     after = replace(settings.after, files=_files_after(found.files, steps), enabled=found.enabled or found.disabled, disabled=False)
     reason = _reason(installation, after) if role.restart == "never" else ""
     never = (f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.",) if reason else ()
@@ -60,11 +63,14 @@ def _still_missing(role: Role, system: System) -> tuple[Problem, ...]:
 
 def _installation_steps(role: Role, installation: Installation, found: Daemon) -> Iterator[Step]:
     manager, python = found.system.manager, found.system.python
-    removes = f"removes {', '.join(installation.replaces)} and what depends on them" if installation.replaces else ""
+    removes = _removals(installation, found.system)
     if installation.repository and not found.system.has_source:
         yield Step("install", "repository", f"use Docker's repository {mask(installation.repository)}", Work(f"add a source to {manager}"))
     if installation.packages:
-        impacts = (removes, "the containers of this host stop" if found.running else "") if installation.engine else ()
+        impacts = (
+            "" if installation.upgrade else removes,
+            "the containers of this host stop" if found.running and installation.engine else "",
+        )
         description = f"install {', '.join(installation.packages)}"
         yield Step("install", "packages", description, Work(f"{manager} install"), "; ".join(filter(None, impacts)))
     if installation.upgrade:
@@ -73,6 +79,13 @@ def _installation_steps(role: Role, installation: Installation, found: Daemon) -
     if installation.requirements and not (python.venv and python.ready):
         description = f"install {', '.join(mask(installation.requirements))} in the virtual environment {role.venv}"
         yield Step("install", role.venv, description, Work("pip install"))
+
+
+def _removals(installation: Installation, system: System) -> str:
+    """Until the host has Docker's repository, it is not known whether its packages satisfy those that depend on the replaced ones."""
+    certain = system.offer.removed if system.offer.packages else installation.replaces
+    possible = [name for name in system.offer.removed if name not in certain]
+    return ", and ".join(f"{verb} {', '.join(names)}" for verb, names in (("removes", certain), ("can remove", possible)) if names)
 
 
 def _other_steps(role: Role, installation: Installation, found: Daemon) -> Iterator[Step]:

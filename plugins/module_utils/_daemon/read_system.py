@@ -10,18 +10,23 @@ import os
 import re
 import sys
 import tempfile
+from contextlib import suppress
 from dataclasses import replace
 from glob import glob
+from typing import TYPE_CHECKING
 
 from .._core.errors import CommandFailed
 from .._core.venv import use_venv
 from .._system.distribution import lacks_extra_modules, read_distribution
 from .._system.host import Host
 from .._system.packages import installed, libraries
-from .installation import Python, System, plan_installation, relevant_packages, repository_url
-from .offer import Offer, install
+from .installation import OF_DOCKER, ONLY_AT_DOCKER, REPLACED, Python, System, plan_installation, relevant_packages, repository_url
+from .offer import Offer, install, removal
 from .packages import LIBRARIES
 from .role import Role
+
+if TYPE_CHECKING:
+    from .read_offer import Lists
 
 SNAPS = ("/snap/docker/current", "/var/lib/snapd/snap/docker/current")
 """On Ubuntu and on other distributions. The dockerd of a snap is not in the PATH."""
@@ -57,23 +62,43 @@ def read_system(host: Host, role: Role) -> System:
     )
 
 
-def read_engine_offer(host: Host, role: Role, system: System, member: bool, checking: bool) -> Offer:
-    """What the package manager answers for a requested Engine. Empty if none is missing, or if the role adds its repository first."""
-    installation = plan_installation(role, system, member)
-    packages = installation.upgrade or (installation.packages if installation.engine and role.version and checking else ())
-    own = host.read(OWN_SOURCE if system.manager == "apt" else OWN_REPOSITORY) or "" if packages else ""
-    known = system.has_source or all(each in own for each in (installation.repository, role.repository_channel, role.repository_release))
-    if not packages or installation.problems or (installation.repository and not known):
-        return Offer()
-    from .read_offer import ask, ask_repositories
+def read_repositories(host: Host, role: Role, system: System, member: bool, checking: bool) -> System:
+    """The system with the answers of the package manager, if something is missing and its version or a removal depends on them."""
+    wanted = plan_installation(role, system, member).wanted
+    conflicts = system.engine or any(name in system.packages for name in (*REPLACED, *OF_DOCKER))
+    if not (wanted and system.manager) or system.snaps or not (conflicts or role.packages or any(each.version for each in wanted)):
+        return system
+    from .read_offer import open_lists
 
-    command = install(system.manager, [*packages, *(["--allowerasing"] if installation.replaces and system.manager != "apt" else [])])
-    offer = ask(host, system.manager, [command])
-    # the run updates the package lists first. With a pattern, they can have a newer version
-    try:
-        return ask_repositories(host, system.manager, [command], checking) if checking and (offer.error or "*" in role.version) else offer
-    except CommandFailed:
-        return offer
+    # if a repository does not answer, the lists that the host has can be enough
+    with suppress(CommandFailed), open_lists(host, system.manager, checking) as lists:
+        if not role.installed:
+            lists.update()
+        return _with_answers(host, lists, role, system, member)
+    with open_lists(host, system.manager) as lists:
+        return _with_answers(host, lists, role, system, member)
+
+
+def _with_answers(host: Host, lists: Lists, role: Role, system: System, member: bool) -> System:
+    installation = plan_installation(role, system, member)
+    available = lists.available([each.name for each in installation.wanted])
+    # the user has chosen Docker's packages, and can get them from any mirror
+    chosen = role.source == "auto" and bool(role.packages or system.engine)
+    chosen = chosen and not (role.repository_url or role.repository_release) and role.repository_channel == Role.repository_channel
+    mirrored = chosen and all(each.name in available for each in installation.wanted if ONLY_AT_DOCKER.match(each.name))
+    system = replace(system, has_source=system.has_source or mirrored)
+    own = host.read(OWN_SOURCE if system.manager == "apt" else OWN_REPOSITORY) or ""
+    known = system.has_source or all(each in own for each in (installation.repository, role.repository_channel, role.repository_release))
+    if installation.repository and not known:
+        others = {name: versions for name, versions in available.items() if not ONLY_AT_DOCKER.match(name)}
+        removed = lists.ask([removal(system.manager, installation.replaces)]).removed if installation.replaces else ()
+        return replace(system, available=others, offer=Offer(removed=removed))
+    system = replace(system, available=available)
+    installation = plan_installation(role, system, member)
+    packages = installation.upgrade or installation.packages
+    erasing = ["--allowerasing"] if installation.replaces and system.manager != "apt" else []
+    asks = packages and not installation.problems
+    return replace(system, offer=lists.ask([install(system.manager, [*packages, *erasing])])) if asks else system
 
 
 def _has_source(host: Host, url: str) -> bool:

@@ -12,18 +12,23 @@ from dataclasses import dataclass, field, replace
 from .._core.commands import Command, Commands, WriteFile
 from .._core.formats import write_words
 from .._core.plan import Plan, Problem, Step
-from .offer import Offer
+from .offer import Offer, containerd_change, containerd_warnings
+from .packages import Versions
 
 RECORD = "/var/lib/meshwork-swarm/reboot"
 """The boot ID before a reboot, until all hosts are done. With another one, the next run knows that this host is done."""
 SHOWN = 5
+FIREWALLS = ("nftables", "firewalld", "netfilter-persistent", "iptables")
+"""The services whose restart removes the rules of Docker. The upgrade of a package of the same name can restart them."""
 
 
 @dataclass(frozen=True)
 class Software:
     """`reboot_reason` says why the host needs a reboot. `outdated` are the units of Docker that run from a replaced file.
 
-    `recorded` is the boot ID in RECORD. `starts_at_boot` is about Docker.
+    `recorded` is the boot ID in RECORD. `starts_at_boot` is about Docker. `installed` are its packages. `firewalls` are the active ones
+    of FIREWALLS. `flushed_by` is what has removed the firewall rules of the running Engine. `problems` are those of the requested versions.
+    `containerd_stays` is the version that containerd gets, if its next major version is left out.
     """
 
     offer: Offer = field(default_factory=Offer)
@@ -32,6 +37,11 @@ class Software:
     boot_id: str = ""
     recorded: str = ""
     starts_at_boot: bool = True
+    installed: Versions = field(default_factory=dict)
+    firewalls: tuple[str, ...] = ()
+    flushed_by: str = ""
+    problems: tuple[Problem, ...] = ()
+    containerd_stays: str = ""
 
 
 def next_action(policy: str, found: Software) -> str:
@@ -39,17 +49,22 @@ def next_action(policy: str, found: Software) -> str:
     forced = policy == "always" and found.recorded in ("", found.boot_id)
     if forced or (policy != "never" and found.reboot_reason):
         return "reboot"
-    return "restart" if found.outdated else ""
+    return "restart" if found.outdated or found.flushed_by else ""
 
 
 def describe(policy: str, found: Software) -> str:
     """The work on the host, "" if there is none."""
     names, action, version = sorted(found.offer.packages), next_action(policy, found), found.offer.engine_version
     listed = ", ".join(names[:SHOWN]) + (", ..." if names[SHOWN:] else "")
+    containerd, firewalls = containerd_change(found.offer, found.installed), [name for name in found.firewalls if name in names]
     parts = {
         f"upgrade {len(names)} package{'s' * (len(names) > 1)} ({listed})": names,
+        f"remove {', '.join(found.offer.removed)}": found.offer.removed,
+        f"change containerd from {' to '.join(containerd)}": containerd,
         f"restart Docker as version {version}": version and action != "reboot",
-        "restart Docker, which runs an older version than the installed one": action == "restart" and not version,
+        "restart Docker, which runs an older version than the installed one": action == "restart" and found.outdated and not version,
+        f"restart Docker, whose firewall rules {found.flushed_by} has removed": action == "restart" and found.flushed_by and not version,
+        f"restart Docker if {' or '.join(firewalls)} restarts": firewalls and not action and not version,
         "reboot" + (f" for {found.reboot_reason}" if found.reboot_reason else ""): action == "reboot",
         "reboot if they need it": names and policy == "needed" and action != "reboot",
     }
@@ -58,7 +73,7 @@ def describe(policy: str, found: Software) -> str:
 
 def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> Plan[Software]:
     """The steps before the reboot or the restart, which the role does."""
-    action, offer, steps, problems = next_action(policy, found), found.offer, [], []
+    action, offer, steps, problems = next_action(policy, found), found.offer, [], [*found.problems]
     if offer.packages:
         steps.append(Step("upgrade", "packages", f"upgrade {', '.join(sorted(offer.packages))}", Commands(tuple(commands))))
     if policy == "always" and not found.recorded:
@@ -71,7 +86,10 @@ def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> P
         problems.append(Problem("docker.service", "it would not start after a reboot", "run the playbook site, which enables it"))
     warnings = {
         f"The package manager keeps {', '.join(offer.kept)} at the current version. Upgrade these packages yourself.": offer.kept,
+        f"containerd stays at {found.containerd_stays}, since the Engine is pinned or held. To get its next major version, "
+        "name it in engine_packages, for example containerd.io=2.": found.containerd_stays,
         f"This host needs a reboot for {found.reboot_reason}. Run the playbook reboot.": found.reboot_reason and policy == "never",
     }
     after = replace(found, offer=Offer())
-    return Plan(found, after, tuple(steps), tuple(problems), tuple(text for text, true in warnings.items() if true))
+    shown = (*(text for text, true in warnings.items() if true), *containerd_warnings(offer, found.installed))
+    return Plan(found, after, tuple(steps), tuple(problems), shown)

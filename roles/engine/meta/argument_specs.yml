@@ -13,22 +13,22 @@ argument_specs:
       engine_source:
         description:
           - Where Docker comes from.
-          - V(auto) is V(docker) on RHEL and the distributions that are built from it, and otherwise V(distribution). An installed Docker Engine stays.
-          - V(distribution) installs C(docker.io) on Debian and Ubuntu, and C(moby-engine) on Fedora. An installed Docker Engine stays.
+          - V(auto) keeps an installed Docker Engine and its source. Otherwise it is V(docker) on RHEL and its relatives, and else V(distribution).
+          - V(distribution) installs C(docker.io) on Debian and Ubuntu, and C(moby-engine) on Fedora. Without O(engine_version), an installed Engine stays.
           - V(docker) uses Docker's own repository.
           - V(present) installs nothing, and fails if Docker is missing.
         type: str
         choices: [auto, distribution, docker, present]
         default: auto
       engine_packages:
-        description: Other packages to install. By default those of O(engine_source).
+        description: The packages to install, as C(NAME) or C(NAME=VERSION). By default those of O(engine_source).
         type: list
         elements: str
         default: []
       engine_version:
         description:
-          - The version of the packages, as the package manager names it. If empty, the installed version stays.
-          - It does not apply to C(containerd.io), which has its own versions.
+          - The version of Docker, such as V(28.5) or V(28.5.1), or the version of its package. If empty, the installed version stays.
+          - It does not apply to containerd and to the plugins of the docker CLI, which have their own versions.
         type: str
         default: ""
       engine_repository_url:

@@ -8,10 +8,18 @@
     use: "{{ __engine_work.manager }}"
     name: "{{ __engine_work[__engine_list] }}"
     state: present
-    allow_downgrade: "{{ engine_version | string | length > 0 or __engine_list == 'upgrade' }}"
+    allow_downgrade: "{{ engine_version | string | length > 0 or engine_packages | length > 0 or __engine_list == 'upgrade' }}"
     lock_timeout: "{{ engine_wait_timeout }}"
     update_cache: "{{ true if __engine_work.manager == 'apt' else omit }}"
     install_recommends: "{{ false if __engine_work.manager == 'apt' else omit }}"
     allowerasing: "{{ omit if __engine_work.manager == 'apt' else __engine_work.replace }}"
+  environment:
+    # Ubuntu would restart containerd, firewalld and HAProxy, also on a node that is in service
+    NEEDRESTART_SUSPEND: "1"
+  register: engine_installed
+  # lock_timeout does not cover the lock of apt's downloads
+  until: "'Could not get lock' not in engine_installed.msg | default('')"
+  retries: "{{ (engine_wait_timeout | int) // 5 + 1 }}"
+  delay: 5
   vars:
     __engine_work: "{{ hostvars[__engine_target | default(inventory_hostname)].engine_config['_install'] }}"

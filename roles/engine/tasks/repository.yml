@@ -48,3 +48,9 @@
         gpgcheck: true
         gpgkey: "file://{{ __engine_key }}"
       when: __engine_install.manager != 'apt'
+
+- name: Find the requested versions in the repository
+  meshwork.swarm.daemon_config:
+    _phase: engine
+    wait_timeout: "{{ engine_wait_timeout }}"
+  register: engine_config

@@ -118,9 +118,18 @@ UNIT_FIX = "from the ExecStart of docker.service (systemctl edit docker.service)
             [
                 f"{FILE}: firewall-backend is nftables, which Engine 29.4 does not support in swarm mode. This host "
                 "could not join a swarm. "
-                "Set firewall-backend: iptables, or install an Engine newer than 29.7."
+                "Set firewall-backend: iptables."
             ],
         ),
+        (
+            requested(firewall_backend="nftables"),
+            Daemon({}, version=(29, 8), member=True, running=True),
+            [
+                f"{FILE}: firewall-backend is nftables, which Engine 29.8 is not known to support in swarm mode. "
+                "The Engine of this host might not start again. Set firewall-backend: iptables."
+            ],
+        ),
+        (requested(), Daemon({"firewall-backend": "nftables"}, version=(29, 8), member=True, running=True), []),
         (requested(firewall_backend="nftables"), Daemon({}, version=(29, 8)), []),
         (requested(firewall_backend="nftables", iptables=False), Daemon({}, version=(29, 4)), []),
         (

@@ -14,6 +14,7 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.distribution import parse_distribution
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.installation import Python, System, relevant_packages
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.offer import Offer
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan import DEFAULT_FILE, Daemon, RequestedDaemon
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan_role import plan_role, role_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.role import VARIABLES, Role, parse_role
@@ -28,6 +29,7 @@ RELEASES = {
     "rocky": ("dnf", 'ID="rocky"\nID_LIKE="rhel centos fedora"\nVERSION_ID="10.0"'),
     "alma": ("dnf", 'ID="almalinux"\nID_LIKE="rhel centos fedora"\nVERSION_ID="9.6"'),
     "mint": ("apt", 'NAME="Linux Mint"\nID=linuxmint\nID_LIKE="ubuntu debian"'),
+    "amazon": ("dnf", 'NAME="Amazon Linux"\nID="amzn"\nID_LIKE="fedora"\nVERSION_ID="2023"'),
     "arch": ("", 'NAME="Arch Linux"\nID=arch'),
 }
 READY = Python(libraries={"docker": "7.1.0", "pyroute2": "0.7.7", "packaging": "25.0"})
@@ -101,11 +103,46 @@ def test_the_engine_of_a_member_is_upgraded_at_its_restart() -> None:
     found = running("fedora", member=True, packages={"moby-engine": ("27.5",), "containerd": ("2",)}, bindings=("python3-libdnf5",))
     role = {"source": "docker", "version": "3:28.5.1"}
     work = install(found, **role)
-    assert work["upgrade"] == ["docker-ce-3:28.5.1", "docker-ce-cli-3:28.5.1", "containerd.io"] and work["replace"]
+    assert work["upgrade"] == ["docker-ce-28.5.1", "docker-ce-cli-28.5.1", "containerd.io"] and work["replace"]
     assert work["packages"] == work["prerequisites"] == ["python3-libdnf5"]
-    assert planned(found, **role).steps[-1].impact == "removes moby-engine, containerd and what depends on them"
+    assert planned(found, **role).steps[-1].impact == "removes moby-engine, containerd"
     assert role_results(parse_role(role), found)["_restart_reason"] == f"the packages {' '.join(work['upgrade'])}"
     assert role_results(parse_role(role, "up_to_date"), found)["_restart_reason"] == ""
+
+
+CE = {"docker-ce": ("5:28.5.2-1",), "docker-ce-cli": ("5:28.5.2-1",), "containerd.io": ("1.7.28-1",)}
+
+
+@pytest.mark.parametrize("name", ["ubuntu", "mint"])
+def test_a_version_applies_to_the_installed_engine(name: str) -> None:
+    available = dict.fromkeys(("docker-ce", "docker-ce-cli"), ("5:29.1.3-1", "5:29.2.1-1"))
+    found = running(name, member=True, packages=CE, available=available, has_source=True)
+    assert install(found, version="28.5") == install(found, version="5:28.5.*") == {}
+    assert install(found, version="29.*")["upgrade"] == ["docker-ce=5:29.2.1-1", "docker-ce-cli=5:29.2.1-1"]
+    assert install(running(name, packages={"moby-engine": ("27.5.1-1",)}), version="28")["packages"] == ["moby-engine=28"]
+
+
+@pytest.mark.parametrize(
+    ("offer", "source", "impact"),
+    [
+        (Offer({"docker.io": "29.1.3"}, removed=("docker-ce", "docker-ce-cli")), "distribution", "removes docker-ce, docker-ce-cli"),
+        (Offer(removed=("docker-buildx", "docker.io")), "docker", "removes docker.io, and can remove docker-buildx"),
+    ],
+)
+def test_the_plan_names_each_removed_package(offer: Offer, source: str, impact: str) -> None:
+    found = running("ubuntu", member=True, offer=offer, **({"packages": CE} if source == "distribution" else {}))
+    assert planned(found, source=source, version="29").steps[-1].impact == impact
+
+
+def test_packages_of_docker_bring_its_repository() -> None:
+    work = install(bare("rocky"), packages=["docker-ce", "docker-compose-plugin"], version="28.5")
+    assert work["packages"][-2:] == ["docker-ce-28.5", "docker-compose-plugin"] and work["repository"]
+    assert install(running("rocky", packages={"docker-ce": ("28.5.1", "3:28.5.1-1.el9")}), packages=["docker-ce-28.5.1"]) == {}
+
+
+def test_amazon_linux_gets_its_own_package_and_a_virtual_environment() -> None:
+    work = install(bare("amazon"))
+    assert (work["packages"], work["venv"]) == (["python3-pip", "python3-packaging", "docker"], True)
 
 
 @pytest.mark.parametrize(
@@ -137,7 +174,15 @@ def test_the_path_of_another_virtual_environment_is_recorded_once() -> None:
         (bare(snaps=("/snap/docker/current",)), {}, "snap remove docker"),
         (bare(snaps=("/snap/docker/current",)), {"source": "docker"}, "Docker is on this host as a snap"),
         (bare("rocky"), {"source": "distribution"}, "has no package of the Docker Engine"),
-        (bare("mint"), {}, "Linux Mint has no package of the Docker Engine"),
+        (bare("mint"), {}, "Linux Mint has no package of the Docker Engine that the role knows. Set engine_packages."),
+        (bare(available={"docker.io": ("26.1.5+dfsg1-9",)}), {"version": "28.5"}, "docker.io=28.5: this host cannot install"),
+        (
+            bare(
+                "rocky", companions=("kernel-modules-extra-6.12.0-1.el10.x86_64",), available={"kernel-modules-extra": ("6.12.0-2.el10",)}
+            ),
+            {},
+            "Run `dnf upgrade kernel` on this host, reboot it",
+        ),
         (bare("mint"), {"source": "docker"}, "Docker has no repository for Linux Mint"),
         (bare("arch"), {"packages": "docker"}, "neither apt nor dnf, so the role cannot install docker"),
         (bare(), {"python": "present"}, "/usr/bin/python3 does not have docker 5.0 or newer and pyroute2"),
