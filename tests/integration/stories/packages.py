@@ -11,11 +11,13 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 
 from .machines import run
 
+SIGNER = "story@example.org"
 CONTROL = """\
 Package: {name}
 Version: {version}
@@ -60,8 +62,8 @@ def docker_repository(folder: Path, debian: Path, versions: Sequence[str], relea
         empty = {"name": name, "version": version, "depends": "libc6", "instead_of": f"story-{name}"}
         _pack(content, pool, architecture=architecture, **empty)
     shutil.rmtree(content)
-    _index(folder, pool, folder / "dists" / release, architecture)
-    _sign(folder, folder / "dists" / release)
+    with signing() as key:
+        publish(folder, release, architecture, key)
 
 
 def _pack(content: Path, pool: Path, **fields: str) -> None:
@@ -79,7 +81,9 @@ def _entries(folder: Path, packages: Sequence[Path]) -> str:
     return "\n".join(entries)
 
 
-def _index(folder: Path, pool: Path, release: Path, architecture: str) -> None:
+def publish(folder: Path, suite: str, architecture: str, key: Path) -> None:
+    """Make `folder` a signed apt repository with the packages in its folder pool."""
+    pool, release = folder / "pool", folder / "dists" / suite
     index = f"stable/binary-{architecture}/Packages"
     (release / index).parent.mkdir(parents=True)
     content = _entries(folder, sorted(pool.iterdir())).encode()
@@ -88,17 +92,22 @@ def _index(folder: Path, pool: Path, release: Path, architecture: str) -> None:
         f"Suite: {release.name}\nCodename: {release.name}\nArchitectures: {architecture}\nComponents: stable\n"
         f"Date: Sat, 01 Nov 2025 00:00:00 UTC\nSHA256:\n {hashlib.sha256(content).hexdigest()} {len(content)} {index}\n"
     )
+    run(["gpg", "--homedir", str(key), "--batch", "--clearsign", "--output", str(release / "InRelease"), str(release / "Release")])
+    shutil.copy(key / "gpg", folder)
 
 
-def _sign(folder: Path, release: Path) -> None:
-    home = folder / "signing"
-    home.mkdir(mode=0o700)
-    gpg = ["gpg", "--homedir", str(home), "--batch", "--quiet", "--passphrase", "", "--pinentry-mode", "loopback"]
-    run([*gpg, "--quick-generate-key", "story@example.org", "ed25519", "sign", "never"])
-    run([*gpg, "--clearsign", "--output", str(release / "InRelease"), str(release / "Release")])
-    run([*gpg, "--armor", "--output", str(folder / "gpg"), "--export"])
-    run(["gpgconf", "--homedir", str(home), "--kill", "all"])
-    shutil.rmtree(home)
+@contextmanager
+def signing() -> Iterator[Path]:
+    """A folder of GnuPG with a new key for SIGNER. Its file gpg has the public key."""
+    with tempfile.TemporaryDirectory() as home:
+        gpg = ["gpg", "--homedir", home, "--batch", "--quiet", "--passphrase", "", "--pinentry-mode", "loopback"]
+        try:
+            # the clock of a node can be some seconds behind
+            run([*gpg, "--faked-system-time", "20251101T000000", "--quick-generate-key", SIGNER, "rsa2048", "sign", "never"])
+            run([*gpg, "--armor", "--output", f"{home}/gpg", "--export"])
+            yield Path(home)
+        finally:
+            run(["gpgconf", "--homedir", home, "--kill", "all"])
 
 
 def wheels(folder: Path, python: str, *requirements: str) -> None:
