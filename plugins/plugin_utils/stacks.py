@@ -69,7 +69,7 @@ def waits_last(stacks: Sequence[Stack], plan: Mapping[str, Any], waits: bool) ->
     `plan` is that of all their services. The others of these services come in a last wave, if the task `waits` for them.
     """
     broken, changed = set(plan.get("awaited", ())), {step["item"].partition(" ")[2] for step in plan.get("steps", ())}
-    if not (broken and changed):
+    if not broken or (waits and not changed):
         return list(stacks)
     longest, found = max(len(stack.waves) for stack in stacks), []
     for stack in stacks:

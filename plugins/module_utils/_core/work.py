@@ -17,6 +17,7 @@ from .progress import Watch
 from .read_controller import Controller
 
 State = TypeVar("State")
+MAX_OBJECTS = 5
 
 
 class Reconciliation(ABC, Generic[State]):
@@ -94,6 +95,12 @@ class Reconciliation(ABC, Generic[State]):
         return {}
 
 
+def _objects(steps: Sequence[Step]) -> str:
+    """The objects of the steps, for the header of a diff."""
+    items = list(dict.fromkeys(step.item for step in steps))
+    return ", ".join(items[:MAX_OBJECTS]) + (f" and {len(items) - MAX_OBJECTS} more" if len(items) > MAX_OBJECTS else "")
+
+
 class Outcome:
     """The planned and the applied steps of a run. A failed module returns them, too."""
 
@@ -134,7 +141,7 @@ class Outcome:
                 {
                     "before": hide({name: before[name] for name in changed if name in before}),
                     "after": hide({name: after[name] for name in changed if name in after}, before),
-                    **dict.fromkeys(("before_header", "after_header"), ", ".join(dict.fromkeys(step.item for step in plan.steps))),
+                    **dict.fromkeys(("before_header", "after_header"), _objects(plan.steps)),
                 }
             )
 

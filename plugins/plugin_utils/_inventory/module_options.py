@@ -31,6 +31,8 @@ def _value(value: Any, spec: Spec, option: str, place: str) -> Any:
     suboptions = spec.get("options")
     if isinstance(value, list) and spec.get("type") == "dict" and short_forms.is_pairs(option):
         return dict(_short(f"{place}[{index}]", short_forms.pair, option, str(each)) for index, each in enumerate(value))
+    if isinstance(value, str) and suboptions and spec.get("type") == "list" and not _PAIRS.match(value):
+        value = [value]
     if isinstance(value, list) and suboptions:
         return [each for index, entry in enumerate(value) for each in _entries(entry, suboptions, option, f"{place}[{index}]")]
     return _mapping(value, suboptions, place) if isinstance(value, Mapping) and suboptions else value

@@ -36,6 +36,8 @@ MAX_TEXT = 4 * 2**20
 MAX_MESSAGES = 100
 AMOUNTS = ("cpus", "memory", "swap", "size", "sysctls")
 """Options that are text for Ansible, but numbers for Docker. 1_024 and 0.50 mean what YAML makes of them."""
+KEYS = ("_key", "password", "_token", "content_base64")
+"""The ends of the names of options that users read from files. The `content` of a secret stays as it is."""
 INVALID: Any = object()
 ANY: Spec = {"type": "raw"}
 TEXT: Spec = {"type": "str"}
@@ -169,6 +171,8 @@ class Reader:
         if kind in ("int", "float"):
             return self._number(at, kind)
         text = str(_plain(value) if option in AMOUNTS else self._text(at))
+        # the lookup `file` keeps the byte order mark of an editor
+        text = text.removeprefix("\ufeff") if option.endswith(KEYS) else text
         if spec.get("choices") and text not in map(str, spec["choices"]):
             return self._problem(at, f"{_shown(text)} is not valid. Use one of {', '.join(filter(None, map(str, spec['choices'])))}.")
         if isinstance(value, bool) and text == str(value):

@@ -56,8 +56,9 @@ class Selected(Variables):
         return frozenset(self._selection.get(KINDS[name], ())) if name in KINDS else None
 
     def source(self, name: str) -> str:
-        """A variable that is left out is not set."""
-        return "" if name in LEFT_OUT else super().source(SAME.get(name, name))
+        """A variable that is left out is not set. Nor is a list without a selected entry, since its template can fail."""
+        name = SAME.get(name, name)
+        return "" if name in LEFT_OUT or self.only(name) == frozenset() else super().source(name)
 
     def value(self, name: str) -> Any:
         """What the services use is never removed."""

@@ -86,8 +86,13 @@ def test_check_mode_knows_which_services_would_have_left_a_network():
     assert found["services_updated_earlier"] == ["old", "api"]
 
 
+def test_a_key_from_a_file_loses_its_byte_order_mark_and_a_secret_keeps_it():
+    own = run_of({"m1": {"swarm_unlock_key": "\ufeffSWMKEY-1-a", "swarm_secrets": [{"name": "a", "content": "\ufeffx"}]}}).own
+    assert (own.cluster_unlock_key, own.services_secrets[0]["content"]) == ("SWMKEY-1-a", "\ufeffx")
+
+
 def test_modules_take_the_short_forms():
-    short = {"name": "web", "publish": ["8400:80"], "networks": ["team2", "name=b"], "env": ["A=1"], "command": "a b"}
+    short = {"name": "web", "publish": "8400:80", "networks": ["team2", "name=b"], "env": ["A=1"], "command": "a b"}
     (found,) = long_forms("services", {"services": [short]})["services"]
     assert (found["publish"][0]["published_port"], found["publish"][0]["target_port"]) == ("8400", "80")
     assert (found["networks"], found["env"], found["command"]) == ([{"name": "team2"}, "name=b"], {"A": "1"}, "a b")

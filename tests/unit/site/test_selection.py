@@ -46,7 +46,7 @@ def api(run):
 
 
 def test_a_stack_has_the_options_of_its_entry_and_variables_override_parts(shop):
-    variables = {"stack": "shop", "swarm_stacks": [{"name": "blog", "prun": True}, shop]}
+    variables = {"stack": "shop", "swarm_stacks": [{"name": "blog", "prun": True}, shop], "swarm_services": None}
     assert api(selected("stack", **variables)) == ("shop:1.2", "tide", "rollback")
     assert api(selected("stack", **variables, file=shop["files"][0])) == ("shop:1.2", "tide", "rollback")
     run = selected("stack", **variables, stack_options={"env": {"TAG": "1.3"}})
