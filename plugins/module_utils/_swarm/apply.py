@@ -32,6 +32,7 @@ from .model import SWARM, check_swarm, read_swarm
 from .plan import ROTATIONS, Cluster, RequestedCluster, plan_cluster
 from .recovery import Detach
 from .root_ca import check_key
+from .unlock_key import new_key_warnings
 
 
 class ClusterWork(Reconciliation[Cluster]):
@@ -71,7 +72,8 @@ class ClusterWork(Reconciliation[Cluster]):
         return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left_state(self.engine, membership), held)
 
     def plan(self, found: Cluster) -> Plan[Cluster]:
-        return plan_cluster(self.requested, found)
+        plan = plan_cluster(self.requested, found)
+        return replace(plan, warnings=(*plan.warnings, *new_key_warnings(found.swarm, plan.after.swarm, self.requested.rotate)))
 
     def swarm_locks(self, holder: Holder) -> Sequence[Lock]:
         # a swarm without a majority cannot store a lock
