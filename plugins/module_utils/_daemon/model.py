@@ -13,6 +13,7 @@ from typing import Any
 
 from .._core.errors import SwarmError
 from .._core.private import hide, mask
+from .._core.wording import value_text
 
 Settings = Mapping[str, Any]
 
@@ -66,6 +67,8 @@ def read_settings(text: str | None, path: str) -> dict[str, Any] | None:
     """
     if text is None:
         return None
+    # dockerd accepts a byte order mark since 23.0
+    text = text.removeprefix("\ufeff")
     if not text.strip():
         return {}
     try:
@@ -137,12 +140,16 @@ def _changes(before: Settings, after: Settings, prefix: str) -> tuple[str, ...]:
         if isinstance(old, Mapping) and isinstance(new, Mapping):
             found += _changes(old, new, f"{key}.")
         elif name not in after:
-            found.append(f"remove {key} (was {json.dumps(mask(old))})")
+            found.append(f"remove {key} (was {_text(old)})")
         elif name not in before:
-            found.append(f"set {key} to {json.dumps(mask(new))}")
+            found.append(f"set {key} to {_text(new)}")
         elif not _same(old, new):
-            found.append(f"change {key} from {json.dumps(mask(old))} to {json.dumps(mask(new))}")
+            found.append(f"change {key} from {_text(old)} to {_text(new)}")
     return tuple(found)
+
+
+def _text(value: Any) -> str:
+    return value_text(mask(value)) if isinstance(value, (Mapping, list)) else json.dumps(mask(value))
 
 
 def _same(one: Any, other: Any) -> bool:

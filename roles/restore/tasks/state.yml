@@ -27,7 +27,7 @@
     - name: Restore the archive
       meshwork.swarm.restore:
         path: "{{ restore_host_path }}"
-        checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source ~ '.sha256').split() | first }}"
+        checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source ~ '.sha256').lstrip('\uFEFF').split() | first }}"
         replace: "{{ restore_replace == restore_host }}"
         unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
         wait_timeout: "{{ restore_wait_timeout }}"

@@ -93,7 +93,7 @@ def test_objects_are_merged_lists_are_replaced_and_null_removes_a_key() -> None:
     assert merge(found, requested) == {"log-opts": {"max-size": "10m"}, "labels": ["c=3"], "kept": {"x": 1}}
     assert changes(found, merge(found, requested)) == (
         "remove debug (was true)",
-        'change labels from ["a=1", "b=2"] to ["c=3"]',
+        "change labels from a=1 and b=2 to c=3",
         'change log-opts.max-size from "5m" to "10m"',
         'remove log-opts.tag (was "a")',
     )
