@@ -26,6 +26,9 @@ steps:
       TaskDefaults: {}
       EncryptionConfig:
         AutoLockManagers: true
+warnings:
+  - 'swarm: Docker creates a new unlock key. Right after this run, read it with `docker swarm unlock-key -q` on a manager, and save
+    it outside of the swarm as swarm_unlock_key. Without it, the swarm cannot start after all managers were down.'
 gone: []
 after:
   swarm:
