@@ -19,34 +19,33 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.utils.display import Display
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import write_words
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.renames import ROLES, stored_names, warning
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.renames import ROLES, warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import why_not_now
 
 Node = Mapping[str, Any]
 
 
-def node_status(nodes: Sequence[Node], node_id: str) -> dict[str, Any]:
-    """The `state` of one of the nodes of cluster_info, whether it is a `manager`, and whether it is `back` in the swarm."""
-    node = next((each for each in nodes if each["id"] == node_id), {"state": "", "role": ""})
-    manager = node["role"] == "manager"
-    back = node["state"] == "ready" and (not manager or node["reachability"] == "reachable")
-    return {"state": node["state"], "manager": manager, "back": back}
+def refusals(seen: Mapping[str, Any], nodes: Sequence[Node], reason: str, allow_interruption: object = None) -> list[str]:
+    """Why these nodes must not stop now. `seen` is from the module _maintenance_swarm. With `-e`, the option is text."""
+    allowed = None if allow_interruption is None else boolean(allow_interruption)
+    lost = why_not_now(seen["nodes"], nodes[0]["node_id"], allowed)
+    majority = f"{nodes[0]['host']}: Docker must restart for {reason}, but {lost}. Start the other managers, and run again."
+    return [*([majority] if lost else []), *seen["problems"]]
 
 
-def majority_lost(nodes: Sequence[Node], node_id: str, allow_interruption: object = None) -> str:
-    """Why a node must not stop now, "" if it can. With `-e`, the option is text."""
-    return why_not_now(nodes, node_id, None if allow_interruption is None else boolean(allow_interruption))
+def leaving(nodes: Sequence[Node], drain: bool) -> list[dict[str, str]]:
+    """The option of the module nodes for nodes that go away and return."""
+    return [{**_entry(node, "drain" if drain else ""), "_away": "restart"} for node in nodes]
 
 
-def saved_availability(availability: str, node_id: str) -> str:
-    """The text of the file with the availability that a node gets back."""
-    return write_words("availability", (availability, node_id)) + "\n"
+def returning(nodes: Sequence[Node], reports: Sequence[Node] = ()) -> list[dict[str, str]]:
+    """The option that gives each node its availability. A paused node is active as long as its host reports that something `waits`."""
+    awake = {node["node_id"] for node, report in zip(nodes, reports) if report["waits"] and node["availability"] == "pause"}
+    return [_entry(node, "active" if node["node_id"] in awake else node["availability"]) for node in nodes]
 
 
-def node_entries(nodes: Sequence[Node], availability: str = "") -> list[dict[str, str]]:
-    """The option of the module nodes that gives each node this availability, or else its own."""
-    return [{"id": node["node_id"], "name": node["host"], "availability": availability or node["availability"]} for node in nodes]
+def _entry(node: Node, availability: str) -> dict[str, str]:
+    return {"id": node["node_id"], "name": node["host"], **({"availability": availability} if availability else {})}
 
 
 def server_names(nodes: Sequence[Node], listed: Sequence[Node]) -> list[str]:
@@ -77,5 +76,5 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        functions = (node_status, majority_lost, saved_availability, node_entries, server_names, traffic_seconds, may_restart, renamed_role)
-        return {"_stored_names": lambda name: list(stored_names(name)), **{f"_{each.__name__}": each for each in functions}}
+        functions = (refusals, leaving, returning, server_names, traffic_seconds, may_restart, renamed_role)
+        return {f"_{each.__name__}": each for each in functions}

@@ -1,4 +1,3 @@
-#!/usr/bin/python
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
@@ -20,10 +19,34 @@ extends_documentation_fragment:
   - meshwork.swarm.engine.reading
 options:
   batches:
-    description: The IDs of the nodes, with one list for those that are drained together.
+    description: The IDs of the nodes, with one list for those that go together.
     type: list
     elements: list
     default: []
+  undrained:
+    description: The IDs of those on which Docker restarts without a drain.
+    type: list
+    elements: str
+    default: []
+  resumed:
+    description: The IDs of the nodes that the run returns to service after an interrupted one.
+    type: list
+    elements: str
+    default: []
+  away:
+    description: Whether the nodes return.
+    type: str
+    choices: ["restart", "rejoin", "removal"]
+    default: restart
+  accept_data_loss:
+    description: The services that may lose their local data.
+    type: list
+    elements: str
+    default: []
+  storage:
+    description: What the nodes know about their mounts, by node ID.
+    type: dict
+    default: {}
 """
 
 EXAMPLES = r"""
@@ -37,17 +60,32 @@ downtimes:
   description: One line for each service that cannot move without a gap.
   returned: success
   type: list
-  elements: str
+remaining:
+  description: The note of what must run after the removal.
+  returned: for a removal
+  type: dict
+problems:
+  description: Why the nodes must not go now.
+  returned: success
+  type: list
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec
-from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.apply_drain import read_impact
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.read_swarm import read_impact
 
 
 def main() -> None:
     """Run the module."""
-    options = {**argument_spec(), "batches": {"type": "list", "elements": "list", "default": []}}
+    options = {
+        **argument_spec(),
+        "batches": {"type": "list", "elements": "list", "default": []},
+        "undrained": {"type": "list", "elements": "str", "default": []},
+        "resumed": {"type": "list", "elements": "str", "default": []},
+        "away": {"type": "str", "choices": ["restart", "rejoin", "removal"], "default": "restart"},
+        "accept_data_loss": {"type": "list", "elements": "str", "default": []},
+        "storage": {"type": "dict", "default": {}},
+    }
     run_reading(AnsibleModule(argument_spec=options, supports_check_mode=True), read_impact)
 
 

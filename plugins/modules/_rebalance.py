@@ -23,6 +23,10 @@ options:
     description: Move only services with a health check.
     type: bool
     default: true
+  storage:
+    description: What the nodes know about their mounts, by node ID.
+    type: dict
+    default: {}
 """
 
 EXAMPLES = r"""
@@ -51,6 +55,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.apply_
 def main() -> None:
     """Run the module."""
     options = {**argument_spec(), **wait_option(), "require_healthcheck": {"type": "bool", "default": True}}
+    options["storage"] = {"type": "dict", "default": {}}
     run(AnsibleModule(argument_spec=options, supports_check_mode=True), RebalanceWork)
 
 

@@ -18,6 +18,7 @@ description:
   - Warns if the number of managers is even or above seven, and if the loss of one zone would cost the majority.
   - Before a drain, it pauses the node, and services with the update order C(start-first) start their tasks on other nodes. If these tasks
     do not run within O(wait_timeout), the module drains no node. The impact of the drain names the services that have downtime.
+  - Fails without any change if a drain or a removal would part a service from its local data. See O(accept_data_loss).
   - After a drain, the module waits until the node has no tasks.
   - Removes nodes at the end.
 author:
@@ -70,6 +71,26 @@ options:
         description:
           - The labels of the node, for placement constraints. See also O(merge_labels).
         type: dict
+      _away:
+        description:
+          - Private. Whether the node returns. The roles of this collection set it.
+        type: str
+        choices: [restart, rejoin, removal]
+  accept_data_loss:
+    description:
+      - The names of services that may lose their local data on a drained or removed node. Their tasks start on other nodes, with an
+        empty or an old volume.
+      - Local data is a named local volume, or a writable folder of the host. A service that only the drained node can run waits for it, and
+        needs no entry.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.3.0
+  _storage:
+    description:
+      - Private. What the nodes know about their mounts, by node ID.
+    type: dict
+    default: {}
   merge_labels:
     description:
       - Keep the labels that are not in O(nodes[].labels). With V(false), they are removed.

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
-from ._operations import batches, commands, readdress, recovery, removal
+from ._operations import batches, commands, readdress, recovery, removal, restarts, turns
 from ._site import cluster, compare, engine, hosts, networks, one_manager, selection, services
 from ._site.run import Run
 from ._verify import role as verify
@@ -20,11 +20,12 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "selection": selection.select,
     "needed_hosts": one_manager.needed_hosts,
     "engine_waiting": engine.waiting,
-    "engine_restarts": engine.restarts,
+    "engine_restarts": restarts.engine,
     "gwbridge_members": hosts.gwbridge_members,
-    "gwbridge_replacements": hosts.gwbridge_replacements,
-    "firewall_restart": engine.firewall_restart,
-    "backup_restart": engine.backup_restart,
+    "gwbridge_replacements": restarts.gwbridge,
+    "firewall_restart": restarts.firewall,
+    "backup_restart": restarts.backup,
+    "storage": turns.storage,
     "images_source": services.images_source,
     "missing_images": services.missing_images,
     "cluster_prepare": cluster.prepare,

@@ -92,7 +92,7 @@ def test_a_reboot_loses_no_request(swarm: Machines, play: Ansible, figures: list
 
 def test_a_node_is_not_drained_if_its_task_starts_nowhere_else(swarm: Machines, play: Ansible) -> None:
     node = swarm.nodes[-1]
-    options = f"--update-order start-first --constraint node.hostname=={node} --mount type=bind,source=/only-here,target=/data"
+    options = f"--update-order start-first --constraint node.hostname=={node} --mount type=bind,source=/only-here,target=/data,readonly"
     swarm.shell(node, f"mkdir -p /only-here; docker service create --quiet --no-resolve-image --name bound {options} meshwork-lab:1")
     try:
         swarm.shell(node, f"docker service update --detach --no-resolve-image --constraint-rm node.hostname=={node} bound")

@@ -6,51 +6,79 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
 from .._core.errors import NotReady
 from .._core.plan import Call, Plan, Step
-from .._engine.client import connect
 from .._nodes import apply as nodes
 from .._nodes.model import Nodes
 from .._nodes.plan import UpdateNode
 from .._nodes.read import list_nodes
-from .apply_move import apply_move, list_moving, list_services
-from .drain import downtimes, newly_drained, with_moves
-from .move import Document, Move, interrupted
+from .apply_move import apply_move, restore, update
+from .data import DRAIN, REMOVAL, data_problems, hold_steps, release_steps
+from .drain import newly_drained, with_moves
+from .hold import LABEL as HOLD
+from .hold import Hold, held_spec, released_spec
+from .move import Move, interrupted, is_moving
+from .read_storage import list_services
 from .workload import Service
 
 
 class NodesWork(nodes.NodesWork):
-    """The requested nodes. Before a drain, services with the update order start-first start their tasks on other nodes."""
+    """The requested nodes. Before a drain, services with the update order start-first start their tasks on other nodes.
+
+    Services with local data are held on a node that returns. Any later run releases those whose tasks run again.
+    """
 
     def __init__(self, module: Any) -> None:
         super().__init__(module)
+        entries = module.params["nodes"]
+        kinds = {each["id"]: each["_away"] or (REMOVAL if each["state"] == "absent" else "") for each in entries}
+        self._away = {node: kind or DRAIN for node, kind in kinds.items() if kind or node in self.drained}
+        self._accepted, self._storage = module.params["accept_data_loss"], module.params["_storage"]
         self._services: Sequence[Service] = ()
-        self._moving: Sequence[Document] = ()
         self._paused: list[str] = []
         self._failures: list[str] = []
         self._began = False
 
     def read(self) -> Nodes:
+        """After the first step, only a drain that is still to come needs the services: the others wait for the next run."""
         found = super().read()
-        self._moving = () if self.assumed or self._began else list_moving(self.engine)
-        self._services = list_services(self.engine) if not self.assumed and newly_drained(Plan(found, found), self.drained) else ()
+        due = not self.assumed and (newly_drained(Plan(found, found), self.drained) or (not self._began and self._has_work()))
+        self._services = list_services(self.engine, self._storage) if due else ()
         return found
 
+    def _has_work(self) -> bool:
+        if set(self._away.values()) - {DRAIN}:
+            return True
+        return any(is_moving(each["Spec"]) or HOLD in (each["Spec"].get("Labels") or {}) for each in self.engine.get("/services") or ())
+
     def plan(self, found: Nodes) -> Plan[Nodes]:
-        plan = super().plan(found)
+        plan, services = super().plan(found), self._services
         drained = newly_drained(plan, self.drained)
-        plan = with_moves(plan, drained, self._services) if drained else plan
+        away = {node: kind for node, kind in self._away.items() if kind != DRAIN or any(each.id == node for each in drained)}
+        first = [*interrupted(each.document for each in services), *release_steps(services, away)]
+        holds = [*hold_steps(found, services, away)]
+        plan = with_moves(plan, drained, services, away) if drained else plan
+        # a move that fails leaves no hold behind
+        at = max((index + 1 for index, step in enumerate(plan.steps) if step.action == "move"), default=0)
         moved = {step.item for step in plan.steps if step.action == "move"}
-        return replace(plan, steps=(*(step for step in interrupted(self._moving) if step.item not in moved), *plan.steps))
+        steps = (
+            *(step for step in first if step.item not in moved or isinstance(step.call, Hold)),
+            *plan.steps[:at],
+            *holds,
+            *plan.steps[at:],
+        )
+        option = "removal_accept_data_loss" if REMOVAL in away.values() else "nodes_accept_data_loss"
+        problems = data_problems(found, services, away, self._accepted, f"{option} (in the module nodes: accept_data_loss)")
+        return replace(plan, steps=steps, problems=(*plan.problems, *problems))
 
     def apply(self, step: Step) -> None:
         """After a failed move, the other moves end first. Then the nodes are active again, and none is drained."""
+        self._began = True
         if isinstance(step.call, Move):
-            self._began = True
             try:
                 apply_move(self.engine, step.call, self.deadline)
             except NotReady as error:
@@ -58,22 +86,25 @@ class NodesWork(nodes.NodesWork):
             return
         if self._failures:
             self._activate()
-            fix = "Correct this, and run again. To accept the downtime, run `docker node update --availability drain` first."
+            fix = "Correct this, and run again. To accept the downtime, give the service the update order stop-first."
             raise NotReady(" ".join([*self._failures, "No node was drained.", fix]))
+        if isinstance(step.call, Hold):
+            self._hold(step.call)
+            return
         if isinstance(step.call, UpdateNode) and step.call.node_id in self._paused:
             version = next(node.version for node in list_nodes(self.engine) if node.id == step.call.node_id)
             step = replace(step, call=replace(step.call, query={"version": version}))
         super().apply(step)
         self._paused += [step.call.node_id] if step.action == "pause" else []
 
+    def _hold(self, hold: Hold) -> None:
+        if hold.tasks:
+            update(self.engine, hold.service_id, lambda spec: held_spec(spec, hold))
+        else:
+            restore(self.engine, hold.service_id, released_spec)
+
     def _activate(self) -> None:
         for node in list_nodes(self.engine):
             if node.id in self._paused:
                 spec = {**node.document["Spec"], "Availability": "active"}
                 self.engine.do(Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, spec))
-
-
-def read_impact(module: Any) -> Mapping[str, Any]:
-    """The return values of the module `_drain_impact`."""
-    engine = connect(module.params)
-    return {"downtimes": downtimes(list_nodes(engine), list_services(engine), module.params["batches"])}

@@ -8,16 +8,33 @@ from __future__ import annotations
 
 import functools
 import threading
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
 
 from .._core.errors import NotReady, OutOfSequence
 from .._core.plan import Call
 from .._core.reconcile import despite_elections, look_until
 from .._engine.client import Engine
-from .move import LABEL, Document, Move, is_running, keeps_running_tasks, moving_spec, original_spec, shared_slots
-from .workload import Service, read_services
+from .move import (
+    LABEL,
+    Document,
+    Move,
+    added_replicas,
+    is_running,
+    keeps_running_tasks,
+    marking_spec,
+    moves_by_scaling,
+    moving_spec,
+    only_running_have_nodes,
+    original_spec,
+    read_move,
+    replicas,
+    scaled_spec,
+    shared_slots,
+)
 
-UPDATE_SECONDS = 10.0
+Tasks = Callable[[], Sequence[Document]]
+UPDATE_SECONDS, MARK_SECONDS = 10.0, 30.0
 SAFE_SECONDS = 120.0
 """How long a failed move waits for a moment in which it can end. A task that is not healthy fails after some health checks."""
 JOIN_SECONDS = 10.0
@@ -28,11 +45,6 @@ _JOINING = threading.Lock()
 for 30 s (Moby commit 07c6062e1f). It would send requests to the old task of a move that ends in this time."""
 
 
-def list_services(engine: Engine) -> tuple[Service, ...]:
-    """The services with their running tasks."""
-    return read_services(engine.get("/services") or (), engine.get("/tasks", {"filters": {"desired-state": ["running"]}}) or ())
-
-
 def list_moving(engine: Engine) -> Sequence[Document]:
     """The services that are in a move."""
     return engine.get("/services", {"filters": {"label": [LABEL]}}) or ()
@@ -41,18 +53,57 @@ def list_moving(engine: Engine) -> Sequence[Document]:
 def apply_move(engine: Engine, move: Move, seconds: float) -> None:
     """Raises NotReady if the new tasks do not run after `seconds`. The old tasks still run then, and the service has its spec again."""
     tasks = functools.partial(despite_elections, lambda: engine.get("/tasks", {"filters": {"service": [move.service_id]}}) or ())
-    failure = _start_new_tasks(engine, move, seconds, tasks) if move.count else ""
-    look_until(tasks, keeps_running_tasks, SAFE_SECONDS)
-    _update(engine, move.service_id, original_spec)
-    # the second update replaces the previous spec, so that `docker service rollback` cannot bring the constraint back
-    name = _update(engine, move.service_id, original_spec)
+    spec = despite_elections(lambda: engine.get(f"/services/{move.service_id}"))["Spec"]
+    failure = ""
+    if added_replicas(spec):
+        _scale_down(engine, Move(move.service_id, (), added_replicas(spec)), tasks)
+    if move.count:
+        failure = (_move_to_new_slots if moves_by_scaling(original_spec(spec)) else _move_in_slots)(engine, move, seconds, tasks)
+    # after a forced update, the counter decides which task stays
+    found = tasks() if replicas(spec) == 1 and move.count else look_until(tasks, keeps_running_tasks, SAFE_SECONDS)
+    name = restore(engine, move.service_id, lambda spec: original_spec(spec, found))
     if failure:
         raise NotReady(
             f"service {name}: its new tasks did not run on other nodes within {seconds:g} s ({failure}). Its old tasks still run."
         )
 
 
-def _start_new_tasks(engine: Engine, move: Move, seconds: float, tasks: Callable[[], Sequence[Document]]) -> str:
+def restore(engine: Engine, service_id: str, change: Callable[[Document], Document]) -> str:
+    """Remove temporary changes. The second update replaces the previous spec, so that `docker service rollback` cannot bring them back."""
+    update(engine, service_id, change)
+    return update(engine, service_id, change)
+
+
+def _move_to_new_slots(engine: Engine, move: Move, seconds: float, tasks: Tasks) -> str:
+    """Returns why the tasks have not moved, "" if they have."""
+
+    def joined(found: Sequence[Document]) -> bool:
+        new = [task for task in found if task["ID"] not in known]
+        return len(new) >= move.count and all(map(_has_networks, new))
+
+    def started(found: Sequence[Document]) -> bool:
+        return sum(map(is_running, found)) >= sum(map(is_running, before)) + move.count
+
+    with _JOINING:
+        before = tasks()
+        known = {task["ID"] for task in before}
+        update(engine, move.service_id, lambda spec: scaled_spec(original_spec(spec), move.count))
+        look_until(tasks, joined, min(seconds, JOIN_SECONDS))
+    found = look_until(tasks, started, seconds)
+    _scale_down(engine, move if started(found) else replace(move, nodes=()), tasks)
+    return "" if started(found) else _last_error(found, known)
+
+
+def _scale_down(engine: Engine, move: Move, tasks: Tasks) -> None:
+    """Remove the slots on the nodes of the move. Without nodes, remove those whose tasks do not run."""
+    update(engine, move.service_id, lambda spec: marking_spec(original_spec(spec), move.nodes, move.count, int(SAFE_SECONDS)))
+    marked = (lambda found: len(shared_slots(found)) >= move.count) if move.nodes else only_running_have_nodes
+    look_until(tasks, marked, MARK_SECONDS if move.nodes else SAFE_SECONDS)
+    update(engine, move.service_id, original_spec)
+    look_until(tasks, lambda found: not shared_slots(found), UPDATE_SECONDS)
+
+
+def _move_in_slots(engine: Engine, move: Move, seconds: float, tasks: Tasks) -> str:
     """Returns why the tasks have not moved, "" if they have."""
 
     def on_nodes(found: Sequence[Document]) -> int:
@@ -65,30 +116,38 @@ def _start_new_tasks(engine: Engine, move: Move, seconds: float, tasks: Callable
     def started(found: Sequence[Document]) -> bool:
         return all_new(found, is_running)
 
+    def again(spec: Document) -> Document:
+        """A second forced update would replace the new task, too."""
+        return original_spec(spec) if read_move(spec).get("forced") else moving_spec(original_spec(spec), move.nodes, shared, delay + 1)
+
     delay = int(2 * seconds + SAFE_SECONDS)
     with _JOINING:
         before = tasks()
         staying = max(0, on_nodes(before) - move.count)
         known = {task["ID"] for task in before} - {task["ID"] for slot in shared_slots(before) for task in slot}
-        _update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec), move.nodes, move.count, delay))
+        update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec, before), move.nodes, move.count, delay))
         look_until(tasks, lambda found: all_new(found, _has_networks), min(seconds, JOIN_SECONDS))
     found = look_until(tasks, started, seconds)
     if not started(found):
-        errors = [task["Status"] for task in found if task["ID"] not in known and task["Status"].get("Err")]
-        return str(max(errors, key=lambda status: str(status["Timestamp"]))["Err"]) if errors else "they are not healthy yet"
+        return _last_error(found, known)
     shared = len(shared_slots(look_until(tasks, lambda found: not shared_slots(found), 2)))
     if shared:
         # a new task has run only at its second attempt. Docker stops the old one at the next change of the spec
-        _update(engine, move.service_id, lambda spec: moving_spec(original_spec(spec), move.nodes, shared, delay + 1))
+        update(engine, move.service_id, again)
         look_until(tasks, lambda found: not shared_slots(found), UPDATE_SECONDS)
     return ""
+
+
+def _last_error(tasks: Sequence[Document], known: Collection[str]) -> str:
+    errors = [task["Status"] for task in tasks if task["ID"] not in known and task["Status"].get("Err")]
+    return str(max(errors, key=lambda status: str(status["Timestamp"]))["Err"]) if errors else "they are not healthy yet"
 
 
 def _has_networks(task: Document) -> bool:
     return task["Status"]["State"] not in BEFORE_NETWORKS
 
 
-def _update(engine: Engine, service_id: str, change: Callable[[Document], Document]) -> str:
+def update(engine: Engine, service_id: str, change: Callable[[Document], Document]) -> str:
     """Change the current spec, and return the name of the service. The status of an update also changes its version."""
 
     def attempt() -> Document | OutOfSequence:

@@ -14,8 +14,10 @@ from .._core.plan import Plan, Step
 from .._membership.apply_manager import ManagerWork
 from .._nodes.model import Nodes
 from .._nodes.read import list_nodes
-from .apply_move import apply_move, list_moving, list_services
+from .._services.traefik import traefik_gap
+from .apply_move import apply_move, list_moving
 from .move import Document, interrupted
+from .read_storage import list_services
 from .rebalance import plan_rebalance
 from .workload import Service
 
@@ -26,6 +28,7 @@ class RebalanceWork(ManagerWork[Nodes]):
     def __init__(self, module: Any) -> None:
         super().__init__(module, "rebalance")
         self._require_healthcheck = bool(module.params["require_healthcheck"])
+        self._storage = module.params["storage"]
         self._services: Sequence[Service] = ()
         self._moving: Sequence[Document] = ()
         self._unchecked: set[str] = set()
@@ -36,8 +39,8 @@ class RebalanceWork(ManagerWork[Nodes]):
     def read(self) -> Nodes:
         if self._applied or not self.on_manager():
             return ()
-        self._services, self._moving = list_services(self.engine), list_moving(self.engine)
-        candidates = [each for each in self._services if self._require_healthcheck and each.replicated and not each.obstacle]
+        self._services, self._moving = list_services(self.engine, self._storage), list_moving(self.engine)
+        candidates = [each for each in self._services if self._require_healthcheck and each.tasks and each.replicated and not each.obstacle]
         self._unchecked = {each.id for each in candidates if not self._has_healthcheck(each)}
         return list_nodes(self.engine)
 
@@ -56,7 +59,9 @@ class RebalanceWork(ManagerWork[Nodes]):
             return Plan(found, found)
         moves, staying = plan_rebalance(found, self._services, self._unchecked)
         steps = (*interrupted(self._moving), *moves)
-        self._summary = [*(step.description for step in steps), *staying] or ["The tasks are spread evenly."]
+        moved = {step.call.service_id for step in moves}
+        gaps = filter(None, (traefik_gap(each.spec) for each in self._services if each.id in moved))
+        self._summary = [*(step.description for step in steps), *staying, *gaps] or ["The tasks are spread evenly."]
         return Plan(found, found, steps)
 
     def apply(self, step: Step) -> None:

@@ -15,6 +15,8 @@ from .._core.plan import Plan, Step
 from .._membership.model import instant
 from .._nodes.model import Nodes, hostname, ready
 from .._nodes.plan import UpdateNode
+from .._services.traefik import traefik_gap
+from .data import REMOVAL, RESTART, RETURNING, Away, needed_hold
 from .move import SECOND, Document, Move
 from .workload import Scheduler, Service
 
@@ -26,29 +28,39 @@ DEFAULT_INTERVAL, DEFAULT_RETRIES = 30, 3
 
 @dataclass(frozen=True)
 class Effect:
-    """A service with tasks on the drained nodes. `moved` of them start on other nodes first. `notice` is what its users notice."""
+    """A service with tasks on the drained nodes. `moved` of them start on other nodes first. `notice` is what its users notice.
+
+    `waiting` has the node (ID) of each task that does not run while this node is away.
+    """
 
     service: Service
     moved: int
     notice: str
+    waiting: tuple[str, ...] = ()
 
 
-def effects(nodes: Sequence[Item], services: Sequence[Service], drained: Collection[str]) -> list[Effect]:
-    """The effect on each service of draining these nodes (IDs) together."""
+def effects(nodes: Sequence[Item], services: Sequence[Service], away: Away) -> list[Effect]:
+    """The effect on each service of draining these nodes together."""
     scheduler, found = Scheduler(nodes, services), []
     # these get the room on other nodes first
     for service in sorted(services, key=lambda each: bool(each.obstacle)):
-        sources = [str(task["NodeID"]) for task in service.tasks if task["NodeID"] in drained]
-        placed = 0
-        for source in sources if service.replicated else ():
-            target = scheduler.target(service, drained)
+        sources = [str(task["NodeID"]) for task in service.tasks if task["NodeID"] in away]
+        stays = bool(service.data) and any(away[source] in RETURNING for source in sources)
+        waiting = []
+        for source in sources:
+            target = scheduler.target(service, away) if service.replicated and not stays else ""
             if target:
                 scheduler.move(service, source, target)
-                placed += 1
+            else:
+                waiting.append(source)
         if sources:
+            placed = len(sources) - len(waiting)
             moved = 0 if service.obstacle else placed
-            no_room = _no_room(service, scheduler, drained) if placed < len(sources) else ""
-            found.append(Effect(service, moved, "; ".join(_notices(service, len(sources) - moved, placed - moved, no_room))))
+            reason = f"it waits for its {service.data_names} there" if stays else _no_room(service, scheduler, away) if waiting else ""
+            until = "from then on" if any(away[source] == REMOVAL for source in sources) else "until the node is back"
+            notices = [*_notices(service, len(sources) - moved, placed - moved, f"{until}, because {reason}")]
+            notices += _surplus(service, nodes, away) if stays else ()
+            found.append(Effect(service, moved, "; ".join(notices), tuple(waiting)))
     return found
 
 
@@ -61,18 +73,26 @@ def _no_room(service: Service, scheduler: Scheduler, drained: Collection[str]) -
     return "no other node meets its constraints" if scheduler.nodes.keys() - set(drained) else "no other node accepts tasks"
 
 
-def _notices(service: Service, stopped: int, restarted: int, no_room: str) -> Iterator[str]:
+def _notices(service: Service, stopped: int, restarted: int, without_room: str) -> Iterator[str]:
     """Of the `stopped` tasks, `restarted` start on other nodes afterwards."""
     remaining = len(service.tasks) - stopped
     state = f"runs {remaining} of {len(service.tasks)} tasks" if remaining else "is down"
-    if restarted and service.template("RestartPolicy", "Condition") == "none":
+    if stopped and service.replicated and service.template("RestartPolicy", "Condition") == "none":
         yield f"{state} until its next update, because its restart condition is none"
+    elif restarted and service.data:
+        yield f"{state} for about {restart_seconds(service)} s, and starts with an empty or old {service.data_names} on another node"
     elif restarted:
         yield f"{state} for about {restart_seconds(service)} s, because {service.obstacle}"
-    elif stopped and (service.replicated or not remaining):
-        yield f"{state} until the node is back, because {no_room}"
+    elif stopped and (service.replicated or service.data or not remaining):
+        yield f"{state} {without_room}"
     if service.host_ports and (remaining or restarted):
         yield f"does not answer on the host port {', '.join(sorted(service.host_ports))} of this node"
+
+
+def _surplus(service: Service, nodes: Sequence[Item], away: Away) -> list[str]:
+    hold = needed_hold(service, nodes, away)
+    more = sum(max(0, service.placed.get(node, 0) - hold.limit) for node in away) if hold and hold.limit else 0
+    return [f"{more} of its tasks can then start on another node that has a copy of its own"] if more else []
 
 
 def restart_seconds(service: Service) -> int:
@@ -92,19 +112,20 @@ def newly_drained(plan: Plan[Nodes], requested: Collection[str]) -> list[Item]:
     return [node for node in plan.before if node.id in requested and ready(node) and node.values["availability"] != "drain"]
 
 
-def with_moves(plan: Plan[Nodes], drained: Sequence[Item], services: Sequence[Service]) -> Plan[Nodes]:
+def with_moves(plan: Plan[Nodes], drained: Sequence[Item], services: Sequence[Service], away: Away) -> Plan[Nodes]:
     """The plan for nodes, with these steps before its first drain: pause the nodes, and start tasks on other nodes.
 
-    On an active node, Docker would stop the tasks that violate the constraint of a move. A pause also keeps new tasks away.
+    A pause keeps the new tasks away. On an active node, Docker could also stop the tasks that violate the constraint of a move.
     """
     ids = tuple(node.id for node in drained)
     updates = {step.call.node_id: index for index, step in enumerate(plan.steps) if isinstance(step.call, UpdateNode)}
     first = min(updates[node] for node in ids)
     after = {node.id: node for node in plan.after if updates.get(node.id, first) < first}
-    found = effects([after.get(node.id, node) for node in plan.before], services, ids)
+    found = effects([after.get(node.id, node) for node in plan.before], services, {node: away[node] for node in ids})
     moves = [move_step(each.service, ids, each.moved, ", ".join(map(hostname, drained))) for each in found if each.moved]
     pauses = [_pause(node, plan.steps[updates[node.id]].call) for node in drained if moves and node.values["availability"] == "active"]
     notices = [f"service {each.service.name} {each.notice}" for each in found if each.notice]
+    notices += filter(None, (traefik_gap(each.service.spec).rstrip(".") for each in found))
     drain = replace(plan.steps[first], impact="; ".join([plan.steps[first].impact, *notices]))
     return replace(plan, steps=(*plan.steps[:first], *pauses, *moves, drain, *plan.steps[first + 1 :]))
 
@@ -121,15 +142,28 @@ def _pause(node: Item, drain: UpdateNode) -> Step:
     return Step("pause", hostname(node), f"pause node {hostname(node)}", replace(drain, body=spec))
 
 
-def downtimes(nodes: Sequence[Item], services: Sequence[Service], batches: Sequence[Sequence[str]]) -> list[str]:
-    """What users notice if these groups of nodes (IDs) are drained one after the other, with one line for each service and notice."""
+def downtimes(
+    nodes: Sequence[Item],
+    services: Sequence[Service],
+    batches: Sequence[Sequence[str]],
+    kind: str = RESTART,
+    undrained: Collection[str] = (),
+) -> list[str]:
+    """What users notice if these groups of nodes (IDs) go one after the other, with one line for each service and notice.
+
+    All tasks of the `undrained` nodes stop, so only those with data are named.
+    """
     names = {node.id: hostname(node) for node in nodes}
-    places: dict[str, list[str]] = {}
+    places: dict[tuple[str, str], list[str]] = {}
+    gaps, moving = [], False
     for batch in batches:
-        for each in effects(nodes, services, batch):
-            own = {task["NodeID"] for task in each.service.tasks}
-            if each.notice:
-                places.setdefault(f"service {each.service.name} {each.notice}", []).extend(names[node] for node in batch if node in own)
-    lines = [f"Drain of {', '.join(hosts)}: {text}." for text, hosts in places.items()]
-    again = ["A task that moves to a node that is drained later stops there again."] if lines and len(batches) > 1 else []
-    return lines + again
+        drained = not set(batch) & set(undrained)
+        for each in effects(nodes, services, dict.fromkeys(batch, kind)):
+            gaps.append(traefik_gap(each.service.spec))
+            if each.notice and (drained or each.service.data):
+                key = ("Drain" if drained else "Restart", f"service {each.service.name} {each.notice}")
+                places.setdefault(key, []).extend(names[node] for node in batch if node in each.service.placed)
+                moving = moving or not each.waiting
+    lines = [f"{word} of {', '.join(hosts)}: {text}." for (word, text), hosts in places.items()]
+    again = ["A task that moves to a node that is drained later stops there again."] if moving and len(batches) > 1 else []
+    return [*lines, *again, *dict.fromkeys(filter(None, gaps))]

@@ -2,15 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Moves tasks off nodes with a start-first update, and touches no other task.
+"""Moves tasks off nodes, start before stop, and touches no other task.
 
-A drain stops a task before its replacement starts, whatever the update order is. But if an update only adds a constraint, Docker replaces
-just the tasks that violate it, and removing the constraint replaces none (swarmkit: IsTaskDirty). During the move, a label of the service
-has what was changed, so that the next run can complete it.
+A drain stops a task before its replacement starts, whatever the update order is. If an update only adds a constraint, Docker replaces just
+the tasks that violate it. But their replacements keep the constraint, and Docker ignores a change of ports for a task whose placement
+differs from that of its service (swarmkit: IsTaskDirty). So the nodes are paused, and the new tasks get the placement of the user:
+
+- One replica: a forced update.
+- Several replicas: the service is scaled up. Then the old slots are marked, and it is scaled down.
+- Several replicas that use their slot number cannot change their slots. Only they move with the constraint.
+
+During the move, a label of the service has what was changed, so that the next run can complete it.
 """
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -22,6 +29,8 @@ from .._core.plan import Step
 Document = Mapping[str, Any]
 LABEL = "io.meshwork.swarm.move"
 SECOND = 10**9
+NO_PLATFORM = {"OS": "none"}
+"""No node has it. Unlike a constraint, it replaces no task that runs."""
 
 
 @dataclass(frozen=True)
@@ -41,46 +50,125 @@ def is_moving(spec: Document) -> bool:
     return LABEL in (spec.get("Labels") or {})
 
 
-def _with_constraints(spec: Document, constraints: Sequence[str]) -> dict[str, Any]:
-    placement = {**(spec["TaskTemplate"].get("Placement") or {}), "Constraints": list(constraints)}
-    return {**spec, "TaskTemplate": {**spec["TaskTemplate"], "Placement": {key: value for key, value in placement.items() if value}}}
+def placement(spec: Document) -> Document:
+    """The placement of the tasks, {} if there is none."""
+    return spec["TaskTemplate"].get("Placement") or {}
 
 
-def _constraints(spec: Document) -> Sequence[str]:
-    return (spec["TaskTemplate"].get("Placement") or {}).get("Constraints") or ()
+def with_placement(spec: Document, keep_empty: bool = True, **changes: Any) -> dict[str, Any]:
+    """The spec with other values in its placement. For Docker, an empty placement differs from none."""
+    changed = {key: value for key, value in {**placement(spec), **changes}.items() if value}
+    others = {key: value for key, value in spec["TaskTemplate"].items() if key != "Placement"}
+    return {**spec, "TaskTemplate": {**others, **({"Placement": changed} if changed or keep_empty else {})}}
 
 
-def moving_spec(spec: Document, nodes: Iterable[str], count: int, seconds: int) -> Document:
-    """The spec that moves `count` tasks at once. The delay keeps Docker from moving others for these `seconds`.
+def constraints(spec: Document) -> Sequence[str]:
+    """The placement constraints of a service."""
+    return placement(spec).get("Constraints") or ()
+
+
+def replicas(spec: Document) -> int:
+    """The number of replicas of a replicated service."""
+    return int(spec["Mode"]["Replicated"].get("Replicas", 1))
+
+
+def uses_slots(value: Any) -> bool:
+    """Whether a part of a spec has a template with the slot number of the task."""
+    return ".Task.Slot" in json.dumps(value)
+
+
+def moves_by_scaling(spec: Document) -> bool:
+    """Whether the tasks of this service move to new slots."""
+    return replicas(spec) > 1 and not uses_slots(spec["TaskTemplate"])
+
+
+def _labeled(spec: Document, changed: Document, **saved: Any) -> Document:
+    """The `changed` spec with the label that restores `spec`."""
+    record = {"constraints": [], "update_config": spec["UpdateConfig"], "has_placement": "Placement" in spec["TaskTemplate"], **saved}
+    return {**changed, "Labels": {**(spec.get("Labels") or {}), LABEL: write_json("move", record)}}
+
+
+def _at_once(spec: Document, count: int, seconds: int) -> Document:
+    """The delay keeps Docker from replacing more than `count` tasks for these `seconds`.
 
     A rollback or a pause after a failed task would leave two tasks in its slot. Docker starts the task again instead.
     """
-    added = [each for each in (f"node.id!={node}" for node in nodes) if each not in _constraints(spec)]
-    saved = write_json("move", {"constraints": added, "update_config": spec["UpdateConfig"]})
-    update = {**spec["UpdateConfig"], "Parallelism": count, "Delay": seconds * SECOND, "FailureAction": "continue"}
-    labels = {**(spec.get("Labels") or {}), LABEL: saved}
-    return {**_with_constraints(spec, [*_constraints(spec), *added]), "UpdateConfig": update, "Labels": labels}
+    return {**spec, "UpdateConfig": {**spec["UpdateConfig"], "Parallelism": count, "Delay": seconds * SECOND, "FailureAction": "continue"}}
 
 
-def original_spec(spec: Document) -> Document:
-    """The spec without the changes of a move. Raises SwarmError."""
+def _against(spec: Document, nodes: Iterable[str]) -> list[str]:
+    return [each for each in (f"node.id!={node}" for node in nodes) if each not in constraints(spec)]
+
+
+def _with_counter(spec: Document, counter: int) -> Document:
+    return {**spec, "TaskTemplate": {**spec["TaskTemplate"], "ForceUpdate": counter}}
+
+
+def moving_spec(spec: Document, nodes: Iterable[str], count: int, seconds: int) -> Document:
+    """The spec that replaces `count` tasks of these nodes in their slots."""
+    changed = _at_once(spec, count, seconds)
+    if replicas(spec) == 1:
+        return _labeled(spec, _with_counter(changed, int(spec["TaskTemplate"].get("ForceUpdate") or 0) + 1), forced=True)
+    added = _against(spec, nodes)
+    return _labeled(spec, with_placement(changed, Constraints=[*constraints(spec), *added]), constraints=added)
+
+
+def scaled_spec(spec: Document, count: int) -> Document:
+    """The spec that starts `count` more tasks."""
+    more = replicas(spec) + count
+    return _labeled(spec, {**spec, "Mode": {"Replicated": {"Replicas": more}}}, replicas=[replicas(spec), more])
+
+
+def marking_spec(spec: Document, nodes: Iterable[str], count: int, seconds: int) -> Document:
+    """The scaled spec with which no new task gets a node, and `count` slots on these nodes get a second task.
+
+    Docker scales down the slots with two tasks and those without a node first (swarmkit: slotsByIndex).
+    """
+    scaled, added = scaled_spec(spec, count), _against(spec, nodes)
+    changed = with_placement(_at_once(scaled, count, seconds), Constraints=[*constraints(spec), *added], Platforms=[NO_PLATFORM])
+    saved = {"replicas": [replicas(spec), replicas(scaled)], "platforms": placement(spec).get("Platforms") or []}
+    return _labeled(spec, changed, constraints=added, **saved)
+
+
+def read_move(spec: Document) -> Document:
+    """What a move has changed, {} without a move. Raises SwarmError."""
     if not is_moving(spec):
-        return spec
+        return {}
     where = f"service {spec['Name']}, label {LABEL}"
     try:
         saved = read_json("move", spec["Labels"][LABEL], where)
-        added, update = saved["constraints"], saved["update_config"]
-    except (ValueError, KeyError):
-        fix = "Remove the label and the constraints on node.id with `docker service update`, and check its update_config."
-        raise SwarmError(f"{where}: its value is not valid. {fix}") from None
-    labels = {name: value for name, value in spec["Labels"].items() if name != LABEL}
-    return {**_with_constraints(spec, [each for each in _constraints(spec) if each not in added]), "UpdateConfig": update, "Labels": labels}
+    except ValueError:
+        saved = {}
+    if not {"constraints", "update_config"} <= saved.keys():
+        fix = "Remove the label and the constraints on node.id with `docker service update`, and check its update_config and replicas."
+        raise SwarmError(f"{where}: its value is not valid. {fix}")
+    return saved
+
+
+def added_replicas(spec: Document) -> int:
+    """The replicas that a move has added. 0 if the user has scaled the service since."""
+    before, during = read_move(spec).get("replicas") or (0, 0)
+    return int(during - before) if during and replicas(spec) == during else 0
+
+
+def original_spec(spec: Document, tasks: Iterable[Document] = ()) -> Document:
+    """The spec without the changes of a move. After a forced update, it keeps the newest of the `tasks` that run. Raises SwarmError."""
+    saved = read_move(spec)
+    if not saved:
+        return spec
+    changes: dict[str, Any] = {"Constraints": [each for each in constraints(spec) if each not in saved["constraints"]]}
+    changes.update({"Platforms": saved.get("platforms")} if NO_PLATFORM in (placement(spec).get("Platforms") or ()) else {})
+    restored = with_placement(spec, saved.get("has_placement", True), **changes)
+    restored.update(UpdateConfig=saved["update_config"], Labels={name: value for name, value in spec["Labels"].items() if name != LABEL})
+    restored.update({"Mode": {"Replicated": {"Replicas": saved["replicas"][0]}}} if added_replicas(spec) else {})
+    counters = [int(task["Spec"].get("ForceUpdate") or 0) for task in tasks if saved.get("forced") and is_running(task)]
+    return _with_counter(restored, max(counters)) if counters else restored
 
 
 def interrupted(services: Iterable[Document]) -> list[Step]:
     """The steps for services that an interrupted run has left in a move."""
     names = {str(each["ID"]): str(each["Spec"]["Name"]) for each in services if is_moving(each["Spec"])}
-    text = "restore the constraints and update_config of service {} after an interrupted run"
+    text = "restore the placement, replicas and update_config of service {} after an interrupted run"
     return [Step("update", f"service {name}", text.format(name), Move(service)) for service, name in names.items()]
 
 
@@ -105,3 +193,8 @@ def keeps_running_tasks(tasks: Iterable[Document]) -> bool:
     """
     kept = ([task for task in slot if task.get("NodeID") and task["DesiredState"] == "running"] for slot in shared_slots(tasks))
     return all(is_running(slot[0]) or not any(map(is_running, slot)) for slot in kept if slot)
+
+
+def only_running_have_nodes(tasks: Iterable[Document]) -> bool:
+    """Whether Docker would scale down the tasks that do not run. Among slots with a node, it prefers an even spread."""
+    return all(is_running(task) or not task.get("NodeID") for task in tasks if task["DesiredState"] in ("ready", "running"))

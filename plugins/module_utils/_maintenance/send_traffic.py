@@ -11,8 +11,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from typing import Any
 
-from .._core.reconcile import look_until
-from .._engine.client import Engine, connect
+from .._engine.client import Engine
 from .._kernel.namespaces import Namespace, docker_namespace, has_namespace
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._networks.read_overlays import read_endpoints
@@ -25,20 +24,12 @@ SECONDS = 2.0
 MAX_PORTS, MAX_PINGS = 32, 8
 
 
-def read_traffic(module: Any) -> Mapping[str, Any]:
-    """Without the option `expected`, what works on this manager. With it, the `problems` of this node at the deadline."""
-    engine, expected = connect(module.params), module.params["expected"]
-    if expected is None:
-        return {"expected": _working(engine)}
-    return {"problems": look_until(lambda: _problems(engine, expected), lambda found: not found, module.params["seconds"])}
-
-
-def _working(engine: Engine) -> dict[str, Any]:
-    """A port that does not answer on a node in service says nothing about the node that returns."""
+def working(engine: Engine) -> dict[str, Any]:
+    """What works on this manager. A port that does not answer on a node in service says nothing about the node that returns."""
     published = [port for each in engine.get("/services") or () for port in (each.get("Endpoint") or {}).get("Ports") or ()]
     ports = sorted(int(each["PublishedPort"]) for each in published if (each.get("PublishMode"), each["Protocol"]) == ("ingress", "tcp"))
     return {
-        "ports": _answering(engine, ports[:MAX_PORTS]),
+        "ports": answering(engine, ports),
         "ingress": has_namespace(INGRESS_SANDBOX),
         "peers": [show_node(node)["address"] for node in list_nodes(engine) if ready(node) and platform(node) == "linux"],
     }
@@ -53,21 +44,22 @@ def _own_address(engine: Engine) -> str:
     return str(engine.get("/info")["Swarm"].get("NodeAddr") or "")
 
 
-def _answering(engine: Engine, ports: Sequence[int]) -> list[int]:
+def answering(engine: Engine, ports: Sequence[int]) -> list[int]:
     """The ports on which a task accepts a connection to this node. Before Engine 29.8, the routing mesh does not serve IPv6."""
-    address = _own_address(engine)
-    if ":" in address:
+    address = _own_address(engine) if ports and engine.on_this_host else ""
+    if not address or ":" in address:
         return []
     with closing(Namespace()) as own:
-        connections = {port: TcpConnection(own, address, port, SECONDS) for port in ports}
+        connections = {port: TcpConnection(own, address, port, SECONDS) for port in ports[:MAX_PORTS]}
         _run(connections.values())
     return [port for port, connection in connections.items() if connection.answer.is_open]
 
 
-def _problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
+def mesh_problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
+    """What does not answer on this node, of what `working` has found on a manager."""
     if expected["ingress"] and not has_namespace(INGRESS_SANDBOX):
         return ["it has no ingress sandbox"]
-    closed = sorted(set(expected["ports"]) - set(_answering(engine, expected["ports"])))
+    closed = sorted(set(expected["ports"]) - set(answering(engine, expected["ports"])))
     silent = _silent_networks(engine, set(expected["peers"]) - {_own_address(engine)})
     return [
         *(f"port {port}/tcp does not answer through its routing mesh" for port in closed),

@@ -8,15 +8,18 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
 from .._core.item import Item
 from .._core.table import dig
 from .._nodes.model import takes_tasks
+from .._services.convergence import tasks_by_service
+from .._services.local_data import LocalData, Storage, local_data
 from .._services.placement import has_platform, meets
-from .move import original_spec
+from .hold import read_hold, released_spec
+from .move import is_running, original_spec
 
 Document = Mapping[str, Any]
 RESOURCES = ("NanoCPUs", "MemoryBytes")
@@ -25,15 +28,25 @@ BUSY_UPDATES = ("updating", "paused", "rollback_started", "rollback_paused")
 
 @dataclass(frozen=True)
 class Service:
-    """A service from GET /services, with its running tasks."""
+    """A service from GET /services, with its running tasks.
+
+    `placed` has the number of its tasks on each node (ID), with those that start. `storage` is what these nodes know about their mounts.
+    """
 
     document: Document
     tasks: tuple[Document, ...]
+    placed: Mapping[str, int] = field(default_factory=dict)
+    storage: tuple[Storage, ...] = ()
 
     @cached_property
     def spec(self) -> Document:
-        """The spec of the user, also during a move."""
-        return original_spec(self.document["Spec"])
+        """The spec of the user, also during a move or a hold."""
+        return released_spec(original_spec(self.document["Spec"]))
+
+    @cached_property
+    def held(self) -> Mapping[str, int]:
+        """The number of tasks that a hold keeps on each node (ID), {} without a hold."""
+        return dict(read_hold(self.document["Spec"]).get("tasks") or {})
 
     @property
     def id(self) -> str:
@@ -61,44 +74,55 @@ class Service:
         ports = [each for each in dig(self.spec, ("EndpointSpec", "Ports")) or () if each.get("PublishMode") == "host"]
         return frozenset(f"{each['PublishedPort']}/{each.get('Protocol') or 'tcp'}" for each in ports if each.get("PublishedPort"))
 
+    @cached_property
+    def data(self) -> tuple[LocalData, ...]:
+        """The mounts that are local data on one of its nodes."""
+        return tuple(dict.fromkeys(each for storage in self.storage or (Storage(),) for each in local_data(self.spec, storage)))
+
     @property
-    def local_volumes(self) -> list[str]:
-        """The named volumes whose data is on one node. With the option `device`, the local driver mounts other storage, such as NFS."""
-        return [
-            str(mount["Source"])
-            for mount in self.template("ContainerSpec", "Mounts") or ()
-            for driver in [dig(mount, ("VolumeOptions", "DriverConfig")) or {}]
-            if mount.get("Type") == "volume" and mount.get("Source")
-            if (driver.get("Name") or "local") == "local" and not _is_remote(driver.get("Options") or {})
-        ]
+    def data_names(self) -> str:
+        """ "volume db and folder /srv/uploads"."""
+        return " and ".join(map(str, self.data))
 
     @property
     def obstacle(self) -> str:
         """Why a new task must not start before the old one stops, "" if it can."""
-        if self.local_volumes:
-            return f"the data of its local volume {', '.join(self.local_volumes)} does not move"
+        if self.data:
+            return f"the data of its {self.data_names} does not move"
         if not self.start_first:
             return "its update order is stop-first"
         if any(mount.get("Type") == "cluster" for mount in self.template("ContainerSpec", "Mounts") or ()):
             return "it has a cluster volume"
-        # any change of the spec would resume a paused update
-        if self.spec is self.document["Spec"] and dig(self.document, ("UpdateStatus", "State")) in BUSY_UPDATES:
-            return "its last update is not complete"
-        return ""
+        return "its last update is not complete" if self.updating else ""
+
+    @property
+    def updating(self) -> bool:
+        """Whether an update of the user runs, or is paused. Any change of the spec would resume a paused one."""
+        return self.spec is self.document["Spec"] and dig(self.document, ("UpdateStatus", "State")) in BUSY_UPDATES
+
+    def suitable(self, nodes: Iterable[Item]) -> list[str]:
+        """Those of the nodes (IDs) that meet its constraints, and have one of its platforms."""
+        constraints = self.template("Placement", "Constraints") or ()
+        platforms = [{key.lower(): value for key, value in each.items()} for each in self.template("Placement", "Platforms") or ()]
+        return [node.id for node in nodes if all(meets(each, node) for each in constraints) and has_platform(platforms, node)]
 
 
-def _is_remote(options: Mapping[str, str]) -> bool:
-    return bool(options.get("device")) and options.get("type") not in ("none", "tmpfs")
+def read_services(
+    services: Iterable[Document], tasks: Iterable[Document], storage: Mapping[str, Storage] | None = None
+) -> tuple[Service, ...]:
+    """The services by name. Jobs are left out: a drain does not stop their tasks.
 
-
-def read_services(services: Iterable[Document], tasks: Iterable[Document]) -> tuple[Service, ...]:
-    """The services that have running tasks, by name. Jobs are left out: a drain does not stop their tasks."""
-    running: dict[str, list[Document]] = {}
-    for task in tasks:
-        if task.get("DesiredState") == task["Status"]["State"] == "running":
-            running.setdefault(str(task.get("ServiceID")), []).append(task)
-    lasting = [each for each in services if each["ID"] in running and {"Replicated", "Global"} & set(each["Spec"].get("Mode") or {})]
-    return tuple(Service(each, tuple(running[each["ID"]])) for each in sorted(lasting, key=lambda each: str(each["Spec"]["Name"])))
+    `storage` has that of each node by ID. The key "" is for the other nodes.
+    """
+    known, placed = storage or {}, tasks_by_service([task for task in tasks if task.get("NodeID")])
+    found = []
+    for document in sorted(services, key=lambda each: str(each["Spec"]["Name"])):
+        own = [task for task in placed.get(document["ID"], ()) if task.get("DesiredState") in ("ready", "running")]
+        nodes = Counter(str(task["NodeID"]) for task in own)
+        views = tuple(known.get(node) or known.get("") or Storage() for node in nodes or ("",))
+        if {"Replicated", "Global"} & set(document["Spec"].get("Mode") or {}):
+            found.append(Service(document, tuple(filter(is_running, own)), dict(nodes), views))
+    return tuple(found)
 
 
 class Scheduler:
@@ -128,10 +152,7 @@ class Scheduler:
     def suitable(self, service: Service) -> list[str]:
         """The nodes that meet the constraints of a service, and have one of its platforms."""
         if service.id not in self._suitable:
-            constraints = service.template("Placement", "Constraints") or ()
-            platforms = [{key.lower(): value for key, value in each.items()} for each in service.template("Placement", "Platforms") or ()]
-            fitting = (node for node in self.nodes.values() if all(meets(each, node) for each in constraints))
-            self._suitable[service.id] = [node.id for node in fitting if has_platform(platforms, node)]
+            self._suitable[service.id] = service.suitable(self.nodes.values())
         return self._suitable[service.id]
 
     def refusal(self, service: Service, node: str) -> str:

@@ -90,6 +90,7 @@ def options() -> dict[str, Any]:
         "name": {"type": "str"},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
         "force": {"type": "bool", "default": False},
+        "_away": {"type": "str", "choices": ["restart", "rejoin", "removal"]},
         **argument_spec(NODE),
     }
     return {
@@ -98,4 +99,6 @@ def options() -> dict[str, Any]:
         "nodes": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "merge_labels": {"type": "bool", "default": True},
         "zone_label": {"type": "str", "default": "zone"},
+        "accept_data_loss": {"type": "list", "elements": "str", "default": []},
+        "_storage": {"type": "dict", "default": {}},
     }

@@ -7,15 +7,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Mapping
 
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
 from ...module_utils._daemon.upgrade import RECORD
-from .._hosts.rolling_restart import DRAINED, Node, Restart, has_room, plan_restarts, read_hosts, running_services
 from .._site.engine import incompatible_versions
 from .._site.run import Run
+from .turns import Operation, listed_nodes, plan_turns
 
 REASONS = {"reboot": "the reboot", "upgrade": "the upgrade"}
 
@@ -28,70 +27,37 @@ def batch_size(name: str, value: object, workers: int) -> int:
     return int(found[1]) if found[1] else max(1, workers * int(found[2]) // 100)
 
 
-def group(restarts: Sequence[Restart], nodes: Sequence[Node], size: int) -> list[list[Restart]]:
-    """The restarts in batches, in their order. Another node must remain for the tasks of a batch."""
-    workers = {node["id"] for node in nodes if node["role"] == "worker"}
-    batches: list[list[Restart]] = []
-    for restart in restarts:
-        joined = [*(batches[-1] if batches else ()), restart]
-        alike = all(each.restart and each.node_id in workers for each in joined)
-        if 1 < len(joined) <= size and alike and has_room(nodes, *(each.node_id for each in joined)):
-            batches[-1] = joined
-        else:
-            batches.append([restart])
-    return batches
-
-
 def plan_batches(run: Run, role: str) -> Json:
-    """The `steps` with the variables of the role maintenance for each batch, and the plan for the user."""
-    swarm, allowed = run.info_of(run.live_manager), run.own.value(f"{role}_allow_interruption")
-    nodes, rebalance = swarm["nodes"], bool(run.own.value(f"{role}_rebalance"))
-    size = batch_size(f"{role}_batch_size", run.own.value(f"{role}_batch_size"), sum(node["role"] == "worker" for node in nodes))
-    found = {name: run.site[name].result("maintenance_work") for name in run.active}
-    reasons = {name: REASONS[role] if result["work"] else "" for name, result in found.items()}
-    hosts = read_hosts(
-        [{**found[name], "host": name, "membership": run.info_of(name)["membership"], "reason": reasons[name]} for name in found]
+    """The plan for the role maintenance."""
+    own, found = run.own, {name: run.site[name].result("maintenance_work") for name in run.active}
+    workers = sum(node["role"] == "worker" for node in listed_nodes(run))
+    operation = Operation(
+        role,
+        "upgrade",
+        "work",
+        {name: REASONS[role] if result["work"] else "" for name, result in found.items()},
+        own.value(f"{role}_wait_timeout"),
+        descriptions={name: result["work"] for name, result in found.items()},
+        allow_interruption=bool(own.value(f"{role}_allow_interruption")),
+        batch_size=batch_size(f"{role}_batch_size", own.value(f"{role}_batch_size"), workers),
+        rebalance=bool(own.value(f"{role}_rebalance")),
+        require_traffic=True,
     )
-    plan = plan_restarts(hosts, nodes, DRAINED, allowed, run.view["managers"], role)
-    restarts = [_described(each, found[each.host]["work"], nodes) for each in plan.restarts]
-    batches = group(restarts, nodes, size)
-    lines = [f"{number}. {each.description}" for number, batch in enumerate(batches, 1) for each in batch]
-    lines += [f"{host.name}: skipped, because it is not in the swarm" for host in hosts if host.state == "inactive"]
+    plan = plan_turns(run, operation)
+    lines = [*plan["summary"], *(f"{name}: skipped, because it is not in the swarm" for name in found if name not in plan["members"])]
     if role == "reboot":
-        lines += [f"{host.name}: an interrupted run has already rebooted it" for host in hosts if not host.reason]
-    steps = [_step(batch, previous) for batch, previous in zip(batches, [[], *batches])]
+        lines += [f"{name}: an interrupted run has already rebooted it" for name, result in found.items() if not result["work"]]
     versions = incompatible_versions(run, {name: result["engine_version"] for name, result in found.items()})
-    members = [host.name for host in hosts if host.state != "inactive"]
     return {
-        "problems": [*map(str, plan.problems), *versions, *_own_host(run, restarts, found)],
-        "summary": [*(lines or ["No host needs an upgrade."]), *(["At the end: spread the tasks evenly"] if rebalance else [])],
-        "batches": [[each.node_id for each in batch] for batch in batches if any(each.drain for each in batch)],
-        "steps": [] if run.check_mode else steps,
-        "services": running_services(swarm["services"]),
-        "members": members,
-        "rebalance": rebalance,
-        "reason": REASONS[role],
+        **plan,
+        "problems": [*plan["problems"], *versions, *_own_host(run, plan["members"], found)],
+        "summary": [*(lines or ["No host needs an upgrade."]), *(["At the end: spread the tasks evenly"] if operation.rebalance else [])],
         "record": RECORD,
     }
 
 
-def _described(restart: Restart, work: str, nodes: Sequence[Node]) -> Restart:
-    role = next(node["role"] for node in nodes if node["id"] == restart.node_id)
-    return replace(restart, description=f"{restart.host} ({role}, {restart.availability}): {work} ({restart.impact})") if work else restart
-
-
-def _step(batch: Sequence[Restart], previous: Sequence[Restart]) -> Json:
-    return {
-        "nodes": [{"host": each.host, "node_id": each.node_id, "availability": each.availability} for each in batch],
-        "hosts": [each.host for each in batch if each.restart],
-        "previous": [each.host for each in previous],
-        "manager": batch[0].manager,
-        "drain": any(each.drain for each in batch),
-    }
-
-
-def _own_host(run: Run, restarts: Sequence[Restart], found: Mapping[str, Mapping[str, object]]) -> list[str]:
+def _own_host(run: Run, members: Iterable[str], found: Mapping[str, Mapping[str, object]]) -> list[str]:
     """Ansible refuses to reboot the controller."""
-    local = [each.host for each in restarts if run.site[each.host].text("ansible_connection").rpartition(".")[2] == "local"]
+    local = [host for host in members if run.site[host].text("ansible_connection").rpartition(".")[2] == "local"]
     text = "{0}: Ansible runs on this host, and cannot reboot it. Run the playbook on another host, or add --limit '!{0}'."
     return [text.format(host) for host in local if found[host]["action"] == "reboot"]

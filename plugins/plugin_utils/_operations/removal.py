@@ -10,9 +10,11 @@ from collections.abc import Mapping, Sequence
 
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
+from ...module_utils._maintenance.data import REMOVAL
 from ...module_utils._membership.addresses import host_part
 from ...module_utils._membership.leftovers import leftovers
 from .._site.run import Run
+from .turns import detached
 
 UNCHANGED = "Nothing was changed."
 
@@ -46,10 +48,12 @@ def plan_removal(run: Run) -> Json:
     leaving = [host for host in run.active if members[host]["node_id"] in ids]
     return {
         "manager": manager,
-        "summary": [f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm."],
+        "summary": [f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm.", *detached(run, leaving)],
         "batches": [ids] if ids else [],
+        "away": REMOVAL,
+        "accept_data_loss": run.own.value("removal_accept_data_loss"),
         "servers": [*ids, *(node["hostname"] for node in nodes if node["id"] in ids)] or [members[name]["hostname"]],
-        "drain": [{"id": each, "name": name, "availability": "drain", "role": "worker"} for each in ids],
+        "drain": [{"id": each, "name": name, "availability": "drain", "role": "worker", "_away": REMOVAL} for each in ids],
         "leaving": leaving + ([name] if has_left and leftovers(run.info_of(name)["host"].get("_held")) else []),
         "remove": [{"id": each, "name": name, "state": "absent", "force": force} for each in ids],
     }

@@ -13,7 +13,6 @@
 
     - name: Fetch and verify the archive
       ansible.builtin.include_tasks: fetch.yml
-      when: not ansible_check_mode
   always:
     # the module starts Docker itself, unless it was killed
     - name: Start Docker

@@ -18,7 +18,7 @@
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
   vars:
-    live_manager_gather: [swarm, nodes, services]
+    live_manager_gather: [swarm, nodes]
     live_manager_needs: [swarm, manager]
 
 - name: Choose the manager for the backup, if possible not the leader
@@ -47,6 +47,21 @@
   run_once: true
   when: backup_require_autolock | bool
 
-- name: Back up the swarm state
-  ansible.builtin.include_tasks: node.yml
+# before the drain: the module refuses a backup that costs the majority
+- name: Check that Docker can stop on the manager
+  meshwork.swarm.backup:
+    path: "{{ backup_host_path }}"
+    allow_interruption: "{{ backup_allow_interruption }}"
+  check_mode: true
+  register: backup_result
+  changed_when: ansible_check_mode
+  any_errors_fatal: true
   when: inventory_hostname == backup_host
+
+- name: Back up the swarm state on a drained manager
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: operation
+  vars:
+    __maintenance_operation: backup_restart
+    __maintenance_returns_after_failure: true

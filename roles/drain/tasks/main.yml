@@ -5,4 +5,4 @@
 - name: Drain the node
   ansible.builtin.import_tasks: maintenance.yml
   vars:
-    __drain_tasks: save_and_drain
+    __drain_tasks: main

@@ -16,4 +16,7 @@
     maintenance_node_id: "{{ drain_node_id }}"
     maintenance_manager: "{{ drain_manager }}"
     maintenance_availability: "{{ drain_availability }}"
+    maintenance_reason: the drain
+    maintenance_allow_interruption: true
+    maintenance_edge_hosts: []
     maintenance_wait_timeout: "{{ drain_wait_timeout }}"

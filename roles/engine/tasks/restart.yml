@@ -8,6 +8,19 @@
   register: engine_waiting
   run_once: true
 
-- name: Restart the Engines of the swarm
-  ansible.builtin.include_tasks: restart_nodes.yml
+- name: Find a live manager
+  ansible.builtin.include_role:
+    name: meshwork.swarm.live_manager
+  vars:
+    live_manager_gather: [swarm, nodes, overlays]
+  when: engine_waiting.any
+
+- name: Restart the Engines, one node at a time
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: operation
+  vars:
+    __maintenance_operation: engine_restarts
+    # After a rollback, the Engine runs with its previous settings. If it does not run, the next run returns the node to service.
+    __maintenance_returns_after_failure: "{{ ansible_failed_result.rolled_back | default(ansible_failed_task.action != 'meshwork.swarm.daemon_config') }}"
   when: engine_waiting.any

@@ -14,9 +14,23 @@
   register: host_differing
   run_once: true
 
-- name: Recreate docker_gwbridge on drained nodes
-  ansible.builtin.include_tasks:
-    file: members.yml
+- name: Find a live manager
+  ansible.builtin.include_role:
+    name: meshwork.swarm.live_manager
     apply:
       tags: [host]
+  vars:
+    # only a manager can drain a node and restore its availability
+    live_manager_needs: [swarm, manager]
+  when: host_differing.hosts | length > 0
+
+- name: Recreate docker_gwbridge, one node at a time
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: operation
+    apply:
+      tags: [host]
+  vars:
+    __maintenance_operation: gwbridge_replacements
+    __maintenance_returns_after_failure: true
   when: host_differing.hosts | length > 0

@@ -12,3 +12,14 @@
     loop_var: __maintenance_edge_host
   delegate_to: "{{ __maintenance_edge_host }}"
   ignore_unreachable: true
+  # Ansible would end the play without a word if a host is unreachable. The next task ends it for all other errors.
+  any_errors_fatal: false
+  ignore_errors: true
+  register: maintenance_edge
+
+- name: Stop if HAProxy was not updated
+  ansible.builtin.fail:
+    msg: "{{ __maintenance_refused[0]['__maintenance_edge_host'] }}: {{ __maintenance_refused[0].msg }}"
+  vars:
+    __maintenance_refused: "{{ maintenance_edge.results | reject('unreachable') | select('failed') }}"
+  when: __maintenance_refused | length > 0

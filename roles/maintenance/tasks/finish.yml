@@ -7,29 +7,31 @@
   ansible.builtin.include_tasks: key.yml
   when:
     - not __maintenance_key
-    - hostvars[maintenance_host].live_manager_info.membership.state | default('') == 'locked'
+    - hostvars[__maintenance_nodes[0].host].live_manager_info.membership.state | default('') == 'locked'
 
 - name: Wait until the node is back in the swarm
   block:
-    - name: Wait until the managers report the node as ready
-      ansible.builtin.include_tasks: ready.yml
-      vars:
-        __maintenance_wait: "{{ [maintenance_wait_timeout | int, 60] | min }}"
-  rescue:
-    # If a node registers just when its heartbeats expire, the managers can store that it is down after they have stored that it is ready.
-    # They keep this state until the node registers again (swarmkit manager/dispatcher/dispatcher.go).
-    - name: Restart Docker again if the managers have missed the return of the node
-      ansible.builtin.systemd_service:
-        name: docker
-        state: restarted
+    - name: Unlock the manager
+      meshwork.swarm.membership:
+        role: manager
+        unlock_key: "{{ __maintenance_key }}"
+        wait_timeout: "{{ maintenance_wait_timeout }}"
       run_once: true
-      delegate_to: "{{ maintenance_host }}"
-      when: __maintenance_node.state == 'down'
+      delegate_to: "{{ __maintenance_nodes[0].host }}"
+      when: __maintenance_key | length > 0
 
-    - name: Wait again until the managers report the node as ready
-      ansible.builtin.include_tasks: ready.yml
-      vars:
-        __maintenance_wait: "{{ maintenance_wait_timeout }}"
+    - name: Wait until the managers report the node as ready
+      meshwork.swarm._maintenance_swarm:
+        step: ready
+        nodes: "{{ __maintenance_ids }}"
+        seconds: "{{ [maintenance_wait_timeout | int, 60] | min }}"
+      register: maintenance_info
+      run_once: true
+      delegate_to: "{{ maintenance_manager }}"
+
+    - name: Give the node more time
+      ansible.builtin.include_tasks: late.yml
+      when: maintenance_info.problems | length > 0
   always:
     - name: Clear the unlock key from memory
       ansible.builtin.set_fact:
@@ -37,17 +39,22 @@
       no_log: true
       run_once: true
 
-- name: Wait until the routing mesh of the node answers
-  ansible.builtin.import_tasks: traffic.yml
+- name: Return the node to service
+  ansible.builtin.import_tasks: restore.yml
 
-- name: Return the node to the edge
-  ansible.builtin.import_tasks: edge.yml
-  vars:
-    __maintenance_edge_state: ready
+- name: Stop if something that ran before is not back
+  ansible.builtin.fail:
+    msg: >-
+      {{ maintenance_host }}: the node is in service again, but {{ __maintenance_missing | join('; ') }}. This ran before, so no further node was changed.
+      Run the playbook doctor, correct the cause, and run again. To continue without it, delete /var/lib/meshwork-swarm/running on {{ maintenance_host }}.
+  run_once: true
+  when: __maintenance_missing | length > 0
 
-- name: Restore the availability of the node
-  ansible.builtin.include_tasks: restore.yml
-  when: maintenance_availability | length > 0
-
-- name: Wait until the services run all their tasks
-  ansible.builtin.include_tasks: services.yml
+- name: Wait until the listed services run all their tasks
+  meshwork.swarm.services:
+    services: "{{ maintenance_services }}"
+    only_possible: true
+    wait_timeout: "{{ maintenance_wait_timeout }}"
+  run_once: true
+  delegate_to: "{{ maintenance_manager }}"
+  when: maintenance_services | length > 0

@@ -3,12 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Delete the saved availability
-  ansible.builtin.file:
-    path: "{{ __maintenance_place[1] }}"
-    state: absent
-  loop: "{{ __maintenance_hosts | product(maintenance_file | meshwork.swarm._stored_names) }}"
-  loop_control:
-    loop_var: __maintenance_place
-    label: "{{ __maintenance_place[1] }}"
+  meshwork.swarm._maintenance_host:
+    step: forget
   run_once: true
-  delegate_to: "{{ __maintenance_place[0] }}"
+  delegate_to: "{{ maintenance_host }}"

@@ -2,9 +2,37 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Restore the availability of the node
+# Returns the nodes to service, and leaves what is not back in `__maintenance_missing`.
+- name: Wait until the routing mesh and the overlay networks of the node answer
+  meshwork.swarm._maintenance_host:
+    step: mesh
+    node_id: "{{ __maintenance_each.node_id }}"
+    expected: "{{ maintenance_info.expected | default(omit) }}"
+    seconds: "{{ maintenance_wait_timeout | meshwork.swarm._traffic_seconds(maintenance_require_traffic | bool) }}"
+  register: maintenance_mesh
+  loop: "{{ __maintenance_nodes }}"
+  loop_control: &each
+    loop_var: __maintenance_each
+    label: "{{ __maintenance_each.host }}"
+  run_once: true
+  delegate_to: "{{ __maintenance_each.host }}"
+
+# A restart can be the first of several repairs. Then only what has answered on this node before must answer again.
+- name: Report what does not answer
+  ansible.builtin.debug:
+    msg: "{{ maintenance_host }}: this node is ready, but {{ __maintenance_silent | join(', and ') }}. Run the playbook doctor, which finds the cause."
+  failed_when: maintenance_require_traffic | bool
+  run_once: true
+  when: __maintenance_silent | length > 0
+
+- name: Return the node to the edge
+  ansible.builtin.import_tasks: edge.yml
+  vars:
+    __maintenance_edge_state: ready
+
+- name: Let the node take its tasks again
   meshwork.swarm.nodes:
-    nodes: "{{ __maintenance_nodes | meshwork.swarm._node_entries }}"
+    nodes: "{{ __maintenance_nodes | meshwork.swarm._returning(maintenance_mesh.results) }}"
     wait_timeout: "{{ maintenance_wait_timeout }}"
   register: maintenance_restored
   until: maintenance_restored is succeeded
@@ -13,7 +41,44 @@
   run_once: true
   delegate_to: "{{ maintenance_manager }}"
 
+- name: Wait until the standalone containers are back, and the ports answer on the node
+  meshwork.swarm._maintenance_host:
+    step: back
+    node_id: "{{ __maintenance_each.node_id }}"
+    availability: "{{ __maintenance_each.availability }}"
+    ports: "{{ maintenance_info.published | default([]) }}"
+    seconds: "{{ maintenance_wait_timeout }}"
+  register: maintenance_back
+  loop: "{{ __maintenance_nodes }}"
+  loop_control: *each
+  run_once: true
+  delegate_to: "{{ __maintenance_each.host }}"
+
+- name: Wait until the services run their tasks, with their data
+  meshwork.swarm._maintenance_swarm:
+    step: services
+    nodes: "{{ __maintenance_nodes | rejectattr('availability', 'equalto', 'drain') | map(attribute='node_id') }}"
+    notes: "{{ maintenance_back.results | map(attribute='services') }}"
+    storage: "{{ __maintenance_storage }}"
+    # they have had their time if the host has waited in vain
+    seconds: "{{ 0 if maintenance_back.results | map(attribute='problems') | flatten else maintenance_wait_timeout }}"
+  register: maintenance_running
+  run_once: true
+  delegate_to: "{{ maintenance_manager }}"
+
+- name: Remove the temporary constraints, and restore the availability of the node
+  meshwork.swarm.nodes:
+    nodes: "{{ __maintenance_nodes | meshwork.swarm._returning }}"
+    wait_timeout: "{{ maintenance_wait_timeout }}"
+  run_once: true
+  delegate_to: "{{ maintenance_manager }}"
+  when: maintenance_running.held or __maintenance_nodes | selectattr('availability', 'equalto', 'pause') | length > 0
+
 - name: Delete the saved availability
-  ansible.builtin.import_tasks: forget.yml
-  vars:
-    __maintenance_hosts: "{{ __maintenance_nodes | map(attribute='host') }}"
+  meshwork.swarm._maintenance_host:
+    step: forget
+    keep_note: "{{ __maintenance_missing | length > 0 }}"
+  loop: "{{ __maintenance_nodes }}"
+  loop_control: *each
+  run_once: true
+  delegate_to: "{{ __maintenance_each.host }}"

@@ -2,14 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Shows the plan of a role, with the services that cannot move without a gap. The plan has a `summary`, and the `batches` of node IDs to drain.
+# Shows the plan of a role, or refuses it. The plan has a `summary`, and the options of the module _drain_impact.
 - name: Read what the drains do to the services
   meshwork.swarm._drain_impact:
     batches: "{{ __maintenance_plan.batches }}"
+    undrained: "{{ __maintenance_plan.undrained | default([]) }}"
+    resumed: "{{ __maintenance_plan.resumed | default([]) }}"
+    away: "{{ __maintenance_plan.away | default('restart') }}"
+    accept_data_loss: "{{ __maintenance_plan.accept_data_loss | default([]) }}"
+    storage: "{{ __maintenance_storage }}"
   register: maintenance_impact
   run_once: true
   delegate_to: "{{ live_manager_host | default(inventory_hostname, true) }}"
   when: __maintenance_plan.batches | length > 0
+
+- name: Stop before the first change
+  ansible.builtin.fail:
+    msg: "{{ maintenance_impact.problems | join('\n') }}"
+  run_once: true
+  when: maintenance_impact.problems | default([]) | length > 0
 
 - name: Show the plan
   ansible.builtin.debug:

@@ -6,4 +6,5 @@
 nodes_merge_labels: true
 nodes_zone_label: zone
 nodes_manager: ""
+nodes_accept_data_loss: []
 nodes_wait_timeout: 120

@@ -38,6 +38,11 @@ argument_specs:
         description: The label with the zone of a node. The role warns if the loss of one zone would cost the majority of the managers.
         type: str
         default: zone
+      nodes_accept_data_loss:
+        description: The names of services that may lose their local data on a node that is drained. They start on other nodes, with an empty or an old volume.
+        type: list
+        elements: str
+        default: []
       nodes_wait_timeout:
         description: How long the role waits for promoted, demoted and drained nodes, in seconds.
         type: int

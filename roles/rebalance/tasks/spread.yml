@@ -5,6 +5,7 @@
 - name: Move tasks to the nodes that have too few
   meshwork.swarm._rebalance:
     require_healthcheck: "{{ rebalance_require_healthcheck }}"
+    storage: "{{ maintenance_mounts.storage | default({}) }}"
     wait_timeout: "{{ rebalance_wait_timeout }}"
   register: rebalance_result
   run_once: true

@@ -4,13 +4,11 @@
 ---
 - name: Reboot the hosts in turn
   ansible.builtin.include_role:
-    name: meshwork.swarm.maintenance
-    tasks_from: batches
+    name: meshwork.swarm.upgrade
+    tasks_from: hosts
   vars:
-    __maintenance_role: reboot
-    __maintenance_work:
+    __upgrade_role: reboot
+    __upgrade_work:
       scope: none
       reboot: always
       boot_timeout: "{{ reboot_boot_timeout }}"
-    maintenance_allow_interruption: "{{ reboot_allow_interruption }}"
-    maintenance_wait_timeout: "{{ reboot_wait_timeout }}"

@@ -4,4 +4,5 @@
 ---
 removal_node: ""
 removal_force: false
+removal_accept_data_loss: []
 removal_wait_timeout: 300

@@ -17,6 +17,11 @@ argument_specs:
         description: Remove the node even if its host does not answer or cannot leave.
         type: bool
         default: false
+      removal_accept_data_loss:
+        description: The names of services that may lose their local data on the removed node. They start on other nodes, with an empty or an old volume.
+        type: list
+        elements: str
+        default: []
       removal_wait_timeout:
         description: How long each step can take, in seconds.
         type: int

@@ -13,6 +13,11 @@
   vars:
     live_manager_needs: [swarm, manager]
 
+- name: Note what runs
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: survey
+
 - name: Find the node, and a manager that stays
   meshwork.swarm._decide:
     what: removal
@@ -39,6 +44,8 @@
     - name: Drain and demote the node
       meshwork.swarm.nodes:
         nodes: "{{ removal_plan.drain }}"
+        accept_data_loss: "{{ removal_plan.accept_data_loss }}"
+        _storage: "{{ maintenance_mounts.storage }}"
         wait_timeout: "{{ removal_wait_timeout }}"
       run_once: true
       delegate_to: "{{ removal_plan.manager }}"
@@ -56,6 +63,8 @@
     - name: Remove the node from the swarm
       meshwork.swarm.nodes:
         nodes: "{{ removal_plan.remove }}"
+        accept_data_loss: "{{ removal_plan.accept_data_loss }}"
+        _storage: "{{ maintenance_mounts.storage }}"
         wait_timeout: "{{ removal_wait_timeout }}"
       run_once: true
       delegate_to: "{{ removal_plan.manager }}"
@@ -69,3 +78,20 @@
       vars:
         __maintenance_edge_state: ready
         __maintenance_servers: "{{ removal_plan.servers }}"
+
+- name: Wait until the services run their tasks on the other nodes
+  meshwork.swarm._maintenance_swarm:
+    step: services
+    notes: ["{{ maintenance_impact.remaining }}"]
+    storage: "{{ maintenance_mounts.storage }}"
+    seconds: "{{ removal_wait_timeout }}"
+  register: removal_running
+  run_once: true
+  delegate_to: "{{ removal_plan.manager }}"
+  when: removal_plan.remove | length > 0 and not ansible_check_mode
+
+- name: Fail if the swarm is worse than the plan has said
+  ansible.builtin.fail:
+    msg: "{{ removal_node }}: the node is removed, but {{ removal_running.problems | join('; ') }}. Run the playbook doctor, which finds the cause."
+  run_once: true
+  when: removal_running.problems | default([]) | length > 0

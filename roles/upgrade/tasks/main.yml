@@ -3,15 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Upgrade the hosts in turn
-  ansible.builtin.include_role:
-    name: meshwork.swarm.maintenance
-    tasks_from: batches
+  ansible.builtin.import_tasks: hosts.yml
   vars:
-    __maintenance_role: upgrade
-    __maintenance_work:
+    __upgrade_role: upgrade
+    __upgrade_work:
       scope: "{{ upgrade_scope }}"
       reboot: "{{ upgrade_reboot_policy }}"
       package_timeout: "{{ upgrade_package_timeout }}"
       boot_timeout: "{{ upgrade_boot_timeout }}"
-    maintenance_allow_interruption: "{{ upgrade_allow_interruption }}"
-    maintenance_wait_timeout: "{{ upgrade_wait_timeout }}"

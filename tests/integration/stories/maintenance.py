@@ -123,8 +123,8 @@ def assert_nothing_is_left(machines: Machines) -> None:
     nodes = machines.shell(machines.manager, "docker node ls --format '{{.Status}} {{.Availability}}'")
     assert set(nodes.splitlines()) == {"Ready Active"}
     services = machines.shell(machines.manager, "docker service inspect $(docker service ls -q)")
-    assert "node.id" not in services and "swarm.move" not in services
-    files = machines.everywhere_stripped("cd /var/lib/meshwork-swarm 2>/dev/null && ls availability reboot 2>/dev/null || true")
+    assert "node.id" not in services and "swarm.move" not in services and "swarm.hold" not in services
+    files = machines.everywhere_stripped("cd /var/lib/meshwork-swarm 2>/dev/null && ls availability reboot running 2>/dev/null || true")
     assert not any(files.values()), files
 
 

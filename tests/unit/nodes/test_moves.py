@@ -16,8 +16,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.move i
     LABEL,
     interrupted,
     keeps_running_tasks,
+    marking_spec,
+    moves_by_scaling,
     moving_spec,
+    only_running_have_nodes,
     original_spec,
+    scaled_spec,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.rebalance import plan_rebalance
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.workload import Service, read_services
@@ -45,14 +49,16 @@ def service(
     own = {"Name": name, "Labels": {}, "Mode": {"Replicated": {"Replicas": len(places)}}, "UpdateConfig": {"Order": order}}
     document = {"ID": name, "Spec": {**own, "TaskTemplate": template, **(spec or {})}, "UpdateStatus": {"State": update}}
     times = {"CreatedAt": "2026-01-01T00:00:00Z", "Status": {"State": "running", "Timestamp": "2026-01-01T00:00:07Z"}}
-    return read_services([document], [{"ServiceID": name, "NodeID": each, "DesiredState": "running", **times} for each in places])[0]
+    return read_services(
+        [document], [{"ServiceID": name, "NodeID": each, "DesiredState": "running", "Spec": template, **times} for each in places]
+    )[0]
 
 
 @pytest.mark.parametrize(("reported", "seconds"), [("00:00:20", 32), ("00:02:40", 17)])
 def test_the_downtime_ignores_the_time_of_a_state_that_was_reported_again(reported: str, seconds: int) -> None:
     found = service("a", order="stop-first", ContainerSpec={"Healthcheck": {"Interval": 5 * 10**9, "StartPeriod": 60 * 10**9}})
     found.tasks[0]["Status"]["Timestamp"] = f"2026-01-01T{reported}Z"
-    assert f"is down for about {seconds} s" in effects(NODES, [found], ["a"])[0].notice
+    assert f"is down for about {seconds} s" in effects(NODES, [found], {"a": "restart"})[0].notice
 
 
 def volume(**more: Any) -> Json:
@@ -67,7 +73,7 @@ def volume(**more: Any) -> Json:
         (service("a", ContainerSpec=volume(**NFS)), 1, ""),
         (service("a", order="stop-first"), 0, "is down for about 19 s, because its update order is stop-first"),
         (service("ab", order="stop-first"), 0, "runs 1 of 2 tasks for about 19 s, because its update order is stop-first"),
-        (service("a", ContainerSpec=volume()), 0, "is down for about 19 s, because the data of its local volume data does not move"),
+        (service("a", ContainerSpec=volume()), 0, "is down until the node is back, because it waits for its volume data there"),
         (service("a", update="paused"), 0, "is down for about 19 s, because its last update is not complete"),
         (
             service("a", Placement={"Constraints": ["node.hostname==a"]}),
@@ -88,7 +94,7 @@ def volume(**more: Any) -> Json:
     ],
 )
 def test_a_service_moves_first_or_is_named_with_its_downtime(found: Service, moved: int, notice: str) -> None:
-    (effect,) = effects(NODES, [found], ["a"])
+    (effect,) = effects(NODES, [found], {"a": "restart"})
     assert effect.moved == moved
     assert notice in effect.notice and bool(notice) == bool(effect.notice)
 
@@ -100,7 +106,7 @@ def test_the_plan_names_each_node_on_which_a_service_stops() -> None:
 
 def steps(nodes: Sequence[Item], services: Sequence[Service], *entries: Json) -> Sequence[Any]:
     plan = plan_nodes(RequestedNodes(parse_items(NODE, entries, "nodes", key="id")), tuple(nodes))
-    return with_moves(plan, newly_drained(plan, ["a"]), services).steps
+    return with_moves(plan, newly_drained(plan, ["a"]), services, {"a": "drain"}).steps
 
 
 def test_a_node_is_paused_with_its_labels_before_tasks_move() -> None:
@@ -116,13 +122,43 @@ def test_without_a_move_a_node_is_drained_at_once() -> None:
     assert [step.description for step in steps(NODES, [service("b")], {"id": "a", "availability": "drain"})] == ["drain node a"]
 
 
-@pytest.mark.parametrize("placement", [{}, {"Constraints": ["node.role==worker"]}, {"Constraints": ["node.id!=a"]}])
-def test_a_move_leaves_the_spec_as_it_was(placement: Json) -> None:
-    spec = service("a", Placement=placement).spec
-    moving = moving_spec(spec, ["a", "b"], 2, 60)
-    assert {"node.id!=a", "node.id!=b"} <= set(moving["TaskTemplate"]["Placement"]["Constraints"])
-    assert original_spec(moving) == spec
-    assert len(interrupted([{"ID": "1", "Spec": moving}, {"ID": "2", "Spec": spec}])) == 1
+@pytest.mark.parametrize("placement", [None, {}, {"Constraints": ["node.id!=a"], "Platforms": [{"OS": "linux"}]}])
+def test_a_move_leaves_the_spec_as_it_was(placement: Json | None) -> None:
+    """Docker would not replace a task for a new port if only one of them had an empty placement."""
+    spec = service("ab", **({} if placement is None else {"Placement": placement})).spec
+    for moving in (moving_spec(spec, ["a", "b"], 2, 60), marking_spec(spec, ["a", "b"], 2, 60)):
+        assert {"node.id!=a", "node.id!=b"} <= set(moving["TaskTemplate"]["Placement"]["Constraints"])
+        assert original_spec(moving) == spec
+        assert len(interrupted([{"ID": "1", "Spec": moving}, {"ID": "2", "Spec": spec}])) == 1
+
+
+def test_the_new_tasks_of_a_move_have_the_placement_of_their_service() -> None:
+    one, two = (service(places, Placement={"Constraints": ["node.role==worker"]}).spec for places in ("a", "ab"))
+    assert moves_by_scaling(two) and scaled_spec(two, 1)["TaskTemplate"] == two["TaskTemplate"]
+    assert scaled_spec(two, 1)["Mode"] == {"Replicated": {"Replicas": 3}} and original_spec(scaled_spec(two, 1)) == two
+    assert not moves_by_scaling(one) and moving_spec(one, ["a"], 1, 60)["TaskTemplate"] == {**one["TaskTemplate"], "ForceUpdate": 1}
+
+
+def test_tasks_that_use_their_slot_number_keep_it() -> None:
+    assert not moves_by_scaling(service("ab", ContainerSpec={"Hostname": "zk-{{.Task.Slot}}"}).spec)
+
+
+def test_replicas_that_the_user_has_set_after_an_interrupted_move_stay() -> None:
+    five = {"Replicated": {"Replicas": 5}}
+    assert original_spec({**scaled_spec(service("ab").spec, 1), "Mode": five})["Mode"] == five
+
+
+@pytest.mark.parametrize(("state", "counter"), [("running", 1), ("starting", 0)])
+def test_a_forced_move_ends_with_the_counter_of_the_task_that_runs(state: str, counter: int) -> None:
+    old = {"DesiredState": "running", "Status": {"State": "running"}, "Spec": {}}
+    new = {**old, "Status": {"State": state}, "Spec": {"ForceUpdate": 1}}
+    assert original_spec(moving_spec(service("a").spec, ["a"], 1, 60), [old, new])["TaskTemplate"]["ForceUpdate"] == counter
+
+
+@pytest.mark.parametrize(("place", "safe"), [("b", False), ("", True)])
+def test_a_failed_move_scales_down_only_when_docker_would_remove_the_failed_task(place: str, safe: bool) -> None:
+    old = {"NodeID": "a", "DesiredState": "running", "Status": {"State": "running"}}
+    assert only_running_have_nodes([old, {**old, "NodeID": place, "Status": {"State": "pending"}}]) == safe
 
 
 def test_a_move_in_the_format_of_its_first_release_is_completed() -> None:
@@ -176,6 +212,11 @@ def test_tasks_that_are_spread_over_zones_stay() -> None:
     ("found", "unchecked", "reason"),
     [
         (service("aaa", order="stop-first"), [], "its update order is stop-first"),
+        (
+            service("aaa", ContainerSpec={"Mounts": [{"Type": "bind", "Source": "/srv/db"}]}),
+            [],
+            "the data of its folder /srv/db does not move",
+        ),
         (service("aaa"), ["web"], "it has no health check"),
         (service("aaa", spec={"Mode": {"Replicated": {"Replicas": 4}}}), [], "it does not run all its tasks"),
     ],

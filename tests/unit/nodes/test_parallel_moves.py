@@ -20,7 +20,9 @@ class Swarm:
     """A new task is `preparing` for some looks, and runs only when both moves have begun. So the moves must overlap."""
 
     def __init__(self, preparing: int) -> None:
-        self.specs = {name: {"Name": name, "Labels": {}, "TaskTemplate": {}, "UpdateConfig": {}} for name in NAMES}
+        self.specs = {
+            name: {"Name": name, "Labels": {}, "TaskTemplate": {}, "UpdateConfig": {}, "Mode": {"Replicated": {}}} for name in NAMES
+        }
         self.looks: dict[str, int] = {}
         self.preparing = preparing
         self.preparing_at_begin: list[int] = []
@@ -45,7 +47,7 @@ class Swarm:
 
 
 def task(age: str, state: str) -> dict[str, Any]:
-    return {"ID": age, "Slot": 1, "NodeID": f"{age} node", "DesiredState": "running", "Status": {"State": state}}
+    return {"ID": age, "Slot": 1, "Spec": {}, "NodeID": f"{age} node", "DesiredState": "running", "Status": {"State": state}}
 
 
 @pytest.mark.parametrize(("preparing", "seconds", "at_begin"), [(5, 10, [0, 0]), (10**9, 0.1, [0, 1])], ids=["networks", "slow pull"])

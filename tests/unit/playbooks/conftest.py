@@ -21,7 +21,7 @@ from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 STUBBED = ("images", "stacks")
-READING = ("_drain_impact", "cluster_info", "host_plan", "preflight_host", "stat", "find")
+READING = ("_drain_impact", "_maintenance_host", "_maintenance_swarm", "cluster_info", "host_plan", "preflight_host", "stat", "find")
 """Modules that only read."""
 PYTHON = """#!{python}
 import json, os, sys
@@ -181,6 +181,10 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
         "image_references": {"images": [IMAGE], "used": []},
         "images": {**CHANGED, "missing": node.missing, "layers": [], "free": 0},
         "nodes": {"steps": []},
+        "_drain_impact": {"downtimes": [], "problems": [], "remaining": {}},
+        "_maintenance_host": {"containers": [], "problems": []},
+        "_maintenance_swarm": {"services": {}, "expected": {"ports": []}, "held": False, "problems": []},
+        "_upgrade": {"work": "reboot", "action": "", "engine_version": ""},
         "firewall": {"backend": "nftables"},
         "host_plan": {"*": CHANGED, **plans.get("*", {}), **plans.get(name, {})},
         node.refusing: {"failed": True, "msg": "The host has refused."},

@@ -33,3 +33,9 @@ def test_hosts_without_a_live_manager_are_reset(play: Play) -> None:
     done = play("reset", {"m1": Node("manager", leader=False), "w1": Node()}, reset_confirmation="end the swarm", reset_firewall=False)
     assert (done.returncode, done.changes) == (0, [("w1", "membership"), ("m1", "membership")]), done.output
     assert done.text.count("[WARNING]") == done.text.count("end the swarm") == 1, done.output
+
+
+def test_a_lost_manager_outside_of_the_limit_does_not_end_a_reboot_without_a_word(play: Play) -> None:
+    hosts = {"m1": Node("manager"), "m2": Node("manager"), "m3": Node("manager", up=False), "w1": Node()}
+    done = play("reboot", hosts, "--check", "--limit", "w1")
+    assert done.returncode == 0 and "1. w1 (worker, active): reboot" in done.text, done.output

@@ -22,17 +22,20 @@ MODULE = """#!/usr/bin/python
 import json, sys
 options = json.load(open(sys.argv[1]))
 with open({log!r}, "a") as file:
-    availability = [node["availability"] for node in options.get("nodes") or []]
-    words = [{name!r}, *(options.get("gather") or []), options.get("role"), *availability]
+    availability = [node.get("availability") for node in options.get("nodes") or [] if isinstance(node, dict)]
+    words = [{name!r}, *(options.get("gather") or []), options.get("role"), options.get("step"), *availability]
     values = ["%s=%s" % (key, json.dumps(options[key])) for key in {logged!r} if options.get(key) is not None]
     file.write(" ".join(word for word in [*words, *values] if word) + "\\n")
+answer = json.loads({answer!r})
+answer.update(answer.pop("steps_by_name", {{}}).get(options.get("step"), {{}}))
 failed = {fails!r} and not options.get("start_firewalld")
-print(json.dumps({{"changed": False, "failed": failed, **({{"msg": "no room"}} if failed else {{}}), **json.loads({answer!r})}}))
+print(json.dumps({{"changed": False, "failed": failed, **({{"msg": "no room"}} if failed else {{}}), **answer}}))
 """
 LOGGED = ("secrets", "configs", "services_updated_later", "services_updated_earlier", "planned", "facts")
 """Options that are logged with their values."""
 LOGGED_BY_MODULE = {
     "_edge_servers": ("names", "state"),
+    "_maintenance_host": ("keep_note",),
     "repair": ("repairs",),
     "firewall": ("peers", "exclusive", "encrypted", "published"),
 }
@@ -45,6 +48,14 @@ case " $* " in
 *" reload "*) echo "reload" >> {log} ;;
 esac
 """
+MAINTENANCE = {
+    **{name: [] for name in ("problems", "containers", "published", "down", "nodes")},
+    "services": {},
+    "expected": {"ports": []},
+    "waits": False,
+    "held": False,
+}
+"""The results of the modules of the role maintenance, if nothing is missing."""
 Play = Callable[..., tuple[list[str], str]]
 
 
@@ -53,7 +64,7 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
     """Runs tasks. Returns the log of the modules and the output of Ansible.
 
     `answer` is the result of each module, `hosts` are the hosts with their variables, and `failing` are the modules that fail. The module
-    `firewall` only fails without start_firewalld. The saved availability of a node is in the file `state/availability` below `tmp_path`.
+    `firewall` only fails without start_firewalld. The key `steps_by_name` of the answer has further results for each `step` of a module.
     """
     log = tmp_path / "log"
 
@@ -73,7 +84,6 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
         playbook = {"hosts": "swarm", "gather_facts": False, "vars": variables, "vars_files": [str(file) for file in files], "tasks": tasks}
         (tmp_path / "play.yml").write_text(json.dumps([playbook]))
         command = ["-i", str(tmp_path / "hosts.json"), str(tmp_path / "play.yml"), *(["--check"] if check else [])]
-        command += ["-e", json.dumps({"maintenance_file": str(tmp_path / "state" / "availability")})]
         done = ansible.play(command, tmp_path, {"PATH": f"{tmp_path / 'bin'}:{os.environ['PATH']}"}, timeout=120)
         return log.read_text().splitlines() if log.exists() else [], done.output
 
@@ -102,9 +112,12 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
             log=str(log), name=name, answer=json.dumps(answer), fails=name in failing, logged=LOGGED_BY_MODULE.get(name, LOGGED)
         )
         (modules / f"{name}.py").write_text(text)
-    # the tests of other roles do not depend on these
-    for name, fixed in {"_node_traffic": {"expected": {}, "problems": []}, "_drain_impact": {"downtimes": []}}.items():
-        (modules / f"{name}.py").write_text(MODULE.format(log=os.devnull, name=name, answer=json.dumps(fixed), fails=False, logged=()))
+    for name in ("_maintenance_host", "_maintenance_swarm"):
+        logged = LOGGED_BY_MODULE.get(name, ())
+        text = MODULE.format(log=str(log), name=name[13:], answer=json.dumps({**MAINTENANCE, **answer}), fails=False, logged=logged)
+        (modules / f"{name}.py").write_text(text)
+    impact = json.dumps({"downtimes": [], "problems": answer.get("refusals", [])})
+    (modules / "_drain_impact.py").write_text(MODULE.format(log=os.devnull, name="", answer=impact, fails=False, logged=()))
     systemctl = folder / "bin" / "systemctl"
     systemctl.parent.mkdir(exist_ok=True)
     systemctl.write_text(SYSTEMCTL.format(log=log))

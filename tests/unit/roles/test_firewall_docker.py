@@ -13,23 +13,21 @@ import pytest
 Play = Callable[..., tuple[list[str], str]]
 MAIN = Path(__file__).resolve().parents[3] / "roles" / "firewall" / "tasks" / "main.yml"
 TASKS = [{"ansible.builtin.import_tasks": str(MAIN.with_name("docker.yml"))}]
-SAVED = {"saved_availability": "", "saved_node_id": ""}
-DRAINED = ["daemon_config", "cluster_info services", "cluster_info nodes", "nodes drain", "cluster_info nodes"]
+DRAINED = ["host read", "swarm note", "swarm note", "host save", "nodes drain", "swarm services"]
+BACK = ["swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false", "swarm services"]
 RESTART = ["reset-failed docker", "restart docker"]
 
 
 def node(number: int = 1, role: str = "manager", reachability: str = "reachable") -> dict[str, str]:
-    found = {"id": f"n{number}", "role": role, "state": "ready", "availability": "active"}
+    found = {"id": f"n{number}", "role": role, "state": "ready", "availability": "active", "leader": False}
     return {**found, "reachability": reachability if role == "manager" else ""}
 
 
-def restart(
-    play: Play, nodes: Sequence[dict[str, str]], state: str = "active", manager: str = "one", key: str = ""
-) -> tuple[list[str], str]:
+def restart(play: Play, nodes: Sequence[dict[str, str]], state: str = "active", manager: str = "one") -> tuple[list[str], str]:
     """Restart Docker on the host of the node n1. `manager` is the live manager."""
-    info = {"membership": {"state": state, "node_id": "n1"}, "nodes": list(nodes)}
+    info = {"membership": {"state": state, "node_id": "n1", "live_manager": True}, "nodes": list(nodes)}
     variables = {"live_manager_host": manager, "live_manager_view": {"managers": [manager] if manager else []}}
-    answer = {"nodes": list(nodes), "unlock_key": key, **SAVED}
+    answer = {"nodes": list(nodes), "unlock_key": ""}
     return play(
         TASKS,
         answer,
@@ -40,39 +38,18 @@ def restart(
     )
 
 
-def test_a_locked_manager_is_unlocked_after_the_restart(play: Play) -> None:
-    done, output = restart(play, [node(1), node(2), node(3)], key="SWMKEY-1-secret")
-    expected = [
-        *DRAINED,
-        "cluster_info unlock_key",
-        *RESTART,
-        "membership manager",
-        "cluster_info nodes",
-        "nodes active",
-    ]
-    assert done == expected, output
-    assert "SWMKEY" not in output
-
-
-@pytest.mark.parametrize(("reachable", "down", "restarted"), [(2, 1, False), (2, 0, True), (4, 1, True)])
-def test_a_restart_never_costs_the_majority(play: Play, reachable: int, down: int, restarted: bool) -> None:
-    managers = [node(at, reachability="reachable" if at <= reachable else "unreachable") for at in range(1, reachable + down + 1)]
-    done, output = restart(play, [*managers, node(9, "worker")])
-    assert ("restart docker" in done) is restarted, output
-    text = " ".join(output.split())
-    assert restarted or "one: Docker must restart for rules that a reload of firewalld removed: 8080/tcp, but the swarm would lose" in text
-    assert restarted or f"{reachable - 1} of {reachable + down} managers are reachable" in text
-
-
-def test_a_worker_is_restarted(play: Play) -> None:
-    done, output = restart(play, [node(1, "worker"), node(2)])
-    assert done == [*DRAINED, *RESTART, "cluster_info nodes", "nodes active"], output
+def test_a_restart_never_costs_the_majority(play: Play) -> None:
+    done, output = restart(play, [node(1), node(2), node(3, reachability="unreachable")])
+    assert "restart docker" not in done, output
+    assert "one: Docker must restart for rules that a reload of firewalld removed: 8080/tcp, but the swarm would lose" in " ".join(
+        output.split()
+    )
 
 
 @pytest.mark.parametrize(("state", "manager"), [("inactive", "one"), ("active", "")], ids=["not in a swarm", "no live manager"])
 def test_docker_is_restarted_without_a_swarm(play: Play, state: str, manager: str) -> None:
     done, output = restart(play, [], state, manager)
-    assert done == ["daemon_config", *RESTART], output
+    assert done == RESTART, output
 
 
 def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
@@ -80,14 +57,18 @@ def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
     managers = [node(1), node(2), node(3)]
     hosts = {}
     for number in (1, 2):
-        info = {"membership": {"state": "active", "role": "manager", "node_id": f"n{number}"}, "nodes": [], "overlays": {}}
+        info = {
+            "membership": {"state": "active", "role": "manager", "node_id": f"n{number}", "live_manager": True},
+            "nodes": [],
+            "overlays": {},
+        }
         hosts[f"node{number}"] = {"ansible_host": f"10.0.0.{number}", "live_manager_info": info}
-    answer = {"starts_firewalld": True, "nodes": managers, **SAVED}
+    answer = {"starts_firewalld": True, "nodes": managers}
     swarm = {"live_manager_host": "node1", "live_manager_view": {"managers": ["node1", "node2"]}, "firewall_backend": "firewalld"}
     role = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.firewall"}}]
     done, output = play(role, answer, hosts, failing=("firewall",), **swarm)
-    one_host = ["daemon_config", "cluster_info", "cluster_info", "cluster_info", "firewall", "reset-failed", "restart", "cluster_info"]
-    assert [line.split()[0] for line in done] == ["firewall", "firewall", *one_host, *one_host], output
+    one_host = [*DRAINED, "cluster_info unlock_key", "firewall", *RESTART, *BACK]
+    assert ["firewall" if line.startswith("firewall") else line for line in done] == ["firewall", "firewall", *one_host, *one_host], output
     planned, output = play(role, answer, hosts, failing=("firewall",), check=True, **swarm)
     assert "node2: firewalld starts, and Docker restarts. The role changes one host at a time." in output
     assert [line.split()[0] for line in planned[len(done) :]] == ["firewall", "firewall"]

@@ -1,7 +1,8 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The role maintenance drains a node for a restart of Docker, with modules that only record their options."""
+
+"""The wiring of the role maintenance and of the operations that it drives, with modules that only record their options."""
 
 from __future__ import annotations
 
@@ -10,125 +11,140 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.filter._maintenance import majority_lost, node_status
+import yaml
 
 Play = Callable[..., tuple[list[str], str]]
-TASKS = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.maintenance"}}]
-MANAGER = {"id": "m1", "role": "manager", "state": "ready", "reachability": "reachable"}
-WORKER = {"id": "n1", "role": "worker", "state": "ready", "reachability": ""}
+MANAGER = {
+    "id": "m",
+    "hostname": "m",
+    "role": "manager",
+    "state": "ready",
+    "reachability": "reachable",
+    "availability": "active",
+    "leader": True,
+}
+NODES = [MANAGER, *({**MANAGER, "id": name, "hostname": f"host-{name}", "role": "worker", "leader": False} for name in "ab")]
 VARIABLES: dict[str, Any] = {
     "maintenance_host": "one",
-    "maintenance_node_id": "n1",
+    "maintenance_node_id": "a",
     "maintenance_manager": "one",
     "maintenance_reason": "log-driver",
     "maintenance_availability": "pause",
-    "maintenance_wait_timeout": 3,
 }
+OUT = ["swarm note", "host save", "nodes drain", "swarm services"]
+BACK = ["swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false"]
 
 
-def test_the_availability_is_saved_before_the_node_is_drained(play: Play, tmp_path: Path) -> None:
-    """If the run is killed then, the next one can only restore what is in the file."""
-    done, output = play(TASKS, {"nodes": [MANAGER, WORKER]}, **VARIABLES)
-    assert done == ["cluster_info nodes", "nodes drain", "cluster_info nodes"], output
-    assert (tmp_path / "state" / "availability").read_text() == "pause n1 format_version=1\n"
+def role(name: str, tasks: str = "main") -> dict[str, Any]:
+    return {"ansible.builtin.include_role": {"name": f"meshwork.swarm.{name}", "tasks_from": tasks}}
 
 
-def test_the_availability_is_restored_if_the_tasks_do_not_start_on_other_nodes(play: Play, tmp_path: Path) -> None:
-    services = [{"name": "web"}]
-    done, output = play(TASKS, {"nodes": [MANAGER, WORKER]}, failing=("services",), maintenance_services=services, **VARIABLES)
-    assert done == ["cluster_info nodes", "nodes drain", "services", "nodes pause"], output
-    text = " ".join(output.split())
-    assert "one: Docker was not restarted, because the tasks of this node do not run on other nodes (no room)." in text
-    assert "The node has its availability pause again." in text
-    assert not (tmp_path / "state" / "availability").exists()
+def text(output: str) -> str:
+    return " ".join(output.split())
 
 
-@pytest.mark.parametrize(
-    ("managers", "reachable", "allowed", "continues"),
-    [
-        (1, 1, None, True),
-        (2, 2, None, True),
-        (3, 3, None, True),
-        (3, 2, None, False),
-        (3, 2, True, True),
-        (5, 4, None, True),
-        (1, 1, False, False),
-    ],
-)
-def test_a_restart_never_costs_the_majority(play: Play, managers: int, reachable: int, allowed: bool | None, continues: bool) -> None:
-    """One or two managers cannot keep a majority, so only the caller can refuse that."""
-    nodes = [
-        {**MANAGER, "id": f"n{at}", "reachability": "reachable" if at <= reachable else "unreachable"} for at in range(1, managers + 1)
-    ]
-    more = {} if allowed is None else {"maintenance_allow_interruption": allowed}
-    done, output = play(TASKS, {"nodes": nodes}, **VARIABLES, **more)
-    assert done == ["cluster_info nodes", *(["nodes drain", "cluster_info nodes", "cluster_info unlock_key"] if continues else [])], output
-    message = f"{reachable - 1} of {managers} managers are reachable. Start the other managers, and run again."
-    assert (message in " ".join(output.split())) != continues
+def test_a_paused_manager_is_unlocked_and_is_active_until_its_tasks_are_back(play: Play) -> None:
+    answer = {"nodes": NODES, "unlock_key": "SWMKEY-1-secret", "waits": True}
+    done, output = play([role("maintenance"), role("maintenance", "finish")], answer, **{**VARIABLES, "maintenance_node_id": "m"})
+    assert done == [*OUT, "cluster_info unlock_key", "membership manager", *BACK[:-1], "nodes pause", BACK[-1]], output
+    assert "SWMKEY" not in output and "failed=0" in output
 
 
-@pytest.mark.parametrize(("state", "restarts"), [("ready", 0), ("unknown", 0), ("down", 1)])
-def test_docker_restarts_again_if_the_managers_miss_the_return_of_the_node(play: Play, state: str, restarts: int) -> None:
-    """Seen with Engine 26.1: the manager was reachable and its Engine active, but its state stayed "down" until the next restart."""
-    tasks = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.maintenance", "tasks_from": "finish"}}]
-    done, output = play(tasks, {"nodes": [MANAGER, {**WORKER, "state": state}]}, **VARIABLES)
-    assert done.count("restart docker") == restarts, output
-    assert ("nodes pause" in done) == (state == "ready")
-
-
-@pytest.mark.parametrize(("allowed", "lost"), [("true", False), ("false", True), (None, True)])
-def test_the_option_can_be_text(allowed: str | None, lost: bool) -> None:
-    nodes = [MANAGER, {**MANAGER, "id": "m2"}, {**MANAGER, "id": "m3", "reachability": "unreachable"}]
-    assert bool(majority_lost(nodes, "m1", allowed)) == lost
-    assert not majority_lost(nodes, "m3", allowed)
-
-
-@pytest.mark.parametrize(
-    ("node", "back"),
-    [(MANAGER, True), ({**MANAGER, "reachability": "unreachable"}, False), (WORKER, True), ({**WORKER, "state": "down"}, False)],
-)
-def test_a_manager_is_back_only_if_it_is_reachable(node: dict[str, str], back: bool) -> None:
-    assert node_status([node], node["id"])["back"] == back
-    assert not node_status([node], "removed")["back"]
-
-
-def test_the_role_drain_works_as_in_its_release_with_one_warning(play: Play, tmp_path: Path) -> None:
-    """It drained the only manager, too, and needed no reason."""
-    variables = {"drain_host": "one", "drain_node_id": "m1", "drain_manager": "one", "drain_availability": "pause"}
-    file = tmp_path / "state" / "availability"
-    exists = {"ansible.builtin.assert": {"that": f"'{file}' is file"}}
-    main, give_back, forget = (
-        {"ansible.builtin.include_role": {"name": "meshwork.swarm.drain", "tasks_from": name}} for name in ("main", "give_back", "forget")
+def test_the_node_returns_if_its_tasks_do_not_start_on_other_nodes(play: Play) -> None:
+    answer = {"nodes": NODES, "steps_by_name": {"services": {"problems": ["service web runs 1 of 2 tasks"]}}}
+    done, output = play([role("maintenance")], answer, **{**VARIABLES, "maintenance_availability": "active"})
+    assert done == [*OUT, *BACK[1:-1], "host forget keep_note=true"], output
+    assert "one: Docker was not restarted, because the tasks of this node do not run on other nodes (service web runs 1 of 2" in text(
+        output
     )
-    done, output = play([main, exists, give_back, main, exists, forget], {"nodes": [MANAGER]}, **variables)
-    assert done == ["nodes drain", "nodes pause", "nodes drain"], output
-    assert "failed=0" in output and not file.exists()
-    assert " ".join(output.split()).count("The role drain (variables drain_*) was renamed to maintenance (variables maintenance_*).") == 1
 
 
-def test_a_batch_leaves_the_edge_and_is_drained_together_and_its_nodes_return_in_turn(play: Play, tmp_path: Path) -> None:
-    """An edge host that is lost does not stop the maintenance."""
-    listed = [MANAGER, *({**WORKER, "id": name, "hostname": f"host-{name}"} for name in "ab")]
-    nodes = [{"host": "a", "node_id": "a", "availability": "active"}, {"host": "b", "node_id": "b", "availability": "pause"}]
-    variables = {
-        "__maintenance_batch": {"nodes": nodes, "hosts": ["a", "b"], "previous": [], "manager": "m", "drain": True},
-        "__maintenance_work": {"scope": "all", "reboot": "never"},
-        "maintenance_plan": {"reason": "the upgrade", "services": []},
-        "maintenance_edge_hosts": ["lost", "m"],
+def test_docker_restarts_again_if_the_managers_miss_the_return_of_the_node(play: Play) -> None:
+    done, output = play([role("maintenance", "finish")], {"nodes": NODES, "problems": ["node a is down"], "down": ["a"]}, **VARIABLES)
+    assert done == ["swarm ready", "restart docker", "swarm ready"], output
+    assert "waiting for the node: node a is down" in text(output)
+
+
+def test_the_role_drain_drains_the_only_manager_with_one_warning(play: Play) -> None:
+    variables = {"drain_host": "one", "drain_node_id": "m", "drain_manager": "one", "drain_availability": "active"}
+    done, output = play([role("drain", name) for name in ("main", "give_back", "forget")], {"nodes": [MANAGER]}, **variables)
+    assert done == [*OUT, "cluster_info unlock_key", *BACK[1:], "host forget"], output
+    assert text(output).count("The role drain (variables drain_*) was renamed to maintenance (variables maintenance_*).") == 1
+
+
+def operate(play: Play, operation: str, answer: dict[str, Any], more: dict[str, Any] | None = None, **given: Any) -> tuple[list[str], str]:
+    """The driver on a manager and two workers. Returns what follows the survey."""
+    hosts = {
+        name: {
+            "live_manager_info": {"membership": {"state": "active", "node_id": name, "live_manager": name == "m"}},
+            **(more or {}).get(name, {}),
+        }
+        for name in "mab"
     }
+    swarm = {"live_manager_host": "m", "live_manager_view": {"managers": ["m"]}, "__maintenance_operation": operation}
+    done, output = play([*given.pop("first", ()), role("maintenance", "operation")], {"nodes": NODES, **answer}, hosts, **swarm, **given)
+    assert done[:4] == [*["host read"] * 3, "swarm note"], output
+    return done[4:], text(output)
+
+
+def upgrade(play: Play, answer: dict[str, Any], **given: Any) -> tuple[list[str], str]:
+    work = {name: {"maintenance_work": {"work": "" if name == "m" else "upgrade", "action": "", "engine_version": ""}} for name in "mab"}
+    variables = {"__upgrade_work": {"scope": "all", "reboot": "never"}, "upgrade_rebalance": False, **given}
+    return operate(play, "upgrade", {"action": "restart", "restart_containerd": False, **answer}, work, **variables)
+
+
+def test_a_batch_goes_and_returns_together_although_an_edge_host_is_lost(play: Play, tmp_path: Path) -> None:
     ssh = tmp_path / "ssh"
     ssh.write_text("#!/bin/sh\nexit 255\n")
     ssh.chmod(0o755)
-    hosts = {"m": {}, "a": {}, "b": {}, "lost": {"ansible_connection": "ssh", "ansible_ssh_executable": str(ssh)}}
-    tasks = [{"ansible.builtin.include_role": {"name": "meshwork.swarm.maintenance", "tasks_from": "batch"}}]
-    done, output = play(tasks, {"nodes": listed, "action": "restart", "restart_containerd": False}, hosts, **variables)
-    assert [line for line in done if line != "cluster_info nodes"] == [
-        '_edge_servers names=["a", "b", "host-a", "host-b"] state="maint"',
-        "nodes drain drain",
-        *["_upgrade"] * 2,
-        *["daemon_config"] * 2,
-        '_edge_servers names=["a", "host-a"] state="ready"',
-        "nodes active",
-        '_edge_servers names=["b", "host-b"] state="ready"',
-        "nodes pause",
+    lost = {"ansible.builtin.add_host": {"name": "lost", "ansible_connection": "ssh", "ansible_ssh_executable": str(ssh)}}
+    done, output = upgrade(play, {}, upgrade_batch_size=2, maintenance_edge_hosts=["lost", "m"], first=[lost])
+    edge = '_edge_servers names=["a", "b", "host-a", "host-b"] state='
+    assert "UNREACHABLE" in output
+    assert done == [
+        *("swarm note", "host save", "host save", f'{edge}"maint"', "nodes drain drain", "swarm services"),
+        *("_upgrade", "_upgrade", "daemon_config", "daemon_config"),
+        *("swarm ready", "host mesh", "host mesh", f'{edge}"ready"', "nodes active active", "host back", "host back", "swarm services"),
+        *(BACK[-1], BACK[-1], "swarm services", "host mesh", "host mesh", "host mesh"),
     ], output
+
+
+def test_the_next_node_does_not_go_while_a_container_is_missing(play: Play) -> None:
+    done, output = upgrade(play, {"steps_by_name": {"back": {"problems": ["container member is not healthy (starting)"]}}})
+    assert done == [*OUT, "_upgrade", "daemon_config", *BACK[:-1], "host forget keep_note=true"], output
+    assert "a: the node is in service again, but container member is not healthy (starting)." in output
+
+
+def test_no_node_goes_while_another_operation_is_incomplete(play: Play) -> None:
+    done, output = upgrade(play, {"refusals": ["ingress network: its replacement is not complete."]})
+    assert done == [] and "ingress network: its replacement is not complete." in output
+
+
+@pytest.mark.parametrize("returns", [True, False])
+def test_failed_work_ends_the_run_and_the_operation_decides_if_the_node_returns(play: Play, returns: bool) -> None:
+    done, output = upgrade(play, {}, failing=("daemon_config",), __maintenance_returns_after_failure=returns)
+    assert done == [*OUT, "_upgrade", "daemon_config", *(BACK if returns else ())], output
+    assert "a: no room" in output
+
+
+@pytest.mark.parametrize("rolled_back", [True, False])
+def test_a_node_returns_to_service_only_if_its_engine_runs(play: Play, rolled_back: bool) -> None:
+    """After a rollback, the Engine runs with its previous settings."""
+    roles = Path(__file__).resolve().parents[3] / "roles"
+    driver = yaml.safe_load((roles / "engine" / "tasks" / "restart.yml").read_text())[-1]["vars"]
+    configs = {
+        name: {"engine_config": {"member": True, "_install": {}, "_restart_reason": "log-driver" if name == "a" else ""}} for name in "mab"
+    }
+    name = "__maintenance_returns_after_failure"
+    done, output = operate(
+        play, "engine_restarts", {"rolled_back": rolled_back}, configs, failing=("daemon_config",), **{name: driver[name]}
+    )
+    assert done == [*OUT, "daemon_config", *(BACK if rolled_back else ())], output
+    assert "a: no room" in output
+
+
+def test_the_bridge_is_recreated_on_a_drained_node(play: Play) -> None:
+    done, output = operate(
+        play, "gwbridge_replacements", {}, {"b": {"host_gwbridge_result": {"needs_drain": True}}}, host_gwbridge={"mtu": 1400}
+    )
+    assert done == [*OUT, "gwbridge", *BACK, "swarm services"], output

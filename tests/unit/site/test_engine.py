@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import restarts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import engine
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from fakes.site import report, run_of
@@ -28,14 +29,14 @@ def swarm(found: dict[str, str], **common: Any) -> Run:
 
 def test_the_worker_restarts_first_and_the_only_manager_only_if_that_is_allowed() -> None:
     found = {"_restart_reason": "log-driver"}
-    (problem,) = engine.restarts(swarm(found))["problems"]
+    (problem,) = restarts.engine(swarm(found))["problems"]
     assert problem.startswith("m1: ") and "the swarm would have no manager" in problem
-    assert [each["host"] for each in engine.restarts(swarm(found, engine_allow_interruption=True))["restarts"]] == ["w1", "m1"]
+    assert [each["hosts"] for each in restarts.engine(swarm(found, engine_allow_interruption=True))["steps"]] == [["w1"], ["m1"]]
 
 
 def test_a_repair_restarts_only_the_hosts_that_it_names() -> None:
-    (restart,) = engine.restarts(swarm({}, engine_repairs={"w1": "a lost routing mesh"}))["restarts"]
-    assert (restart["host"], restart["reason"], restart["manager"]) == ("w1", "a lost routing mesh", "m1")
+    (restart,) = restarts.engine(swarm({}, engine_repairs={"w1": "a lost routing mesh"}))["steps"]
+    assert (restart["hosts"], restart["reason"], restart["manager"]) == (["w1"], "a lost routing mesh", "m1")
 
 
 @pytest.mark.parametrize(

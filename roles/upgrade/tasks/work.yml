@@ -4,27 +4,27 @@
 ---
 - name: Upgrade the packages, and find out whether the host must reboot
   meshwork.swarm._upgrade:
-    scope: "{{ __maintenance_work.scope }}"
-    reboot: "{{ __maintenance_work.reboot }}"
+    scope: "{{ __upgrade_work.scope }}"
+    reboot: "{{ __upgrade_work.reboot }}"
     engine_version: "{{ engine_version | default(omit, true) }}"
     engine_packages: "{{ engine_packages | default(omit, true) }}"
-    package_timeout: "{{ __maintenance_work.package_timeout | default(omit) }}"
-  register: maintenance_upgraded
+    package_timeout: "{{ __upgrade_work.package_timeout | default(omit) }}"
+  register: upgrade_result
 
 - name: Reboot the host
   ansible.builtin.reboot:
-    reboot_timeout: "{{ __maintenance_work.boot_timeout }}"
+    reboot_timeout: "{{ __upgrade_work.boot_timeout }}"
     test_command: systemctl is-active docker.service
-  when: maintenance_upgraded.action == 'reboot'
+  when: upgrade_result.action == 'reboot'
 
 - name: Restart containerd
   ansible.builtin.systemd_service:
     name: containerd.service
     state: restarted
-  when: maintenance_upgraded.restart_containerd
+  when: upgrade_result.restart_containerd
 
 - name: Restart Docker
   meshwork.swarm.daemon_config:
     restart: true
     wait_timeout: "{{ maintenance_wait_timeout }}"
-  when: maintenance_upgraded.action == 'restart'
+  when: upgrade_result.action == 'restart'

@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Test the routing mesh and the overlay networks of this node
-  meshwork.swarm._node_traffic:
-    # the published ports have answered when the node returned, and their services can have stopped since
-    expected: "{{ maintenance_witness.expected | combine({'ports': []}) }}"
+  meshwork.swarm._maintenance_host:
+    step: mesh
+    # the published ports have answered when the node returned, and their services can wait for another node now
+    expected: "{{ maintenance_before.expected | combine({'ports': []}) }}"
   register: maintenance_traffic
 
 - name: Check that the overlay networks of this node answer

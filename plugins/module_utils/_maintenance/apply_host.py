@@ -1,0 +1,153 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The work of the module `_maintenance_host`, on the host of a node that goes away and returns.
+
+The host stores the availability of its node and a note of what ran. So the next run can complete the work of an interrupted one.
+"""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from .._core.commands import RemoveFile, WriteFile
+from .._core.errors import EngineError, EngineUnreachable, SwarmError
+from .._core.formats import read_json, write_json, write_words
+from .._core.plan import Call
+from .._core.reconcile import look_until
+from .._core.renames import stored_names
+from .._daemon.read_saved_availability import FILE, read_saved_availability
+from .._engine.client import Engine, connect
+from .._networks.model import TASK_LABEL
+from .._system.host import Host
+from .read_storage import read_storage
+from .send_traffic import answering, mesh_problems
+from .standalone import Document, is_stopped, missing_containers, note_container, returns
+
+NOTE = "/var/lib/meshwork-swarm/running"
+NOTE_SECONDS = 24 * 3600
+"""An older note is from a run that was given up."""
+STARTS = 3
+"""How often the module starts a container. The first attachment to an overlay network can time out."""
+
+
+class HostStep:
+    """One step of a maintenance on this host. Each method returns the values of the module."""
+
+    def __init__(self, module: Any) -> None:
+        self._params, self._checking, self._host = module.params, bool(module.check_mode), Host()
+        self._starts: dict[str, int] = {}
+
+    def run(self) -> Mapping[str, Any]:
+        """Raises SwarmError."""
+        steps = {"read": self.read, "save": self.save, "mesh": self.mesh, "back": self.back, "forget": self.forget}
+        return steps[self._params["step"]]()
+
+    def read(self) -> Mapping[str, Any]:
+        """What runs here, and what an interrupted run has left. The work can be to start an Engine that does not answer."""
+        saved = read_saved_availability(self._host)
+        left = {"saved_availability": saved.availability, "saved_node_id": saved.node_id, "noted": bool(self._stored())}
+        try:
+            engine = connect(self._params)
+            return {**left, "containers": _note_containers(engine), "storage": read_storage(engine)}
+        except (EngineError, EngineUnreachable):
+            return {**left, "containers": []}
+
+    def save(self) -> Mapping[str, Any]:
+        """The note of an interrupted run stays: what it has is not back yet."""
+        params, files = self._params, {}
+        if not self._stored():
+            found: dict[str, Any] = {"containers": [], "ports": []}
+            with suppress(EngineUnreachable):
+                engine = connect(params)
+                found = {"containers": _note_containers(engine), "ports": answering(engine, params["ports"])}
+            files[NOTE] = write_json("note", {**found, "node_id": params["node_id"], "services": params["services"]})
+        if params["availability"]:
+            files[FILE] = write_words("availability", (params["availability"], params["node_id"]))
+        for path, text in files.items():
+            if not self._checking:
+                self._host.write(WriteFile(path, text + "\n"))
+        return {"changed": bool(files)}
+
+    def mesh(self) -> Mapping[str, Any]:
+        """Wait for the routing mesh and the overlay networks. Also returns whether something on this node `waits` until it is active."""
+        params, note = self._params, self._stored()
+        waits = any(params["node_id"] in each["waiting"] for each in note.get("services", {}).values())
+        waits = waits or any(each["overlays"] and returns(each, "active") for each in note.get("containers", ()))
+        if not params["expected"]:
+            return {"problems": [], "waits": waits}
+        engine = connect(params)
+        problems = look_until(lambda: mesh_problems(engine, params["expected"]), lambda found: not found, params["seconds"])
+        return {"problems": problems, "waits": waits}
+
+    def back(self) -> Mapping[str, Any]:
+        """Wait for the containers and the ports of the note. Without the option `containers`, it starts those that Docker has given up."""
+        params, engine = self._params, connect(self._params)
+        note = self._stored() if params["containers"] is None else {"containers": params["containers"]}
+        noted, ports = note.get("containers", ()), [port for port in note.get("ports", ()) if port in params["ports"]]
+
+        def look() -> list[str]:
+            current = _inspect(engine, [each["name"] for each in noted])
+            if params["containers"] is None and not self._checking:
+                self._start(
+                    engine, [current[each["name"]] for each in noted if each["name"] in current and returns(each, params["availability"])]
+                )
+            closed = sorted(set(ports) - set(answering(engine, ports)))
+            return [*missing_containers(noted, current, params["availability"]), *(f"port {port}/tcp does not answer" for port in closed)]
+
+        problems = look_until(look, lambda found: not found, params["seconds"])
+        return {"changed": bool(self._starts), "problems": problems, "services": note.get("services", {})}
+
+    def _start(self, engine: Engine, containers: Sequence[Document]) -> None:
+        """Docker tries only once to start a container on an overlay network, which fails while the node is drained."""
+        for container in (each for each in containers if is_stopped(each) and self._starts.get(each["Id"], 0) < STARTS):
+            self._starts[container["Id"]] = self._starts.get(container["Id"], 0) + 1
+            # the container has the error
+            with suppress(EngineError, EngineUnreachable):
+                engine.do(Call("POST", f"/containers/{container['Id']}/start"))
+
+    def forget(self) -> Mapping[str, Any]:
+        """Delete the saved availability, and the note unless something is still missing."""
+        paths = [path for path in (*stored_names(FILE), *(() if self._params["keep_note"] else (NOTE,))) if self._host.exists(path)]
+        for path in () if self._checking else paths:
+            self._host.remove(RemoveFile(path))
+        return {"changed": bool(paths)}
+
+    def _stored(self) -> Document:
+        text = self._host.read(NOTE)
+        if text is None or time.time() - os.stat(NOTE).st_mtime > NOTE_SECONDS:
+            return {}
+        try:
+            note = read_json("note", text, NOTE)
+        except ValueError:
+            raise SwarmError(f"{NOTE}: this file is not valid JSON. Check what runs on this host, and delete the file.") from None
+        return note if self._params["node_id"] in ("", note.get("node_id")) else {}
+
+
+def _note_containers(engine: Engine) -> list[dict[str, Any]]:
+    running = [
+        each
+        for each in engine.get("/containers/json", {"filters": {"status": ["running"]}}) or ()
+        if TASK_LABEL not in (each.get("Labels") or {})
+    ]
+    overlays = [each["Name"] for each in engine.get("/networks", {"filters": {"scope": ["swarm"]}}) or ()] if running else []
+    return [note_container(each, overlays) for _name, each in sorted(_inspect(engine, [each["Id"] for each in running]).items())]
+
+
+def _inspect(engine: Engine, names: Sequence[str]) -> dict[str, Document]:
+    """The containers that exist, by name."""
+    found = {}
+    for name in names:
+        try:
+            document = engine.get(f"/containers/{name}/json")
+        except EngineError as error:
+            if error.status != 404:
+                raise
+            continue
+        found[str(document["Name"]).lstrip("/")] = document
+    return found

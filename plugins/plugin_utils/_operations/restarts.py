@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The operations of the roles engine, host, firewall and backup that stop Docker on a node. `turns.py` plans them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ...module_utils._core.table import Json
+from .._hosts.rolling_restart import DRAINED
+from .._site.engine import engine_hosts, incompatible_versions
+from .._site.run import Run
+from .turns import Operation, plan_turns
+
+
+def engine(run: Run) -> Json:
+    """New settings or packages of the Engine, and the repairs of other roles."""
+    hosts, own, repair = engine_hosts(run), run.own, "engine_repairs" in run.own.raw
+    reasons = {host["host"]: host["reason"] for host in hosts}
+    operation = Operation(
+        "engine",
+        "engine",
+        "upgrade",
+        reasons,
+        own.value("engine_wait_timeout"),
+        method=own.engine_restart,
+        allow_interruption=bool(own.engine_allow_interruption),
+        # during repairs, tasks may not start on other nodes yet
+        rebalance=bool(own.value("engine_rebalance")) and own.engine_restart == DRAINED and not repair,
+        repair=repair,
+    )
+    plan = plan_turns(run, operation)
+    versions = {host["host"]: host.get("_engine_version", "") for host in hosts if host["reason"]}
+    return {
+        **plan,
+        "problems": [*plan["problems"], *incompatible_versions(run, versions)],
+        "summary": plan["summary"] or ["No Engine in the swarm needs a restart."],
+        "rebalance": plan["rebalance"] and bool(plan["steps"]),
+    }
+
+
+def gwbridge(run: Run) -> Json:
+    """The module recreates the bridge only on a drained node, also if no other node accepts its tasks."""
+    differing = [name for name in run.active if run.site[name].result("host_gwbridge_result").get("needs_drain")]
+    operation = Operation(
+        "maintenance",
+        "host",
+        "replace",
+        _reasons(run, dict.fromkeys(differing, "the new docker_gwbridge")),
+        run.own.host_wait_timeout,
+        descriptions=dict.fromkeys(differing, "recreate docker_gwbridge"),
+        allow_interruption=run.own.value("maintenance_allow_interruption"),
+    )
+    plan = plan_turns(run, operation)
+    return {**plan, "undrained": [], "steps": [{**step, "drain": True} for step in plan["steps"]]}
+
+
+def firewall(run: Run) -> Json:
+    """The restart on this host alone."""
+    lost = ", ".join(run.result("firewall_docker")["lost"])
+    reason = f"rules that a reload of firewalld removed: {lost}" if lost else "the start of firewalld"
+    operation = Operation(
+        "maintenance",
+        "firewall",
+        "restart",
+        {run.host: reason},
+        run.own.value("maintenance_wait_timeout"),
+        descriptions={run.host: f"restart Docker for {reason}"},
+        allow_interruption=run.own.value("maintenance_allow_interruption"),
+        repair=True,
+    )
+    return plan_turns(run, operation)
+
+
+def backup(run: Run) -> Json:
+    """The stop of Docker on one manager. The module backup has checked the majority."""
+    host = run.own.text("backup_host")
+    own = run.site[host]
+    operation = Operation(
+        "backup",
+        "backup",
+        "archive",
+        _reasons(run, {host: "the backup"}),
+        own.value("backup_wait_timeout"),
+        descriptions={host: "stop Docker, create the archive, and start Docker"},
+        method=DRAINED if own.value("backup_drain") else "direct",
+        allow_interruption=bool(own.value("backup_allow_interruption")),
+    )
+    return plan_turns(run, operation)
+
+
+def _reasons(run: Run, reasons: Mapping[str, str]) -> dict[str, str]:
+    return {name: reasons.get(name, "") for name in run.active}

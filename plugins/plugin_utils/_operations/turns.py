@@ -1,0 +1,158 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The plan of every operation that takes nodes away, works on their hosts, and brings them back. The role maintenance follows it.
+
+The contract: no node goes while another operation is incomplete. The run notes what runs, and the next node goes only when all that is
+back. Whatever is worse at the end, and was not in the plan, fails the run by name. An operation only says which hosts need which work.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from ...module_utils._core.table import Json
+from ...module_utils._maintenance.standalone import container_notice
+from .._hosts.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, plan_restarts, read_hosts, show_restarts
+from .._site.run import Run
+
+
+@dataclass(frozen=True)
+class Operation:
+    """What differs between the operations.
+
+    `reasons` has why Docker stops on each host, "" for one that can only have work left from an interrupted run. `descriptions` replace the
+    default text of the plan. The file `tasks` of the `role` does the work on a host. Messages name the variables with the `prefix`.
+    If `allow_interruption` is None, only one or two managers can lose their majority. With `require_traffic`, a node must answer like the
+    managers afterwards, and otherwise as it did before. A `repair` does not wait for what other runs have lost.
+    """
+
+    prefix: str
+    role: str
+    tasks: str
+    reasons: Mapping[str, str]
+    wait_timeout: int
+    descriptions: Mapping[str, str] = field(default_factory=dict)
+    method: str = DRAINED
+    allow_interruption: bool | None = None
+    batch_size: int = 1
+    rebalance: bool = False
+    require_traffic: bool = False
+    repair: bool = False
+
+
+def listed_nodes(run: Run) -> Sequence[Node]:
+    """The nodes as the live manager has last listed them."""
+    nodes: Sequence[Node] = run.result("maintenance_before").get("nodes") or (
+        run.info_of(run.live_manager).get("nodes", ()) if run.live_manager else ()
+    )
+    return nodes
+
+
+def storage(run: Run) -> Json:
+    """What the hosts know about their mounts, by the ID of their node."""
+    found = {run.info_of(name).get("membership", {}).get("node_id"): _found(run, name).get("storage") for name in run.active}
+    return {"storage": {node: each for node, each in found.items() if node and each}}
+
+
+def _found(run: Run, host: str) -> Mapping[str, Any]:
+    return run.site[host].result("maintenance_found")
+
+
+def plan_turns(run: Run, operation: Operation) -> Json:
+    """The `steps` with the nodes of each batch, what the role maintenance needs for them, and the plan for the user."""
+    nodes = listed_nodes(run)
+    hosts = [_host(run, name, reason, nodes, operation.repair) for name, reason in operation.reasons.items()]
+    # without a value, each batch checks the majority before it goes
+    allowed = operation.allow_interruption is not False
+    plan = plan_restarts(hosts, nodes, operation.method, allowed, run.view["managers"], operation.prefix)
+    restarts = [_described(run, each, operation.descriptions.get(each.host, ""), nodes) for each in plan.restarts]
+    batches = group(restarts, nodes, operation.batch_size, run.result("maintenance_before").get("together", ()))
+    working = [batch for batch in batches if batch[0].restart]
+    lines = [f"{number}. {_line(each)}" for number, batch in enumerate(batches, 1) for each in batch]
+    lines += show_restarts(replace(plan, restarts=()))["summary"] if plan.outdated else []
+    current = {node["id"]: node["availability"] for node in nodes} | {each.node_id: each.availability for each in restarts}
+    earlier = [[], *batches] if operation.require_traffic else [[]] * len(batches)
+    return {
+        "problems": [*map(str, plan.problems)],
+        "summary": [*lines, *(line for each in restarts if each.restart for line in _notices(run, each))],
+        "batches": [[each.node_id for each in batch] for batch in working],
+        "undrained": [each.node_id for batch in working for each in batch if not any(other.drain for other in batch)],
+        "resumed": [host.node_id for host in hosts if host.saved and not host.outdated],
+        "outdated": [host.name for host in plan.outdated],
+        "steps": [] if run.check_mode else [_step(batch, previous) for batch, previous in zip(batches, earlier)],
+        "members": {host.name: current[host.node_id] for host in hosts if host.state != "inactive" and host.node_id in current},
+        "work": {"role": operation.role, "tasks": operation.tasks},
+        "rebalance": operation.rebalance and not run.check_mode,
+        **{name: getattr(operation, name) for name in ("allow_interruption", "wait_timeout", "require_traffic")},
+    }
+
+
+def _host(run: Run, name: str, reason: str, nodes: Sequence[Node], repair: bool) -> EngineHost:
+    """A host that still has a note gets its turn first, like one whose node is still drained: what ran there is not back yet."""
+    found, membership = _found(run, name), run.info_of(name)["membership"]
+    (host,) = read_hosts([{**found, "host": name, "membership": membership, "reason": reason, "member": membership["state"] != "inactive"}])
+    current = next((str(node["availability"]) for node in nodes if node["id"] == host.node_id), "")
+    return replace(host, saved=current) if found.get("noted") and not (host.saved or repair) else host
+
+
+def group(restarts: Sequence[Restart], nodes: Sequence[Node], size: int, together: Iterable[Collection[str]] = ()) -> list[list[Restart]]:
+    """The restarts in batches, in their order. Another node must remain for the tasks of a batch.
+
+    The nodes (IDs) that hold the data of a service `together` never share a batch: its tasks could change places, and all would be down.
+    """
+    workers, partners = {node["id"] for node in nodes if node["role"] == "worker"}, [set(each) for each in together]
+    batches: list[list[Restart]] = []
+    for restart in restarts:
+        joined = [*(batches[-1] if batches else ()), restart]
+        ids = {each.node_id for each in joined}
+        alike = all(each.restart for each in joined) and ids <= workers
+        if 1 < len(joined) <= size and alike and has_room(nodes, *ids) and all(len(ids & each) < 2 for each in partners):
+            batches[-1] = joined
+        else:
+            batches.append([restart])
+    return batches
+
+
+def _described(run: Run, restart: Restart, work: str, nodes: Sequence[Node]) -> Restart:
+    node = next(node for node in nodes if node["id"] == restart.node_id)
+    if not restart.restart:
+        work = "" if _found(run, restart.host).get("saved_availability") else "wait for what ran there before an earlier run"
+    impact = "it is already drained" if restart.restart and restart.availability == "drain" else restart.impact
+    description = f"{restart.host} ({node['role']}, {restart.availability}): {work}" if work else restart.description
+    return replace(restart, description=description, impact=impact)
+
+
+def _line(restart: Restart) -> str:
+    return restart.description + (f" ({restart.impact})" if restart.impact else "")
+
+
+def _notices(run: Run, restart: Restart) -> Iterator[str]:
+    for container in _found(run, restart.host).get("containers", ()):
+        yield f"{restart.host}: container {container['name']} {container_notice(container, restart.availability)}."
+    if restart.availability == "pause":
+        yield f"{restart.host}: if tasks or containers wait for this node, it is active until they run again. Then it is paused again."
+
+
+def detached(run: Run, hosts: Iterable[str]) -> list[str]:
+    """The lines of a plan for the standalone containers of hosts that leave the swarm."""
+    return [
+        f"{host}: container {each['name']} loses the network {', '.join(each['overlays'])}."
+        for host in hosts
+        for each in _found(run, host).get("containers", ())
+        if each["overlays"]
+    ]
+
+
+def _step(batch: Sequence[Restart], previous: Sequence[Restart]) -> Json:
+    return {
+        "nodes": [{"host": each.host, "node_id": each.node_id, "availability": each.availability} for each in batch],
+        "hosts": [each.host for each in batch if each.restart],
+        "previous": [each.host for each in previous],
+        "manager": batch[0].manager,
+        "reason": batch[0].reason,
+        "drain": any(each.drain for each in batch),
+    }

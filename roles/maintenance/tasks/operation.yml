@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The driver of all operations that take nodes away. `__maintenance_operation` names the decision that plans it, see _operations/turns.py.
+- name: Take the nodes out of service in turn, and stop at the first failure
+  any_errors_fatal: true
+  block:
+    - name: Note what runs
+      ansible.builtin.import_tasks: survey.yml
+
+    - name: Plan the order of the nodes
+      meshwork.swarm._decide:
+        what: "{{ __maintenance_operation }}"
+      register: maintenance_plan
+      run_once: true
+
+    - name: Show the plan
+      ansible.builtin.import_tasks: show.yml
+      vars:
+        __maintenance_plan: "{{ maintenance_plan }}"
+
+    - name: Delete an outdated saved availability
+      meshwork.swarm._maintenance_host:
+        step: forget
+      when: inventory_hostname in maintenance_plan.outdated
+
+    - name: Process one batch
+      ansible.builtin.include_tasks: batch.yml
+      loop: "{{ maintenance_plan.steps }}"
+      loop_control:
+        loop_var: __maintenance_batch
+        label: "{{ __maintenance_batch.hosts }}"
+
+    - name: Spread the tasks evenly again
+      ansible.builtin.include_role:
+        name: meshwork.swarm.rebalance
+        tasks_from: spread
+      when: maintenance_plan.rebalance
+
+    - name: Compare the swarm with its state before the run
+      ansible.builtin.include_tasks: compare.yml
+      vars:
+        __maintenance_compared: "{{ maintenance_plan.members }}"
+        maintenance_wait_timeout: "{{ maintenance_plan.wait_timeout }}"
+        maintenance_require_traffic: "{{ maintenance_plan.require_traffic }}"
+      when: maintenance_plan.steps | length > 0
