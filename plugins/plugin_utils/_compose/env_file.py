@@ -12,7 +12,8 @@ from __future__ import annotations
 
 import re
 from collections import ChainMap
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from .interpolate import substitute
@@ -37,7 +38,7 @@ def parse_env_file(text: str, variables: Mapping[str, str], found: dict[str, str
         if written is None and name not in variables:
             continue
         try:
-            value = variables[name] if written is None else _value(quote, written, known, place)
+            value = variables[name] if written is None else _value(quote, written, known, partial(_unset, place, line, name))
         except ValueError as error:
             raise place.error(f"line {line}: {error}") from None
         place.tally.count(place, characters=len(value))
@@ -81,10 +82,18 @@ def _written(text: str, start: int, line: int, place: Place) -> tuple[str, str, 
     return "", text[start:end].partition(" #")[0].rstrip(), end
 
 
-def _value(quote: str, written: str, variables: Mapping[str, str], place: Place) -> str:
+def _value(quote: str, written: str, variables: Mapping[str, str], unset: Callable[[str], None]) -> str:
     if quote == "'":
         return written.replace("\\'", "'")
-    return substitute(_ESCAPE.sub(_unescape, written) if quote else written, variables, place.unset)
+    return substitute(_ESCAPE.sub(_unescape, written) if quote else written, variables, unset)
+
+
+def _unset(place: Place, line: int, name: str, _variable: str) -> None:
+    """The name after a dollar sign can be the rest of a password."""
+    fix = "Put the value in single quotes to keep the dollar sign, or set the variable."
+    place.tally.warn(
+        f"{place}: line {line}: the value of {name} has a $ before a name that is not set, and loses that part. {fix}", unset=True
+    )
 
 
 def _unescape(found: re.Match[str]) -> str:
