@@ -14,6 +14,7 @@ import sys
 from collections.abc import Mapping
 from typing import Any
 
+from ansible import constants
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
@@ -47,6 +48,12 @@ class ActionModule(ActionBase):
             result = self._run_with_progress(task_vars)
         if not in_background:
             self._remove_tmp_path(self._connection._shell.tmpdir)
+        if not result.get("failed"):
+            result.pop("failures", None)
+        elif result.get("failures") and not self._task.no_log:
+            Display().display(
+                "\n".join(line for lines in result["failures"].values() for line in ("", *lines)), color=constants.COLOR_ERROR
+            )
         return result
 
     def _shows_progress(self, task_vars: Mapping[str, Any]) -> bool:
@@ -67,6 +74,7 @@ class ActionModule(ActionBase):
         while "until" in progress:
             _show(progress["lines"], shown)
             next_result = self._module({"_progress": {**progress, **pause}}, task_vars, False)
+            result.pop("failures", None)
             result = merge_results(result, next_result)
             progress = result.pop("progress", None) or {}
         # services that were ready from the start are not shown

@@ -60,14 +60,21 @@ options:
             in each case, with the errors of the tasks.
           - V(fail) changes nothing more. Docker follows O(services[].update_config.failure_action), and continues an update that is only
             slow.
-          - V(rollback) restores the previous version of the service, and waits for the rollback, again up to O(wait_timeout). Services that
-            are new, or were not changed in this run, are not rolled back.
+          - V(rollback) restores the previous version of the service, and waits for the rollback, again up to O(wait_timeout). It also
+            rolls back an update that Docker has paused before this run. New services are not rolled back.
           - V(pause) sets O(services[].update_config.failure_action=pause). Docker then pauses the update if a task fails. It cannot pause
             an update that is only slow.
           - Jobs support only V(fail), because they have no updates.
         type: str
         choices: [fail, pause, rollback]
         default: fail
+      failure_timeout:
+        description:
+          - The module gives up if a task fails again after no task of any service in the list has started to run for this many seconds.
+          - Raise it for a program that exits until another service is ready. With V(0), the module waits until O(wait_timeout).
+        type: int
+        default: 40
+        version_added: 1.3.0
       stack:
         description:
           - The name of the stack to which the service belongs, if C(docker stack deploy) created it.
@@ -125,6 +132,14 @@ options:
           - A change restarts no task. An empty string removes it.
         type: str
         version_added: 1.2.0
+      pinned:
+        description:
+          - Keep the service on the node that has its data, also if this node fails. The module adds a constraint on the hostname.
+          - This is the node on which its tasks run, else the one to which a service of this name was pinned, else the one with the fewest
+            pinned services.
+          - A change restarts no task. A pinned service stays pinned until this option is V(false), also with O(services[].exact).
+        type: bool
+        version_added: 1.3.0
       container_labels:
         description:
           - The labels of the containers. They replace all existing ones, except for those of the stack.

@@ -19,7 +19,9 @@ description:
   - Waits until all tasks of each service run, and until all tasks of a job have completed. If this does not happen, the module fails with
     the errors, nodes and exit codes of the tasks. A new task counts only after it has run for the time in
     O(services[].update_config.monitor), by default five seconds, because many tasks fail soon after their start.
-  - The wait ends early if the tasks can never run, for example because no node can get the image.
+  - The wait ends early if the tasks can never run, for example because no node can get the image, or if they fail again and again
+    (O(services[].failure_timeout)).
+  - After a change of the published ports, the module tests the TCP ports of the routing mesh from this manager.
   - The module shows the progress of each service, such as C(web 3/5 running, 1 starting (node2)), in a log only every 10 seconds. To hide
     it, set the variable C(swarm_progress) to V(false). There is no progress in check mode, with C(async) and with C(no_log).
   - The swarm passes the credentials in O(registries) to the nodes that pull an image, as with
@@ -55,6 +57,12 @@ options:
     description:
       - For internal use by the action plugin of this module, which shows the progress.
     type: dict
+  _only_changed:
+    description:
+      - Internal. Wait only for the services that this task changes. The playbooks wait for the others after all changes.
+    type: bool
+    default: false
+    version_added: 1.3.0
   supersede_updates:
     description:
       - What to do if a service must change while another update or rollback of it is in progress. With V(false), the module waits for its
@@ -214,6 +222,11 @@ logs:
   returned: with O(logs), if a task has exited
   type: dict
   sample: {"web": ["cannot open /etc/web.conf"]}
+failures:
+  description: For up to five services that have failed, lines with the cause, the tasks that still serve, and the next command.
+  returned: failure
+  type: dict
+  version_added: 1.3.0
 steps:
   description: The applied steps. In check mode, the planned steps.
   returned: always

@@ -112,6 +112,18 @@ options:
         type: str
         choices: [fail, pause, rollback]
         default: fail
+      failure_timeout:
+        description: After how many seconds without progress the module gives up on tasks that fail. See M(meshwork.swarm.services).
+        type: int
+        default: 40
+        version_added: 1.3.0
+      pinned:
+        description:
+          - The services of the Compose file that stay on the node with their data. See M(meshwork.swarm.services).
+          - Other services of the stack are unpinned. Without this option, each service stays as it is.
+        type: list
+        elements: str
+        version_added: 1.3.0
       replace:
         description: Whether the module can recreate a network that differs from the file. See M(meshwork.swarm.networks).
         type: str

@@ -475,11 +475,18 @@ class FakeEngine:
         swarm = self.managed()
         self._check_service(spec)
         service = documents.service(spec, swarm.dynamic)
-        service["Endpoint"]["VirtualIPs"] = documents.virtual_ips(spec, (), swarm.addresses, swarm.predefined)
+        service["Endpoint"]["VirtualIPs"] = self._virtual_ips(service, ())
         swarm.bump(service)
         swarm.services[service["ID"]] = service
         self._run_tasks(service)
         return {"ID": service["ID"]}
+
+    def _virtual_ips(self, service: Json, before: Any) -> list[Json]:
+        """The virtual IPs on the networks of a service, and on the ingress network as long as it publishes ports."""
+        swarm, spec = self.managed(), service["Spec"]
+        mesh = [{"Target": each["Id"]} for each in swarm.networks.values() if each["Ingress"] and documents.publishes(service)]
+        template = {**spec["TaskTemplate"], "Networks": [*(spec["TaskTemplate"].get("Networks") or ()), *mesh]}
+        return documents.virtual_ips({**spec, "TaskTemplate": template}, before, swarm.addresses, swarm.predefined)
 
     def _update_service(self, identity: str, spec: Json, call: Call) -> Json:
         swarm = self.managed()
@@ -500,7 +507,7 @@ class FakeEngine:
             swarm.updating[identity] = swarm.now + max(1, swarm.delays.update)
         endpoint = service["Endpoint"]
         ports = documents.endpoint(service["Spec"], swarm.dynamic, endpoint)
-        addresses = documents.virtual_ips(spec, endpoint["VirtualIPs"], swarm.addresses, swarm.predefined)
+        addresses = self._virtual_ips(service, endpoint["VirtualIPs"])
         service["Endpoint"] = {**ports, "VirtualIPs": addresses}
         if swarm.update_outcome and not call.query.get("rollback"):
             if swarm.update_outcome == "rollback_completed":

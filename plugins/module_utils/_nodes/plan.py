@@ -10,12 +10,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from .._core.item import Item
+from .._core.item import OUR_LABELS, Item
 from .._core.plan import Call, Plan, Problem, Step, Wait
 from .._core.table import Difference, differences, merged, read, write
 from .._membership.quorum import arithmetic, majority, spread
 from .model import NODE, Nodes, hostname, leader, manager, reachable, ready, running_tasks
 
+DATA_LABELS = OUR_LABELS + "pinned."
+"""The prefix of the labels that say which pinned services have their data on a node. The module `services` manages them."""
 REACHABLE = "reachable:"
 EMPTY = "empty:"
 RELEASED = "released:"
@@ -136,8 +138,9 @@ def _removal(node: Item, forced: bool) -> list[Step]:
 
 def _values(values: Mapping[str, Any], node: Item, merge_labels: bool) -> dict[str, Any]:
     result = dict(values)
-    if merge_labels and "labels" in result:
-        result["labels"] = {**node.values["labels"], **result["labels"]}
+    if "labels" in result:
+        kept = {name: value for name, value in node.values["labels"].items() if merge_labels or name.startswith(DATA_LABELS)}
+        result["labels"] = {**kept, **result["labels"]}
     return result
 
 

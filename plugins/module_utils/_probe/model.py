@@ -19,7 +19,7 @@ USED: Mapping[str, tuple[str, ...]] = {
     "swarm": ("data_path_port",),
     "nodes": ("id", "hostname", "address", "state", "role", "os"),
     "networks": ("id", "name", "driver", "encrypted", "ingress", "vnis"),
-    "services": ("name", "mode", "endpoint_mode", "networks", "vips", "ports", "running", "desired"),
+    "services": ("name", "mode", "endpoint_mode", "networks", "vips", "ports", "running", "desired", "completed"),
     "tasks": ("id", "service", "node_id", "slot", "container_id", "state", "networks"),
 }
 """The values that `parse` uses, by part."""
@@ -75,6 +75,7 @@ class Service:
     ports: tuple[Port, ...]
     running: int
     desired: int
+    completed: int = 0
 
     @property
     def is_job(self) -> bool:
@@ -206,6 +207,7 @@ def _service(service: Mapping[str, Any]) -> Service:
         ports=tuple(_port(port) for port in _list(service, "ports")),
         running=int(service.get("running") or 0),
         desired=int(service.get("desired") or 0),
+        completed=int(service.get("completed") or 0),
     )
 
 

@@ -330,8 +330,9 @@ def _node_result(node: Node, hostname: str) -> Result:
 
 
 def _tasks_result(service: Service, hostname: str) -> Result:
-    ok = service.running == service.desired
-    detail = f"{service.running} of {service.desired} tasks running"
+    # a global service does not desire the tasks that have completed
+    ok = service.desired in (service.running, service.running + service.completed)
+    detail = f"{service.running} of {service.desired} tasks running" + (f", {service.completed} completed" if service.completed else "")
     fix = f"To see the error, run `docker service ps --no-trunc {service.name}`."
     return Result(TASKS, service.name, hostname, "", ok, detail if ok else f"{service.name}: {detail}. {fix}")
 

@@ -12,6 +12,7 @@ from dataclasses import replace
 from time import monotonic
 from typing import Any
 
+from .._core.errors import InvalidOption, NotReady
 from .._core.item import Item, parse_items
 from .._core.plan import Call, Plan, Step
 from .._core.progress import Watch
@@ -19,8 +20,11 @@ from .._core.table import argument_spec, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork
 from .._secrets.digest import SALT_BYTES
+from .apply_ports import VirtualIP
+from .apply_wait import Waiting
 from .check import check_service
-from .convergence import Progress, not_started, unfinished, with_attempts
+from .convergence import Progress, not_started, unfinished
+from .failures import FAILURE_TIMEOUT
 from .image_references import with_references
 from .impact import tasks_text
 from .logins import Logins
@@ -28,17 +32,18 @@ from .model import SERVICE, forced_updates
 from .mounts import without_defaults
 from .on_failure import (
     ROLLED_BACK,
+    RUNS,
+    found_paused,
     plan_rollback,
     rollback_ended,
     with_on_failure,
 )
 from .plan import RequestedServices, Services, plan_services, updating
+from .port_change import PortChange
 from .ports import read_ports, show_ports
-from .read import ServiceList, read_log, tasks_held
+from .read import ServiceList, tasks_held
 from .registry import credentials, host, registry_of, registry_options
-
-SHOWN_LOGS = 5
-"""For how many services the module reads a log."""
+from .suspended_ports import mesh_ports
 
 
 class ServicesWork(ManagerWork[Services]):
@@ -51,14 +56,14 @@ class ServicesWork(ManagerWork[Services]):
         for item in items:
             check_service(item)
         self._credentials = credentials(module.params["registries"])
-        self._logs = bool(module.params["logs"])
+        self._module = module
         self.waits = bool(module.params["wait"])
         self.only_possible = bool(module.params["only_possible"])
         self.awaited: list[str] = [item.name for item in items if item.state == "present"] if self.waits else []
         self.listed: ServiceList | None = None
         self.watch = Watch.read(module.params["_progress"])
         continued = bool(self.watch and self.watch.until is not None)
-        self._continue(self.watch.kept if self.watch else {})
+        self._continue(self.watch.kept if self.watch else {}, _failure_timeouts(items, entries))
         self.requested = RequestedServices(
             items,
             module.params["exclusive"],
@@ -75,7 +80,7 @@ class ServicesWork(ManagerWork[Services]):
         self.uninterruptible = bool(self.requested.recreate)
         # a run that continues a wait does not force another update
         self.forced = frozenset(entry["name"] for entry in entries if entry["force"] and not continued)
-        self.found: list[Progress] = []
+        self._announced: dict[str, Sequence[str] | None] = {}
         self._ids: dict[str, str] = {}
         super().__init__(module, "services")
         # in the plan for a new host, no Engine is installed yet
@@ -83,13 +88,14 @@ class ServicesWork(ManagerWork[Services]):
         for item in items:
             check_api(SERVICE, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, api, item.where)
 
-    def _continue(self, kept: dict[str, Any]) -> None:
+    def _continue(self, kept: dict[str, Any], timeouts: Mapping[str, int]) -> None:
         """The state that the runs of one wait share."""
         self.removed: list[str] = kept.setdefault("removed", [])
         self.updated: list[str] = kept.setdefault("updated", [])
         self.created: list[str] = kept.setdefault("created", [])
         self.replacing: dict[str, float | None] = kept.setdefault("replacing", {})
-        self.attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
+        self.waiting = Waiting(kept, timeouts, bool(self._module.params["logs"]))
+        self.rolled_back: list[str] = kept.setdefault("rolled_back", [])
         self.counts: dict[str, int] = kept.setdefault("forced", {})
 
     def read(self) -> Services:
@@ -106,19 +112,44 @@ class ServicesWork(ManagerWork[Services]):
         if self.forced:
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
-        return services
+        # an entry that only scales a service, or waits for it, replaces no task
+        defined = {item.name for item in present if {"image", "publish"} & set(item.values)}.difference(self.updated, self.created)
+        return services if self.watch and self.watch.applied else replace(services, stale=self.listed.stale(defined, self._announced))
 
     def plan(self, found: Services) -> Plan[Services]:
-        return self.with_assumption(plan_services(self.requested, found, self.assumed))
+        plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
+        changed = {*(step.name for step in plan.steps), *self.updated, *self.created, *self.rolled_back}
+        paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
+        names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] == "rollback"]
+        return replace(plan, steps=(*plan.steps, *found_paused(found.items, self._progress(names)))) if names else plan
+
+    def _progress(self, names: Sequence[str]) -> list[Progress]:
+        return self.listed.progress(names, self.clock, self.only_possible) if self.listed else []
 
     def apply(self, step: Step) -> None:
-        super().apply(self._with_credentials(step))
+        if step.action == "rollback" and step.name not in self.updated:
+            self.waiting.note_paused(self._progress([step.name])[0])
+        super().apply(self._with_credentials(self._before_new_ports(step)))
+        self.waiting.restart()
+        if step.action == "rollback":
+            self.rolled_back.append(step.name)
         if step.action == "remove":
             self.removed.append(self._ids[step.name])
         if step.action == "update" and step.impact:
             self.replacing[step.name] = None
-        if step.action in ("update", "create"):
+        if step.action in ("update", "create") and step.name:
             (self.updated if step.action == "update" else self.created).append(step.name)
+
+    def _before_new_ports(self, step: Step) -> Step:
+        """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
+        if self.listed is None or step.action not in ("update", "rollback") or not step.name:
+            return step
+        service, renews = self.listed.by_id[self._ids[step.name]], isinstance(step.call, PortChange)
+        differs = bool(mesh_ports(step.call.body.get("EndpointSpec"))) != bool(mesh_ports(service["Spec"].get("EndpointSpec")))
+        # with a remote docker_host, the addresses of the nodes say nothing here
+        if (renews or differs) and step.action == "update" and self.waits and self.engine.on_this_host:
+            self.waiting.ports.begin(service, self.listed.addresses())
+        return VirtualIP(self.engine, step, self.listed.mesh).renewed() if renews and self.listed.mesh else step
 
     def _with_credentials(self, step: Step) -> Step:
         """The step with the credentials for the image of the service, if there are any."""
@@ -130,36 +161,48 @@ class ServicesWork(ManagerWork[Services]):
     def settled(self, awaited: str, found: Services) -> bool:
         if awaited.startswith(ROLLED_BACK):
             return rollback_ended(awaited, found.items)
+        if awaited.startswith(RUNS):
+            return all(each.done for each in self._progress([awaited.removeprefix(RUNS)]))
         return not any(updating(item) for item in found.items if awaited == f"updated:{item.name}")
 
     def pending(self, found: Services) -> Sequence[str]:
         running = tasks_held(self.engine, self.removed) if self.removed and self.waits else 0
         if running:
             return [f"{tasks_text(running)} of removed services still running"]
-        self.found = self.listed.progress(self.awaited, self.clock, self.only_possible) if self.listed else []
-        self.found = [with_attempts(each, self.attempts) for each in self.found]
+        if self.listed is None:
+            return []
+        changed = {*self.updated, *self.created, *self.rolled_back}
+        names = [name for name in self.awaited if name in changed or not self._module.params.get("_only_changed")]
+        self.waiting.look(self.listed, self._progress(names), monotonic())
         since = {name: self.clock if seen is None else seen for name, seen in self.replacing.items()} if self.waits else {}
         self.replacing.update(since)
-        waiting = not_started(found.items, since, self.clock)
-        return [*unfinished(self.found, self.updated), *waiting]
+        try:
+            left = unfinished(self.waiting.found, self.updated)
+        except NotReady:
+            if not self._checking:
+                self.waiting.find_causes(self.engine, self.listed)
+            left = unfinished(self.waiting.found, self.updated)
+        return [*left, *not_started(found.items, since, self.clock)]
 
     def unchanged(self) -> bool:
         # the monitor time of a task ends without a change of the task
-        monitored = max((each.monitor_left for each in self.found), default=0)
+        monitored = max((each.monitor_left for each in self.waiting.found), default=0)
         if self.listed is None or (monitored and monotonic() >= self._read_at + monitored):
             return False
-        return self.listed.still_starting({each.name for each in self.found if not each.done}, bool(monitored))
+        return self.listed.still_starting({each.name for each in self.waiting.found if not each.done}, bool(monitored))
 
     def progress_lines(self) -> Mapping[str, str]:
         shown = self.watch.lines if self.watch else {}
-        return {each.name: each.line for each in self.found if not each.done or each.name in shown}
+        return {each.name: each.line for each in self.waiting.found if not each.done or each.name in shown}
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
-        return plan_rollback(found.items, self.found, self.on_failure, self.updated, self.created)
+        steps, additions = plan_rollback(found.items, self.waiting.found, self.on_failure, self.updated, self.created)
+        return steps, [*additions, *(f"Service {name} is rolled back to its previous version" for name in self.waiting.paused)]
 
     def apply_results(self) -> Mapping[str, Any]:
-        exited = [each for each in self.found if self._logs and each.exited and not each.done]
-        return {"logs": {each.name: read_log(self.engine, each.exited) for each in exited[:SHOWN_LOGS]}} if exited else {}
+        for warning in self.waiting.ports.warnings:
+            self._module.warn(warning)
+        return self.waiting.results(self.engine, self.here, self.updated, self.rolled_back)
 
     def show(self, state: Services) -> Mapping[str, Any]:
         return {item.name: show(SERVICE, item.values) for item in state.items}
@@ -175,6 +218,14 @@ class ServicesWork(ManagerWork[Services]):
     def _requested(self, state: Services) -> list[Item]:
         names = {item.name for item in self.requested.items}
         return [item for item in state.items if item.name in names]
+
+
+def _failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]) -> dict[str, int]:
+    """The option `failure_timeout` by service. Raises InvalidOption."""
+    for item, entry in zip(items, entries):
+        if entry["failure_timeout"] < 0:
+            raise InvalidOption(f"{item.where}.failure_timeout", "seconds, or 0 to wait until wait_timeout", entry["failure_timeout"])
+    return {entry["name"]: entry["failure_timeout"] for entry in entries}
 
 
 def _planned(option: Mapping[str, Any]) -> dict[str, Any]:
@@ -195,6 +246,7 @@ def options() -> dict[str, Any]:
         "stack": {"type": "str"},
         "force": {"type": "bool", "default": False},
         "on_failure": {"type": "str", "choices": ["fail", "pause", "rollback"], "default": "fail"},
+        "failure_timeout": {"type": "int", "default": FAILURE_TIMEOUT},
         **argument_spec(SERVICE),
     }
     return {
@@ -222,4 +274,5 @@ def options() -> dict[str, Any]:
         "only_possible": {"type": "bool", "default": False},
         "logs": {"type": "bool"},
         "_progress": {"type": "dict"},
+        "_only_changed": {"type": "bool", "default": False},
     }

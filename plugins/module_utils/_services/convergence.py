@@ -17,11 +17,25 @@ from .._core.errors import NotReady
 from .._core.item import Item
 from .._membership.model import instant
 from .._secrets.use import IN_PROGRESS
+from .completion import completed_tasks
 from .model import DEFAULT_UPDATE, is_job
 from .suspended_ports import mesh_ports
+from .tasks import (
+    FAILED_STATES,
+    created,
+    error_of,
+    has_failed,
+    is_global,
+    is_running,
+    last_created,
+    moved_tasks,
+    of_iteration,
+    of_template,
+    slot,
+    slots,
+)
 
 Document = Mapping[str, Any]
-FAILED_STATES = frozenset({"failed", "rejected", "orphaned"})
 ENDED_STATES = FAILED_STATES | {"complete", "shutdown", "remove"}
 STOPPED_UPDATES = frozenset({"paused", "rollback_paused"})
 SECOND = 10**9
@@ -54,6 +68,10 @@ class Progress:
     `monitored` tasks run, but count only after at most `monitor_left` seconds. `waiting` has the state and the node of each task
     that starts. `exited` is the last task whose container has ended. `refused` has the node of each task that could not start for a
     lasting reason, by ID, if no task has started. `nodes` is the number of nodes on which Docker can try it.
+
+    `completed` tasks of a one-shot service count as running. `old` tasks of an earlier spec still run. `tasks` has the slot of each task of
+    the newest spec by ID, and `failures` the IDs of those that have ended. `repeats` is set if the wait has given up after that many
+    failures. `closed` says which published ports do not answer as they should. `moved` tasks have an earlier placement.
     """
 
     name: str
@@ -71,11 +89,18 @@ class Progress:
     exited: Document = field(default_factory=dict)
     refused: Mapping[str, str] = field(default_factory=dict)
     nodes: int = 0
+    completed: int = 0
+    old: int = 0
+    moved: int = 0
+    tasks: Mapping[str, str] = field(default_factory=dict)
+    failures: frozenset[str] = frozenset()
+    repeats: int = 0
+    closed: str = ""
 
     @property
     def done(self) -> bool:
         """Whether all tasks run. If they do, an update that was stopped earlier does not matter."""
-        return self.running == self.requested and self.updating not in IN_PROGRESS
+        return self.running == self.requested and self.updating not in IN_PROGRESS and not self.closed
 
     @property
     def stopped(self) -> bool:
@@ -88,16 +113,17 @@ class Progress:
         parts = [f"{self.name} {self.running}/{self.requested} {self._state}", *self.stages]
         parts += [f"{self.failed} failed ({self.failure})"] if self.failed and self.failure else []
         parts += [f"update {self.updating}"] if self.updating not in ("", "completed") else []
-        return ", ".join(parts)
+        return ", ".join(filter(None, [*parts, self.closed]))
 
     @property
     def _state(self) -> str:
-        return "completed" if self.job else "running"
+        return "completed" if self.job or 0 < self.completed == self.running else "running"
 
     def __str__(self) -> str:
         text = f"service {self.name}: {self.running} of {self.requested} tasks {self._state}"
         if self.updating not in ("", "completed"):
             text += f", update {self.updating}"
+        text += f", but {self.closed}" if self.closed else ""
         if self.monitored:
             text += f", {self.monitored} started and monitored for another {math.ceil(self.monitor_left)} s (update_config.monitor)"
         # the next attempt of a job that has failed is nothing to wait for
@@ -118,7 +144,7 @@ def unfinished(found: Sequence[Progress], updated: Container[str] | None = None)
     if not stopped or len(left) > len(stopped):
         return left
     ended = "The job failed" if all(each.job for each in stopped) else "The tasks cannot run"
-    reason = ended if all(each.ended for each in stopped) else "The update failed"
+    reason = ended if all(each.ended and not each.closed for each in stopped) else "The update failed"
     raise NotReady(f"{reason}: {'; '.join(left)}.")
 
 
@@ -138,7 +164,7 @@ def with_attempts(found: Progress, attempts: dict[str, dict[str, str]]) -> Progr
 def not_started(services: Iterable[Item], since: Mapping[str, float | None], clock: float | None) -> list[str]:
     """The services whose update was applied a moment ago (`since`, on the clock of the Engine), but has not started.
 
-    Tasks do not show their published ports, so the old ones look like new ones. Each update clears the status of the previous one
+    After a change of the placement, the old tasks look like new ones. Each update clears the status of the previous one
     (swarmkit: UpdateService). An update that replaces tasks sets its own status when it starts, in much less than STARTS_WITHIN.
     """
     waiting = [item for item in services if item.name in since and not is_job(item.document) and not item.document.get("UpdateStatus")]
@@ -171,54 +197,61 @@ def progress(
     """
     if is_job(service):
         return _job_progress(service, tasks, hostnames, clock, eligible_nodes)
-    newest = _newest(service, tasks, mesh)
-    desired = [task for task in newest if task.get("DesiredState") == "running"]
-    up = [task for task in desired if task["Status"]["State"] == "running"]
-    running = [task for task in up if not _monitor_left(task, service, clock)]
-    status: Document = service.get("ServiceStatus") or {}
-    remaining = sum(1 for task in tasks_on_paused_nodes(service, tasks, paused) if task not in newest)
-    requested = max(int(status.get("DesiredTasks") or 0) - remaining, eligible_nodes if _is_global(service) else 0)
+    newest, completed = _newest(service, tasks, mesh), completed_tasks(service, tasks)
+    up = [task for task in newest if is_running(task)]
+    running = [task for task in up if not _monitor_left(task, service, clock)] + completed
+    requested = _requested(service, sum(task not in newest for task in tasks_on_paused_nodes(service, tasks, paused)), eligible_nodes)
     updating = str((service.get("UpdateStatus") or {}).get("State") or "")
-    relevant = tasks if updating.startswith("rollback") else newest
+    ends = _ends(service, tasks if updating.startswith("rollback") else newest, completed)
     return Progress(
         name=str(service["Spec"]["Name"]),
         running=len(running),
         requested=requested,
         updating=updating,
-        failure="" if running and len(running) == requested else _last_failure(relevant, hostnames),
+        failure="" if running and len(running) == requested and "rollback" not in updating else _last_failure(ends, newest, hostnames),
         stages=_stages([task for task in newest if task not in running], hostnames),
-        failed=len(_slots(service, filter(_failed, newest)) - _slots(service, running)),
-        monitored=len(up) - len(running),
+        failed=len(slots(service, (task for task in ends if task in newest)) - slots(service, running)),
+        monitored=len(up) + len(completed) - len(running),
         monitor_left=max((_monitor_left(task, service, clock) for task in up), default=0),
         ended=len(running) < requested and updating not in IN_PROGRESS and _given_up(service, newest, running, clock),
-        **_attempts(service, newest, relevant, hostnames, eligible_nodes),
+        completed=len(completed),
+        moved=len(moved_tasks(service, tasks)),
+        old=sum(1 for task in tasks if is_running(task) and task not in up),
+        **_attempts(service, newest, ends, hostnames, eligible_nodes),
     )
 
 
+def _requested(service: Document, remaining: int, eligible_nodes: int) -> int:
+    status: Document = service.get("ServiceStatus") or {}
+    return max(int(status.get("DesiredTasks") or 0) - remaining, eligible_nodes if is_global(service) else 0)
+
+
 def _attempts(
-    service: Document, own: Sequence[Document], logged: Sequence[Document], hostnames: Mapping[str, str], nodes: int
+    service: Document, own: Sequence[Document], ends: Sequence[Document], hostnames: Mapping[str, str], nodes: int
 ) -> dict[str, Any]:
-    """The fields of Progress about single tasks. `own` are the tasks of the newest spec, `logged` those whose log can explain a failure."""
+    """The fields of Progress about single tasks. `own` are the tasks of the newest spec, `ends` those that can explain a failure."""
     refused = [task for task in own if _refused(task)]
     started = [task for task in own if task["Status"]["State"] in ("running", "complete")]
-    if _is_global(service):
+    if is_global(service):
         # such a task cannot move to another node
-        refused, nodes = [task for task in refused if task.get("NodeID") not in _slots(service, started)], 1
+        refused, nodes = [task for task in refused if task.get("NodeID") not in slots(service, started)], 1
     elif started:
         refused = []
-    ends = ("failed",) if is_job(service) else ("failed", "complete")
-    exited = [task for task in logged if task["Status"]["State"] in ends and not _refused(task)]
+    last = last_created(ends)
     waiting = [task for task in own if _stage(task) not in ("", "started")]
+    tasks = {str(task.get("ID")): slot(service, task) for task in own}
     return {
         "waiting": tuple(_waiting(task, hostnames) for task in sorted(waiting, key=lambda task: int(task.get("Slot") or 0))),
-        "exited": max(exited, key=lambda task: str(task["Status"].get("Timestamp")), default={}),
+        "exited": last if last and last["Status"]["State"] in ("failed", "complete") and not _refused(last) else {},
         "refused": {str(task.get("ID")): str(task.get("NodeID")) for task in refused},
         "nodes": nodes,
+        "tasks": tasks,
+        "failures": frozenset(str(task.get("ID")) for task in ends) & frozenset(tasks),
     }
 
 
 def _refused(task: Document) -> bool:
-    return _failed(task) and bool(LASTING.search(str(task["Status"].get("Err") or "")))
+    return has_failed(task) and bool(LASTING.search(str(task["Status"].get("Err") or "")))
 
 
 def _waiting(task: Document, hostnames: Mapping[str, str]) -> str:
@@ -237,25 +270,23 @@ def _given_up(service: Document, tasks: Sequence[Document], running: Sequence[Do
     changed = instant(str(service.get("UpdatedAt") or ""))
     if not limited or clock is None or changed is None or clock - changed < STARTS_WITHIN:
         return False
-    others = [task for task in tasks if task not in running]
+    others = [task for task in tasks if slot(service, task) not in slots(service, running)]
     return bool(others) and all(task.get("DesiredState") == "shutdown" and task["Status"]["State"] in ENDED_STATES for task in others)
 
 
 def _newest(service: Document, tasks: Sequence[Document], mesh: str | None) -> list[Document]:
     """The tasks with the newest template of the service.
 
-    Their placement does not matter, since a change of the placement does not replace suitable tasks (swarmkit: IsTaskDirty). Tasks do not
-    show their published ports. So if `mesh` is given, the ID of the ingress network, a task must be on this network if the service
-    publishes ports through it, and not on it otherwise.
+    Tasks do not show their published ports. So if `mesh` is given, the ID of the ingress network, a task must be on this network if the
+    service publishes ports through it, and not on it otherwise.
     """
     needed = {mesh} if mesh_ports(service["Spec"].get("EndpointSpec")) else set()
-    template = _comparable(service["Spec"]["TaskTemplate"])
-    return [task for task in tasks if _comparable(task["Spec"]) == template and (mesh is None or ingress_networks(task) == needed)]
+    return [task for task in of_template(service, tasks) if mesh is None or ingress_networks(task) == needed]
 
 
 def tasks_on_paused_nodes(service: Document, tasks: Sequence[Document], paused: Container[str]) -> list[Document]:
     """The tasks of a global service on `paused` nodes. Docker replaces them only when the node is active (swarmkit: reconcileServices)."""
-    candidates = tasks if _is_global(service) else ()
+    candidates = tasks if is_global(service) else ()
     return [task for task in candidates if task.get("NodeID") in paused and task.get("DesiredState") == "running"]
 
 
@@ -269,24 +300,25 @@ def _job_progress(
     DesiredTasks does not help: it does not count failed tasks of a global job, and of a replicated job only the concurrent ones.
     """
     job = (service["Spec"].get("Mode") or {}).get("ReplicatedJob")
-    own = [task for task in tasks if _iteration(task) == _iteration(service.get("JobStatus") or {})]
-    completed = _slots(service, (task for task in own if task["Status"]["State"] == "complete"))
+    own = of_iteration(service, tasks)
+    completed = slots(service, completed_tasks(service, tasks))
+    ends = _ends(service, own, ())
     active = [task for task in own if task["Status"]["State"] not in ENDED_STATES]
-    failed = _slots(service, filter(_failed, own)) - completed - _slots(service, active)
-    endless = _beyond_policy(service, filter(_failed, own)) - completed
-    requested = max(eligible_nodes, len(_slots(service, own)))
+    failed = slots(service, filter(has_failed, own)) - completed - slots(service, active)
+    endless = _beyond_policy(service, filter(has_failed, own)) - completed
+    requested = max(eligible_nodes, len(slots(service, own)))
     if job is not None:
         requested = next((int(job[key]) for key in ("TotalCompletions", "MaxConcurrent") if job.get(key) is not None), 1)
     return Progress(
         name=str(service["Spec"]["Name"]),
         running=len(completed),
         requested=requested,
-        failure="" if len(completed) == requested else _last_failure(own, hostnames) + (_ENDLESS if endless else ""),
+        failure="" if len(completed) == requested else _last_failure(ends, own, hostnames) + (_ENDLESS if endless else ""),
         stages=_stages(active, hostnames),
         failed=len(failed),
         job=True,
         ended=bool(endless) or (bool(failed) and not active and not any(_monitor_left(task, service, clock) for task in own)),
-        **_attempts(service, own, own, hostnames, eligible_nodes),
+        **_attempts(service, own, ends, hostnames, eligible_nodes),
     )
 
 
@@ -298,27 +330,8 @@ def _beyond_policy(service: Document, failures: Iterable[Document]) -> set[str]:
         attempts = 0
     elif not attempts or window:
         return set()
-    failed = Counter(slot for task in failures for slot in _slots(service, [task]))
-    return {slot for slot, count in failed.items() if count > 1 + attempts}
-
-
-def _iteration(document: Document) -> int:
-    """The number of a job's iteration. Go omits the first one, 0."""
-    return int((document.get("JobIteration") or {}).get("Index") or 0)
-
-
-def _slots(service: Document, tasks: Iterable[Document]) -> set[str]:
-    """The slots of the tasks, or the nodes for a global service. The slots of jobs begin with 0, which Go omits."""
-    key = "NodeID" if _is_global(service) else "Slot"
-    return {str(task.get(key) or "") for task in tasks}
-
-
-def _is_global(service: Document) -> bool:
-    return bool({"Global", "GlobalJob"} & set(service["Spec"].get("Mode") or {}))
-
-
-def _failed(task: Document) -> bool:
-    return task["Status"]["State"] in FAILED_STATES
+    failed = Counter(slot(service, task) for task in failures)
+    return {each for each, count in failed.items() if count > 1 + attempts}
 
 
 def _monitor_left(task: Document, service: Document, clock: float | None) -> float:
@@ -355,36 +368,19 @@ def ingress_networks(task: Document) -> set[str]:
     return {str(network["ID"]) for network in networks if (network.get("Spec") or {}).get("Ingress")}
 
 
-def _comparable(template: Document) -> dict[str, Any]:
-    """The parts of a task's spec that decide whether it is replaced, without empty values."""
-    kept = {key: value for key, value in template.items() if key not in ("Placement", "Networks", "Runtime")}
-    networks = {
-        str(each.get("Target")): (sorted(each.get("Aliases") or ()), dict(each.get("DriverOpts") or {}))
-        for each in template.get("Networks") or ()
-    }
-    return {"networks": networks, **_filled(kept)}
+def _ends(service: Document, tasks: Sequence[Document], completed: Sequence[Document]) -> list[Document]:
+    """The tasks that have ended although they should run. Those from before the current update say nothing about it."""
+    status = service.get("UpdateStatus") or {}
+    since = instant(str(status.get("StartedAt") or "")) if status.get("State") in ("updating", "paused") else None
+    exits = () if is_job(service) else ("complete",)
+    ended = [task for task in tasks if (has_failed(task) or task["Status"]["State"] in exits) and task not in completed]
+    return [task for task in ended if created(task) >= (since or 0) - STARTS_WITHIN]
 
 
-def _filled(value: Any) -> Any:
-    if isinstance(value, Mapping):
-        filled = {key: _filled(inner) for key, inner in value.items()}
-        return {key: inner for key, inner in filled.items() if inner not in (None, "", 0, [], {})}
-    return value
-
-
-def _last_failure(tasks: Sequence[Document], hostnames: Mapping[str, str]) -> str:
-    """The newest error of the tasks, with the node: "node2: No such image: shop:2"."""
-    failures: list[Document] = [task for task in tasks if _failed(task) or task["Status"].get("Err")]
-    last: Document | None = max(failures, key=lambda task: str(task["Status"].get("Timestamp")), default=None)
-    if last is None:
-        return ""
-    status = last["Status"]
-    node = hostnames.get(str(last.get("NodeID") or ""))
-    code = (status.get("ContainerStatus") or {}).get("ExitCode")
-    error = str(status.get("Err") or status.get("Message"))
-    if code and f"({code})" not in error:
-        error += f", exit code {code}"
-    return f"{node}: {error}" if node else error
+def _last_failure(ends: Sequence[Document], tasks: Sequence[Document], hostnames: Mapping[str, str]) -> str:
+    """The error of the newest task that has ended, or that waits with an error."""
+    last = last_created([*ends, *(task for task in tasks if task["Status"].get("Err") and task["Status"]["State"] not in ENDED_STATES)])
+    return error_of(last, hostnames) if last else ""
 
 
 def tasks_by_service(tasks: Sequence[Document]) -> dict[str, list[Document]]:

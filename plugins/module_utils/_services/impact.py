@@ -13,7 +13,7 @@ from .._core.table import Difference
 from .logins import Logins
 from .model import JOBS
 
-TASK_OPTIONS = frozenset({"mode", "replicas", "labels", "team", "update_config", "rollback_config", "placement"})
+TASK_OPTIONS = frozenset({"mode", "replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
 """Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""
 
 
@@ -32,7 +32,8 @@ def update_impact(changes: Sequence[Difference], current: Item, tasks: int, logi
         return f"replaces {tasks_text(tasks)}"
     if "placement" in options and logins.may_differ(registry, current):
         return f"replaces {tasks_text(tasks)} if the credentials of {registry} have changed"
-    if any(change.option == "placement.constraints" for change in changes):
+    # a service is pinned to the node of its tasks
+    if "pinned" not in options and any(change.option == "placement.constraints" for change in changes):
         return "replaces the tasks on nodes that do not meet the new constraints"
     return ""
 

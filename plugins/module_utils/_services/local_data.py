@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -26,6 +26,8 @@ SHARED_LABEL = "meshwork.swarm.shared"
 """Mounts that have the same data on all nodes. The value is like that of DISPOSABLE_LABEL."""
 PINNED_LABEL = OUR_LABELS + "pinned"
 """The label of the option `pinned`."""
+HOLD_LABEL = OUR_LABELS + "hold"
+"""While its node is away, an operation keeps a service there with a placement of its own, and sets this label."""
 NETWORK_FILESYSTEMS = frozenset(
     {"nfs", "nfs4", "cifs", "smb3", "smbfs", "ceph", "ceph-fuse", "glusterfs", "lustre", "gfs2", "ocfs2", "gpfs", "beegfs", "afs"}
     | {"sshfs", "s3fs", "rclone", "juicefs", "mfs", "moosefs", "seaweedfs", "gcsfuse", "davfs"}
@@ -62,11 +64,22 @@ class LocalData:
 
 def local_data(spec: Document, storage: Storage | None = None) -> tuple[LocalData, ...]:
     """The mounts of a service (its `Spec`) that are local data."""
-    declared = [name for _label, name in _declared(spec)]
+    return _undeclared(spec, [mount for mount in _mounts(spec) if _is_local(mount, storage or Storage())], (DISPOSABLE_LABEL, SHARED_LABEL))
+
+
+def written_data(spec: Document) -> tuple[LocalData, ...]:
+    """As `local_data`, and the mounts on shared storage. Two tasks that run at the same time would both write to these."""
+    mounts = [mount for mount in _mounts(spec) if dig(mount, ("VolumeOptions", "DriverConfig", "Options", "type")) != "tmpfs"]
+    written = [mount for mount in mounts if _is_local({**mount, "VolumeOptions": None}, Storage())]
+    return _undeclared(spec, written, (DISPOSABLE_LABEL,))
+
+
+def _undeclared(spec: Document, mounts: Iterable[Document], labels: Collection[str]) -> tuple[LocalData, ...]:
+    declared = [name for label, name in _declared(spec) if label in labels]
     return tuple(
         LocalData("folder" if mount.get("Type") == "bind" else "volume", str(mount["Source"]), str(mount.get("Target") or ""))
-        for mount in _mounts(spec)
-        if _is_local(mount, storage or Storage()) and not any(_names(name, mount, spec) for name in declared)
+        for mount in mounts
+        if not any(_names(name, mount, spec) for name in declared)
     )
 
 

@@ -12,9 +12,10 @@ from typing import Any
 from .._core.item import Item
 from .._core.stack import labels_row
 from .._core.table import Json, Kind, Row, Table, dig, get, nested, read
-from .._core.values import COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
+from .._core.values import BOOLEAN, COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
 from .._networks.access import team_row
 from . import container
+from .local_data import PINNED_LABEL, is_pinned
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
 from .ports import ATTACHMENTS, PUBLISH, put_ports
 
@@ -133,6 +134,17 @@ def _put_generic(document: Json, value: Mapping[str, int]) -> None:
     reservations[name] = named + [{"DiscreteResourceSpec": {"Kind": kind, "Value": count}} for kind, count in value.items()]
 
 
+def _get_pinned(document: Mapping[str, Any]) -> bool:
+    return is_pinned(document.get("Spec") or {})
+
+
+def _put_pinned(document: Json, value: bool) -> None:
+    """Only the label. pinning.py adds the constraint to the entry."""
+    labels = nested(document, ("Spec", "Labels"))
+    labels.pop(PINNED_LABEL, None)
+    labels.update({PINNED_LABEL: "true"} if value else {})
+
+
 SERVICE: Table = (
     Row("mode", "Spec/Mode", choice(*MODES), mutable=False, get=_get_mode, put=_put_mode),
     Row("replicas", "Spec/Mode/Replicated/Replicas", INTEGER),
@@ -141,6 +153,7 @@ SERVICE: Table = (
     *container.ROWS,
     labels_row("labels", "Spec/Labels"),
     team_row("Spec/Labels"),
+    Row("pinned", f"Spec/Labels/{PINNED_LABEL}", BOOLEAN, absent=False, quiet=True, get=_get_pinned, put=_put_pinned),
     ATTACHMENTS.row("networks", TASK + "Networks"),
     Row("endpoint_mode", "Spec/EndpointSpec/Mode", choice("vip", "dnsrr"), absent="vip"),
     Row("publish", "Spec/EndpointSpec/Ports", PUBLISH, absent=(), put=put_ports),

@@ -16,9 +16,12 @@ from .._core.plan import Call, Step
 from .._core.table import dig
 from .convergence import Progress
 from .model import JOBS
+from .port_change import PortChange, forced, update_call
 
 ROLLED_BACK = "rolled-back:"
 """What the step of a rollback waits for, with the name of the service after it."""
+RUNS = "runs:"
+"""The same for a rollback that is an update for Docker."""
 ACTION = "update_config.failure_action"
 
 
@@ -55,12 +58,19 @@ def plan_rollback(
         if each.done or each.job or policy == "fail" or each.name not in by_name or _rolls_back(by_name[each.name]):
             continue
         if policy == "rollback" and each.name in updated:
-            steps.append(_roll_back(by_name[each.name]))
+            steps.append(_roll_back(by_name[each.name], each))
         elif policy == "rollback" and each.name in created:
             explanations.append(f"Service {each.name} is new, so there is no previous version for a rollback")
         elif policy == "pause" and each.name in updated and each.updating != "paused":
             explanations.append(f"Docker pauses the update of service {each.name} only when a task fails")
     return steps, explanations
+
+
+def found_paused(items: Sequence[Item], found: Sequence[Progress]) -> list[Step]:
+    """The rollbacks of the updates that Docker has paused before this run."""
+    by_name = {item.name: item for item in items}
+    paused = [each for each in found if each.stopped and each.updating == "paused" and by_name[each.name].document.get("PreviousSpec")]
+    return [replace(_roll_back(by_name[each.name], each), impact="its update has failed, and the run fails afterwards") for each in paused]
 
 
 def _update_state(service: Item) -> str:
@@ -72,10 +82,14 @@ def _rolls_back(service: Item) -> bool:
     return _update_state(service).startswith("rollback")
 
 
-def _roll_back(service: Item) -> Step:
+def _roll_back(service: Item, found: Progress) -> Step:
     query: dict[str, Any] = {"version": service.version, "rollback": "previous"}
     call = Call("POST", f"/services/{service.id}/update", query, service.document["Spec"])
     description = f"roll back service {service.name} to its previous version"
+    # the load balancer of the previous ports has ended with their last task
+    update = update_call(service, forced(service.document.get("PreviousSpec") or service.document["Spec"]))
+    if isinstance(update, PortChange) and not found.old:
+        return Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)
 
 

@@ -22,6 +22,8 @@ from .descriptions import describe_changes
 from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .logins import Logins, registry_for
 from .model import SERVICE, forced_updates, is_job, with_forced
+from .pinning import ONE_NODE, Pins, data_warning, declaration_warnings
+from .port_change import update_call
 from .port_order import order_updates
 from .ports import Port, ports_text
 from .problems import (
@@ -29,6 +31,7 @@ from .problems import (
     missing_image,
     missing_objects,
     monitor_warnings,
+    names_of_several_services,
     option_conflicts,
     ports_of_several_services,
     suspended_ports,
@@ -37,10 +40,13 @@ from .references import with_ids, with_names
 from .scheduling import Candidates, check_placement, depends_on_nodes, task_count
 from .spec import all_options, exact_spec, predicted_service, service_from_spec, service_spec, updated_spec, without_old_platforms
 from .suspended_ports import has_suspended_ports
+from .tasks import Document
+from .traefik import traefik_gap
 from .windows import check_windows
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""
+PORT_OPTIONS = ("publish", "endpoint_mode")
 
 
 @dataclass(frozen=True)
@@ -50,6 +56,7 @@ class Services:
     `parallel` maps the temporary network of a replacement to the network that it replaces. `spaces` has the addresses of each network.
     `secrets` and `configs` have the ID and the name of the newest object of each name. These and the nodes are empty if no requested
     service depends on them. `encrypted` has the names of the encrypted networks, and `ingress` that of the ingress network.
+    `tasks` has those of the services that an entry pins, and `stale` the number of tasks with old published ports, both by service ID.
     """
 
     items: tuple[Item, ...] = ()
@@ -62,6 +69,8 @@ class Services:
     parallel: Mapping[str, str] = field(default_factory=dict)
     encrypted: frozenset[str] = frozenset()
     ingress: str = "ingress"
+    tasks: Mapping[str, Sequence[Document]] = field(default_factory=dict)
+    stale: Mapping[str, int] = field(default_factory=dict)
 
     @property
     def names(self) -> Mapping[str, Collection[str]]:
@@ -101,9 +110,10 @@ def lists_needed(requested: RequestedServices, items: Sequence[Item]) -> frozens
     present = [item for item in requested.items if item.state == "present"]
     current = {item.name: item.values for item in items}
     addresses = any(takes_addresses(item.values) for item in (*items, *present))
+    options = [*(current.get(item.name, {}) for item in present), *(item.values for item in present)]
     needs = {
         "spaces": addresses,
-        "nodes": addresses or any(depends_on_nodes({**current.get(item.name, {}), **item.values}) for item in present),
+        "nodes": addresses or any(depends_on_nodes(values) or values.get("mounts") or values.get("pinned") for values in options),
     }
     return frozenset(name for name, needed in needs.items() if needed)
 
@@ -139,13 +149,15 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     by_name = {item.name: item for item in found.items}
     items, interrupted = without_moving_options(requested.items, by_name, found.parallel)
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
-    requested = replace(requested, items=items, exact=requested.exact - moving)
+    pins, exact = Pins(found.nodes, found.tasks), requested.exact - moving
+    known = {**requested.former, **by_name}
+    items = tuple(pins.entry(item, known.get(item.name), item.name in exact) if item.state == "present" else item for item in items)
+    requested = replace(requested, items=items, exact=exact)
     present = [item for item in requested.items if item.state == "present"]
     unlisted = _unlisted(requested, found) if requested.exclusive else []
     removed = [by_name[item.name] for item in requested.items if item.state == "absent" and item.name in by_name] + unlisted
-    draft = _Draft({item.name: item for item in found.items if item not in removed})
+    draft = _Draft({item.name: item for item in found.items if item not in removed}, pins.problems, [*interrupted, *pins.warnings])
     draft.problems += empty_exclusive_list("services", present, [item.name for item in unlisted])
-    draft.warnings += interrupted
     draft.removals = [_remove(item, found) for item in removed]
     for item in requested.items:
         if item.state == "absent":
@@ -159,17 +171,31 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
             _plan_recreation(draft, item, requested.former[item.name], requested, found)
         else:
             _plan_new(draft, item, requested, found)
+    _check(draft, present, requested, found)
+    updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
+    steps = (*draft.waits, *pins.steps(), *draft.removals, *updates, *draft.creations)
+    return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
+
+
+def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices, found: Services) -> None:
+    """Add the problems and warnings about the services as they will be."""
+    by_name = {item.name: item for item in found.items}
     draft.problems += option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
     draft.problems += ports_of_several_services(draft.after)
+    problems, warnings = names_of_several_services(by_name, draft.after, draft.changed)
+    draft.problems += problems
+    draft.warnings += warnings
     draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout)
     draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
     unchanged = [draft.after[item.name] for item in present if item.name not in draft.changed and item.name not in draft.resent]
     draft.warnings += requested.logins.warnings(unchanged)
+    entries = {item.name: item for item in present}
+    for step in (*draft.updates, *draft.creations):
+        draft.warnings += declaration_warnings(entries[step.name], step.call.body)
+        if step.impact.startswith("replaces") or step.restore:
+            draft.warnings += filter(None, (data_warning(step.call.body, found.nodes), traefik_gap(step.call.body)))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
-    updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
-    steps = (*draft.waits, *draft.removals, *updates, *draft.creations)
-    return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
 
 
 def _unlisted(requested: RequestedServices, found: Services) -> list[Item]:
@@ -223,12 +249,13 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     if has_suspended_ports(current.document.get("Spec") or {}):
         problem = suspended_ports(item)
         # a service that fails can stop the change of the ingress network, so its other options can change
-        refused = bool(changes) and (exact or immutable or any(change.option in ("publish", "endpoint_mode") for change in changes))
+        refused = bool(changes) and (exact or immutable or any(change.option in PORT_OPTIONS for change in changes))
         if refused:
             draft.problems.append(problem)
             return
         draft.warnings.append(str(problem))
-    forced = max(forced_updates(current.document), requested.force.get(item.name, 0))
+    new_ports = current.id in found.stale or any(change.option in PORT_OPTIONS for change in changes)
+    forced = max(forced_updates(current.document) + int(new_ports), requested.force.get(item.name, 0))
     if not changes and forced == forced_updates(current.document):
         _plan_credentials(draft, current, requested, found)
         return
@@ -298,12 +325,14 @@ def _wait(current: Item) -> Step:
 
 
 def _update(item: Item, current: Item, changes: Sequence[Difference], spec: Json, found: Services, logins: Logins) -> Step:
-    spec = logins.labeled(spec)
-    call = Call("POST", f"/services/{current.id}/update", {"version": current.version}, with_ids(spec, found.secrets, found.configs))
-    impact = update_impact(changes, current, found.desired_tasks.get(current.id, 0), logins, registry_for(item, current))
-    description = f"force an update of service {item.name}"
-    if changes:
-        description = f"update service {item.name}: {describe_changes(changes, found.secrets, found.configs)}"
+    stale = found.stale.get(current.id)
+    call = update_call(current, with_ids(logins.labeled(spec), found.secrets, found.configs), stale is not None)
+    tasks = found.desired_tasks.get(current.id, 0)
+    impact = update_impact(changes if stale is None else (), current, tasks, logins, registry_for(item, current))
+    texts = [describe_changes(changes, found.secrets, found.configs)] if changes else []
+    if stale is not None:
+        texts.append(f"replace {tasks_text(stale)} with old published ports" if stale else "complete an interrupted change of its ports")
+    description = f"update service {item.name}: {', '.join(texts)}" if texts else f"force an update of service {item.name}"
     return Step("update", f"service {item.name}", description, call, impact, stage=STAGES["update"], name=item.name)
 
 
@@ -337,4 +366,7 @@ def describe(item: Item) -> str:
     ports: tuple[Port, ...] = values.get("publish") or ()
     if ports:
         parts.append(f"ports {ports_text(ports)}")
+    if values.get("pinned"):
+        nodes = [each.partition(" == ")[2] for each in values.get("placement.constraints", ()) if each.startswith(ONE_NODE)]
+        parts.append(f"pinned to {nodes[0] if nodes else 'one node'}")
     return f"service {item.name}: {', '.join(parts)}"

@@ -16,22 +16,24 @@ from .._core.errors import SwarmError
 from .._core.item import Item
 from .._core.plan import Call
 from .._core.private import HIDDEN
-from .._core.table import read
+from .._core.table import dig, read
 from .._engine.client import Engine
 from .._networks.capacity import NetworkSpace
 from .._networks.model import ENCRYPTED_OPTION, Networks, read_network
 from .._networks.parallel import temporary_networks
 from .._networks.read import network_names
 from .._networks.read_containers import attachments
-from .._nodes.model import Nodes, hostname, paused
-from .._nodes.read import HELD_STATES, is_up, list_nodes
+from .._networks.read_overlays import read_endpoints
+from .._nodes.model import Nodes, hostname, paused, ready
+from .._nodes.read import HELD_STATES, is_up, list_nodes, show_node
 from .._secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
 from .convergence import Progress, progress, tasks_by_service
 from .model import PREDEFINED, SERVICE, named_networks, read_service
 from .plan import RequestedServices, Services, lists_needed
+from .port_change import has_old_ports, skipped_tasks
 from .references import config_names, secret_names, with_names
 from .scheduling import Candidates
-from .suspended_ports import has_suspended_ports, restore_ports
+from .suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
 
 Document = Mapping[str, Any]
 SLOW_STATES = ("pending", "preparing", "starting")
@@ -39,17 +41,32 @@ SLOW_STATES = ("pending", "preparing", "starting")
 PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
 LOG_LINES, LOG_WIDTH, LOG_SECONDS = 10, 500, 10.0
 SHORTEST_CREDENTIAL = 4
+GOSSIP_READS = 50
+"""For each service, the Engine shows the ports of one task, which it chooses at random and lists first (moby libnetwork: Services)."""
 
 
 def read_log(engine: Engine, task: Document) -> list[str]:
     """The last lines of the log of a task, without the values of its environment, and without control characters."""
-    container = task["Spec"].get("ContainerSpec") or {}
     try:
         raw = engine.raw(Call("GET", f"/tasks/{task['ID']}/logs", {"stdout": 1, "stderr": 1, "tail": LOG_LINES}), LOG_SECONDS)
     except SwarmError as error:
         return [f"(the log cannot be read: {error})"]
-    text = (raw if container.get("TTY") else b"".join(_frames(raw))).decode(errors="replace")
-    for value in sorted((each.partition("=")[2] for each in container.get("Env") or ()), key=len, reverse=True):
+    return _printable((raw if dig(task, ("Spec", "ContainerSpec", "TTY")) else b"".join(_frames(raw))).decode(errors="replace"), task)
+
+
+def read_health(engine: Engine, task: Document) -> str:
+    """The result of the last health check of a task on this node, if it has failed."""
+    try:
+        container = engine.get(f"/containers/{dig(task, ('Status', 'ContainerStatus', 'ContainerID'))}/json")
+    except SwarmError:
+        return ""
+    last = (dig(container, ("State", "Health", "Log")) or [{}])[-1]
+    output = " ".join(_printable(str(last.get("Output") or ""), task)).strip()[-LOG_WIDTH:]
+    return f"exit code {last['ExitCode']}" + (f": {output}" if output else "") if last.get("ExitCode") else ""
+
+
+def _printable(text: str, task: Document) -> list[str]:
+    for value in sorted((each.partition("=")[2] for each in dig(task, ("Spec", "ContainerSpec", "Env")) or ()), key=len, reverse=True):
         text = text.replace(value, HIDDEN) if len(value) >= SHORTEST_CREDENTIAL else text
     return ["".join(each if each.isprintable() else " " for each in line[:LOG_WIDTH]) for line in text.splitlines()[-LOG_LINES:]]
 
@@ -79,10 +96,11 @@ class ServiceList:
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
         self._tasks: Sequence[Document] = ()
+        self._read: dict[str, list[Document]] = {}
         self.documents: Sequence[Document] = engine.get("/services", {"status": "true"}) or ()
         self._usable = [each for each in engine.get("/networks") or () if each.get("Scope") == "swarm"]
         self.network_names = network_names(engine, self._usable, self.documents)
-        self._mesh = next((str(each["Id"]) for each in self._usable if each.get("Ingress")), None)
+        self.mesh = next((str(each["Id"]) for each in self._usable if each.get("Ingress")), None)
         self._parallel = temporary_networks(Networks(tuple(map(read_network, self._usable))))
         # The Engine refuses services that name the ingress network.
         self._attachable = PREDEFINED | {str(each["Name"]) for each in self._usable if not each.get("Ingress")}
@@ -97,6 +115,7 @@ class ServiceList:
         names = {**names_by_id(secrets), **names_by_id(configs)}
         items = tuple(self._item(document, names) for document in self.documents) if names else tuple(raw)
         desired = {str(each["ID"]): int((each.get("ServiceStatus") or {}).get("DesiredTasks") or 0) for each in self.documents}
+        pinned = {item.name for item in (requested.items if requested else ()) if item.values.get("pinned")}
         needed = lists_needed(requested, items) if requested else frozenset()
         return Services(
             items,
@@ -108,8 +127,44 @@ class ServiceList:
             configs=newest_objects(configs),
             parallel=self._parallel,
             encrypted=frozenset(str(each["Name"]) for each in self._usable if ENCRYPTED_OPTION in (each.get("Options") or {})),
-            ingress=self.network_names.get(self._mesh or "", "ingress"),
+            ingress=self.network_names.get(self.mesh or "", "ingress"),
+            tasks=self.tasks([item.id for item in items if item.name in pinned or item.values["pinned"]] if requested else ()),
         )
+
+    def tasks(self, services: Collection[str]) -> dict[str, list[Document]]:
+        """The tasks of these services, by the ID of the service. Reads those of each service once."""
+        missing = sorted(set(services) - set(self._read))
+        if missing:
+            self._read.update({**{each: [] for each in missing}, **tasks_by_service(self._tasks_of(missing))})
+        return {each: self._read[each] for each in services}
+
+    def stale(self, names: Collection[str], announced: dict[str, Sequence[str] | None]) -> dict[str, int]:
+        """How many tasks of these services have old published ports, by service ID. 0 if a change of the ports was interrupted.
+
+        `announced` collects the ports that tasks have in the gossip, by task ID.
+        """
+        named = {identity: each for identity, each in self.by_id.items() if each["Spec"]["Name"] in names}
+        skipped = {identity: skipped_tasks(named[identity], tasks) for identity, tasks in self.tasks(named).items()}
+        unknown = {task["ID"] for each in named for task in skipped[each] if mesh_ports(named[each].get("Endpoint"))} - set(announced)
+        announced.update({**dict.fromkeys(unknown), **self._announced(unknown)})
+        counts = {each: sum(has_old_ports(named[each], task, announced.get(task["ID"])) for task in skipped[each]) for each in named}
+        return {each: count for each, count in counts.items() if count or holds_tasks(named[each]["Spec"])}
+
+    def _announced(self, tasks: set[str]) -> dict[str, Sequence[str]]:
+        found: dict[str, Sequence[str]] = {}
+        for _read in range(GOSSIP_READS if tasks and self.mesh else 0):
+            services = (read_endpoints(self._engine, self.mesh or "").get("Services") or {}).values()
+            listed = [
+                (each["Ports"], [task["Name"].rpartition(".")[2] for task in each["Tasks"]]) for each in services if each.get("Ports")
+            ]
+            found.update({members[0]: ports for ports, members in listed})
+            if all(member in found for _ports, members in listed for member in tasks.intersection(members)):
+                break
+        return found
+
+    def addresses(self) -> dict[str, str]:
+        """The address of each ready node, by its hostname."""
+        return {hostname(node): show_node(node)["address"] for node in self._nodes if ready(node)}
 
     @cached_property
     def by_id(self) -> Mapping[str, Document]:
@@ -145,23 +200,28 @@ class ServiceList:
     def _item(self, document: Document, names: Mapping[str, str]) -> Item:
         """A service with the names of its secrets and configs. Ports that are off during a change of the ingress network are included."""
         shown = named_networks(document, self.network_names)
+        shown = {**shown, "Spec": restore_ports(shown["Spec"])} if holds_tasks(shown["Spec"]) else shown
         restored = {**shown, "Spec": restore_ports(shown["Spec"])} if has_suspended_ports(shown["Spec"]) else shown
         return replace(read_service(with_names(restored, names)), document=shown)
 
-    def progress(self, names: Collection[str], clock: float | None = None, only_possible: bool = False) -> list[Progress]:
+    def progress(
+        self, names: Collection[str], clock: float | None = None, only_possible: bool = False, again: bool = False
+    ) -> list[Progress]:
         """The progress of the named services, with one call for all tasks. `clock` is the time of the Engine in seconds since 1970.
 
-        With `only_possible`, tasks that no active node can run now are not requested.
+        With `only_possible`, tasks that no active node can run now are not requested. With `again`, the tasks are read again.
         """
         requested = [document for document in self.documents if document["Spec"]["Name"] in names]
         if not requested:
             return []
-        self._tasks = self._tasks_of([str(each["ID"]) for each in requested])
+        if again:
+            self._read.clear()
+        by_service = self.tasks([str(each["ID"]) for each in requested])
+        self._tasks = [task for tasks in by_service.values() for task in tasks]
         hostnames = {node.id: hostname(node) for node in self._nodes}
-        by_service = tasks_by_service(self._tasks)
         paused_nodes = frozenset(node.id for node in self._nodes if paused(node))
         found = [
-            progress(each, by_service.get(str(each["ID"]), []), hostnames, self._mesh, clock, self._eligible_nodes(each), paused_nodes)
+            progress(each, by_service.get(str(each["ID"]), []), hostnames, self.mesh, clock, self._eligible_nodes(each), paused_nodes)
             for each in requested
         ]
         return [self._possible(one, each) for one, each in zip(found, requested)] if only_possible else found

@@ -13,6 +13,7 @@ from typing import Any
 from .._core.item import Item, of_ours, owner_label
 from .._core.table import Difference, Json, differences, read, write
 from .._networks.access import TEAM_LABEL
+from .local_data import HOLD_LABEL, PINNED_LABEL
 from .model import SERVICE, with_defaults
 
 WITHOUT_DEFAULT = ("init", "limits.swap", "limits.memory_swappiness")
@@ -49,13 +50,17 @@ def exact_spec(item: Item, current: Item) -> Json:
     """The body of an update with an exact entry: a new spec, with what clients and this collection have added to the current one."""
     spec, before = service_spec(item, exact=True), current.document["Spec"]
     template, old = spec["TaskTemplate"], before["TaskTemplate"]
-    spec["Labels"].update({name: value for name, value in of_ours(before.get("Labels") or {}).items() if name != TEAM_LABEL})
+    ours = of_ours(before.get("Labels") or {})
+    spec["Labels"].update({name: value for name, value in ours.items() if name not in (TEAM_LABEL, PINNED_LABEL)})
     template["ForceUpdate"] = old.get("ForceUpdate") or 0
     image = {"image": item.values["image"]} if "image" in item.values else {}
     if not differences(SERVICE, image, current.values):
         template["ContainerSpec"]["Image"] = old["ContainerSpec"]["Image"]
         platforms = (old.get("Placement") or {}).get("Platforms")
         template["Placement"] = {**({"Platforms": platforms} if platforms else {}), **template["Placement"]}
+    if HOLD_LABEL in ours:
+        # the operation finds its constraints by their exact text
+        template["Placement"]["Constraints"] = (old.get("Placement") or {}).get("Constraints") or []
     return spec
 
 

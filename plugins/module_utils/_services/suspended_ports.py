@@ -2,23 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Suspends the published ports of a service while the ingress network is replaced.
+"""Suspends the published ports of a service while the ingress network is replaced, or the service gets a new virtual IP.
 
 A label of the service holds its ports in the meantime. So another run can restore them, even long after an interruption.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._core.formats import read_json, write_json
 from .._core.item import OUR_LABELS
 from .._core.renames import stored_name, stored_names
-from .._core.table import Json
+from .._core.table import Json, dig
 
 SUSPENDED_PORTS_LABEL = OUR_LABELS + "suspended-ports"
 """The label of a service that holds its EndpointSpec as JSON."""
+HOLDING = "node.id!=meshwork.swarm.ports"
+"""A constraint that each node meets. While it is all that differs in the template, Docker replaces no task (swarmkit: IsTaskDirty)."""
 
 
 def mesh_ports(endpoint: Mapping[str, Any] | None) -> list[Json]:
@@ -57,11 +59,32 @@ def suspend_ports(spec: Mapping[str, Any]) -> Json:
     return {**spec, "Labels": labels, "EndpointSpec": _without_mesh_ports(endpoint)}
 
 
+def hold_tasks(spec: Mapping[str, Any]) -> Json:
+    """The spec with suspended ports, for which Docker replaces no task. So the ports still answer."""
+    return _with_constraints(suspend_ports(spec), [*_constraints(spec), HOLDING])
+
+
+def holds_tasks(spec: Mapping[str, Any]) -> bool:
+    """Whether this is a spec of `hold_tasks`."""
+    return HOLDING in _constraints(spec)
+
+
+def _constraints(spec: Mapping[str, Any]) -> Sequence[str]:
+    return dig(spec, ("TaskTemplate", "Placement", "Constraints")) or ()
+
+
+def _with_constraints(spec: Mapping[str, Any], constraints: Sequence[str]) -> Json:
+    placement = {**(spec["TaskTemplate"].get("Placement") or {}), "Constraints": constraints}
+    return {**spec, "TaskTemplate": {**spec["TaskTemplate"], "Placement": {key: value for key, value in placement.items() if value}}}
+
+
 def restore_ports(spec: Mapping[str, Any]) -> Json:
     """The spec with its suspended ports, and without the label.
 
     Ports that another client has published through the ingress network in the meantime are newer than the label, and stay.
     """
+    if holds_tasks(spec):
+        spec = _with_constraints(spec, [each for each in _constraints(spec) if each != HOLDING])
     labels = _other_labels(spec)
     endpoint, saved = spec.get("EndpointSpec") or {}, saved_endpoint(spec)
     if saved is None or mesh_ports(endpoint):

@@ -6,8 +6,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ...module_utils._core.errors import InvalidOption
+from ...module_utils._services.failures import FAILURE_TIMEOUT
 from .unsupported import DANGEROUS, DANGEROUS_VALUES
 
 
@@ -23,6 +26,19 @@ def stack_options() -> dict[str, Any]:
         "ignore": {"type": "list", "elements": "str", "choices": [*DANGEROUS, *DANGEROUS_VALUES], "default": []},
         "team": {"type": "str"},
         "on_failure": {"type": "str", "choices": ["fail", "pause", "rollback"], "default": "fail"},
+        "failure_timeout": {"type": "int", "default": FAILURE_TIMEOUT},
+        "pinned": {"type": "list", "elements": "str"},
         "replace": {"type": "str", "choices": ["never", "unused", "rolling"], "default": "never"},
         "force": {"type": "bool", "default": False},
     }
+
+
+def with_stack_options(services: Sequence[Mapping[str, Any]], entry: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """The services with the options `pinned` and `failure_timeout` of their stack. Raises InvalidOption for an unknown service."""
+    prefix, pinned = f"{entry['name']}_", entry.get("pinned")
+    names = [each["name"].removeprefix(prefix) for each in services]
+    for name in pinned or ():
+        if name not in names:
+            raise InvalidOption(f"stack {entry['name']}: pinned", f"services of its active profiles: {', '.join(names)}", name)
+    timeout = {"failure_timeout": entry["failure_timeout"]} if entry.get("failure_timeout") not in (None, FAILURE_TIMEOUT) else {}
+    return [{**each, **timeout, **({} if pinned is None else {"pinned": name in pinned})} for name, each in zip(names, services)]

@@ -324,8 +324,8 @@ def test_circular_exchange_of_ports_is_refused(run_module: Runner) -> None:
 
 
 @pytest.mark.parametrize(("update", "seconds"), [(0, 5), (10, 1)])
-def test_module_waits_for_a_change_of_ports(run_module: Runner, monkeypatch: pytest.MonkeyPatch, update: int, seconds: int) -> None:
-    """Tasks do not show their ports, so the old tasks look like new ones. Before the update starts, it is not in progress either."""
+def test_module_waits_for_a_change_of_the_placement(run_module: Runner, monkeypatch: pytest.MonkeyPatch, update: int, seconds: int) -> None:
+    """The old tasks look like new ones. Before the update starts, it is not in progress either."""
     engine = running(run_module, {**WEB, "publish": published(8080)})
     engine.managed().delays.update, engine.managed().delays.task_stop = update, 10**6
     info = documents.info
@@ -336,7 +336,7 @@ def test_module_waits_for_a_change_of_ports(run_module: Runner, monkeypatch: pyt
 
     monkeypatch.setattr(documents, "info", info_with_time)
     monkeypatch.setattr(documents, "fits", lambda _task, _document: True)
-    result = run_module("services", engine, {"services": [{"name": "web", "publish": published(8081)}]})
+    result = run_module("services", engine, {"services": [{"name": "web", "placement": {"constraints": ["node.role == manager"]}}]})
     assert not result["failed"], result["msg"]
     assert seconds <= run_module.clock.now - began < seconds + 1
 
@@ -505,3 +505,15 @@ def test_only_tasks_are_read_during_the_monitor_time(run_module: Runner, monkeyp
     assert not run_module("services", engine, {"services": [WEB]})["failed"]
     assert run_module.clock.now - began == 5
     assert paths.count("/services") <= 4 < paths.count("/tasks")
+
+
+def test_name_for_a_second_service_on_a_network_is_refused(run_module: Runner) -> None:
+    engine = new_swarm()
+    engine.do(Call("POST", "/networks/create", body={"Name": "front", "Driver": "overlay"}))
+
+    def planned(alias: str, **options: Any) -> dict[str, Any]:
+        shared = {"image": "db:1", "networks": [{"name": "front", "aliases": [alias]}], **options}
+        return run_module("services", engine, {"services": [{"name": name, **shared} for name in ("prod_db", "test_db")]}, check=True)
+
+    assert "the name db leads to the services prod_db and test_db on network front" in planned("db")["msg"]
+    assert not planned("pool")["failed"] and not planned("db", labels={"traefik.enable": "true"})["failed"]

@@ -18,7 +18,7 @@ steps:
             - Type: volume
               Source: data
               Target: /data
-        ForceUpdate: 0
+        ForceUpdate: 1
         Runtime: container
         Networks: []
       Mode:

@@ -16,7 +16,7 @@ steps:
           - Target: back
             Aliases:
               - www
-        ForceUpdate: 0
+        ForceUpdate: 1
         Runtime: container
       Mode:
         Replicated:

@@ -23,7 +23,7 @@ steps:
           Labels:
             com.docker.stack.namespace: shop
             team: web
-        ForceUpdate: 0
+        ForceUpdate: 1
         Runtime: container
         Networks:
           - Target: back

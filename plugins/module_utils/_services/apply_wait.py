@@ -1,0 +1,86 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The wait of the module `services`: which services are not done, when it gives up, and what it reports then."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from .._core.reconcile import look_until
+from .._engine.client import Engine
+from .apply_ports import PortTests
+from .convergence import Progress, with_attempts
+from .failures import DELETED, can_be_unhealthy, failure_report, with_repeats
+from .read import ServiceList, read_health, read_log
+
+SHOWN_FAILURES = 5
+"""For how many services the module reads a log and returns a report."""
+WATCH_SECONDS, WATCH_PAUSE = 12.0, 0.05
+"""Docker deletes a task beyond the history 250 ms after its end (swarmkit: taskreaper). The next one starts after 5 s by default."""
+
+
+class Waiting:
+    """What one wait has seen. `kept` is the part that its runs share, as JSON. `timeouts` has the `failure_timeout` of each service."""
+
+    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int], logs: bool) -> None:
+        self._timeouts, self._shows_logs = timeouts, logs
+        self._attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
+        self._history: dict[str, Any] = kept.setdefault("history", {})
+        self.paused: dict[str, dict[str, Any]] = kept.setdefault("paused", {})
+        self.ports = PortTests(kept.setdefault("ports", {}))
+        self.found: list[Progress] = []
+        self._logs: dict[str, list[str]] = {}
+
+    def restart(self) -> None:
+        """A step has changed a service, so earlier failures do not count."""
+        self._history.clear()
+
+    def note_paused(self, found: Progress) -> None:
+        """The run rolls back an update that it has found paused. The service still counts as failed."""
+        self.paused[found.name] = {field: getattr(found, field) for field in ("name", "running", "requested", "updating", "failure")}
+
+    def look(self, listed: ServiceList, found: Sequence[Progress], now: float) -> None:
+        """Judge the progress of the awaited services, and test the new ports of those that run."""
+        judged = with_repeats([with_attempts(each, self._attempts) for each in found], self._history, self._timeouts, now)
+        services = {each["Spec"]["Name"]: each for each in listed.documents}
+        self.found = []
+        for each in judged:
+            tests = each.name in self.ports and each.done and each.running and not each.updating.startswith("rollback")
+            tested = self.ports.judged(each, services, self._timeouts[each.name], now) if tests else each
+            self.found.append(Progress(**self.paused[each.name]) if each.name in self.paused else tested)
+
+    def find_causes(self, engine: Engine, listed: ServiceList) -> None:
+        """Watch the next attempt of the services whose failed tasks Docker has deleted."""
+        unknown = {each.name for each in self.found if each.failure == DELETED and each.name not in self.paused}
+        caught: dict[str, Progress] = {}
+
+        def look() -> Collection[str]:
+            for each in listed.progress(unknown - set(caught), again=True):
+                if each.failure:
+                    caught[each.name] = each
+                    self._read_log(engine, each)
+            return unknown - set(caught)
+
+        look_until(look, lambda left: not left, WATCH_SECONDS, WATCH_PAUSE)
+        for index, each in enumerate(self.found):
+            if each.name in caught:
+                self.found[index] = replace(each, failure=caught[each.name].failure, exited=caught[each.name].exited)
+
+    def _read_log(self, engine: Engine, found: Progress) -> None:
+        if self._shows_logs and found.exited and found.name not in self._logs:
+            self._logs[found.name] = read_log(engine, found.exited)
+
+    def results(self, engine: Engine, here: str, updated: Collection[str], rolled_back: Collection[str]) -> dict[str, Any]:
+        """The return values `logs` and `failures`. Only the node `here` shows the health checks of its containers."""
+        undone = [each for each in self.found if not each.done or (each.name in updated and each.updating.startswith("rollback"))]
+        failed = sorted(undone, key=lambda each: not each.failure)
+        reports = {}
+        for each in failed[:SHOWN_FAILURES]:
+            self._read_log(engine, each)
+            health = read_health(engine, each.exited) if can_be_unhealthy(each) and each.exited.get("NodeID") == here else ""
+            reports[each.name] = failure_report(each, health, each.name in rolled_back)
+        return {name: value for name, value in {"logs": self._logs, "failures": reports}.items() if value}

@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which tasks have done their work: those of a job, and those of a one-shot service, such as a migration in a Compose file."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from .._core.table import dig
+from .._membership.model import instant
+from .model import is_job
+from .tasks import Document, created, health_check, last_created, of_iteration, of_template, slot, slots, stays_ended
+
+ONE_SHOT_SECONDS = {"none": 3600, "command": 60, "image": 15}
+"""A server also exits with 0 when it gets SIGTERM, so only its time tells it from a one-shot service. The more its spec looks like one,
+the longer a task can take: with `condition: none`, with `on-failure` and a command of its own, or with the command of its image."""
+
+
+def completed_tasks(service: Document, tasks: Sequence[Document]) -> list[Document]:
+    """One task for each slot that has completed. `service` is from GET /services, and `tasks` are all of its entries in GET /tasks."""
+    if is_job(service):
+        return [*{slot(service, task): task for task in of_iteration(service, tasks) if task["Status"]["State"] == "complete"}.values()]
+    seconds = _one_shot_seconds(service["Spec"])
+    if not seconds:
+        return []
+    last = [last_created(task for task in tasks if slot(service, task) == each) for each in sorted(slots(service, tasks))]
+    ended = [task for task in of_template(service, last) if task["Status"]["State"] == "complete" and task["DesiredState"] != "remove"]
+    return [task for task in ended if (instant(str(task["Status"].get("Timestamp") or "")) or 0) - created(task) < seconds]
+
+
+def _one_shot_seconds(spec: Document) -> int:
+    """0 if Docker restarts a task that exits with 0, and for a service with a health check or ports, which is a server."""
+    template = spec["TaskTemplate"]
+    if not stays_ended(template) or health_check(template) or dig(spec, ("EndpointSpec", "Ports")):
+        return 0
+    if template["RestartPolicy"]["Condition"] == "none":
+        return ONE_SHOT_SECONDS["none"]
+    return ONE_SHOT_SECONDS["command" if any(dig(template, ("ContainerSpec", each)) for each in ("Command", "Args")) else "image"]

@@ -1,0 +1,94 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""When a wait gives up on tasks that fail again and again, and what the user reads then."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from .convergence import STOPPED_UPDATES, Progress
+from .tasks import health_check, stays_ended
+
+FAILURE_TIMEOUT = 40
+"""The default of the option `failure_timeout`, in seconds."""
+DELETED = "Docker has already deleted the failed task"
+
+
+def with_repeats(found: Sequence[Progress], history: dict[str, Any], timeouts: Mapping[str, int], now: float) -> list[Progress]:
+    """The progress of each service, `ended` if a slot fails again after no service has made progress for its `failure_timeout`.
+
+    A program can exit until its database is ready, so a task of any service that starts to run is progress. `history` collects what one
+    wait has seen, as JSON: with a short task history, Docker deletes a failed task at once.
+    """
+    services = history.setdefault("services", {})
+    history.setdefault("progress", now)
+    for each in found:
+        seen = services.setdefault(each.name, {"tasks": {}, "failed": {}, "running": each.running, "failed_at": now, "failure": ""})
+        _note(each, seen, now)
+        # a task that crashes runs for a moment, too
+        running = each.running + (0 if seen["failed"] else each.monitored)
+        if running > seen["running"]:
+            seen["running"], history["progress"] = running, now
+    return [_judged(each, services[each.name], history["progress"], timeouts.get(each.name, 0)) for each in found]
+
+
+def _note(found: Progress, seen: dict[str, Any], now: float) -> None:
+    vanished = {task: slot for task, slot in seen["tasks"].items() if task not in found.tasks and not found.updating.startswith("rollback")}
+    failed = {**vanished, **{task: found.tasks[task] for task in found.failures}}
+    if failed.keys() - seen["failed"].keys():
+        seen["failed_at"] = now
+    seen["failed"].update(failed)
+    seen.update(tasks=dict(found.tasks), failure=found.failure or seen["failure"])
+
+
+def _judged(found: Progress, seen: Mapping[str, Any], progress: float, timeout: int) -> Progress:
+    if found.running == found.requested and not found.updating.startswith("rollback"):
+        return found
+    repeats = max(Counter(seen["failed"].values()).values(), default=0)
+    hopeless = repeats > 1 and 0 < timeout <= seen["failed_at"] - progress
+    deleted = repeats or found.updating in STOPPED_UPDATES
+    failure = found.failure or seen["failure"] or (DELETED if deleted else "")
+    return replace(found, failure=failure, ended=found.ended or hopeless, repeats=repeats if hopeless else 0)
+
+
+def can_be_unhealthy(found: Progress) -> bool:
+    """Whether Docker can have stopped the last task because of its health check."""
+    return bool(found.exited) and ("unhealthy" in found.failure or found.exited["Status"]["State"] == "complete")
+
+
+def failure_report(found: Progress, health: str, rolled_back: bool) -> list[str]:
+    """The lines about a service that has failed. `health` is the output of its last failed health check, if that could be read."""
+    cause = found.closed or found.failure or ", ".join(found.waiting[:3]) or f"update {found.updating}"
+    rows = [("Cause", cause + (f"; {found.repeats} attempts without progress (failure_timeout)" if found.repeats else ""))]
+    test = health_check(found.exited["Spec"]) if can_be_unhealthy(found) else ()
+    rows += [("Check", " ".join(test[1:]))] if test else []
+    rows += [("Output", health)] if health else []
+    rolled_back = rolled_back or found.updating.startswith("rollback")
+    rows += [] if found.job else [("Serving", "the previous version, after a rollback" if rolled_back else _serving(found))]
+    rows += [("Next", each) for each in _next_steps(found, bool(health), rolled_back)]
+    return [f"Service {found.name} has failed.", *(f"  {name + ':':<9}{text}" for name, text in rows)]
+
+
+def _serving(found: Progress) -> str:
+    return f"{found.old} old and {found.running} new of {found.requested} tasks" if found.old or found.running else "no task"
+
+
+def _next_steps(found: Progress, has_health: bool, rolled_back: bool) -> list[str]:
+    steps = [f"docker service ps --no-trunc {found.name}"]
+    if found.failure == DELETED or (found.exited and not found.failures and not rolled_back):
+        steps = [f"docker service logs --follow {found.name}   (shows the next attempt)"]
+    elif found.closed:
+        steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
+    elif found.exited:
+        steps = [f"docker service logs --tail 20 {found.name}   (or run again with -e swarm_task_logs=true)"]
+    if "unhealthy" in found.failure and not has_health:
+        steps.append("the playbook meshwork.swarm.doctor shows the output of the health check")
+    elif found.exited and found.exited["Status"]["State"] == "complete" and not has_health:
+        server = "for a server, set `restart_policy: {condition: any}`; " if stays_ended(found.exited["Spec"]) else ""
+        steps.append(f"{server}for a program that runs once, use `mode: replicated-job`")
+    return steps + ([f"docker service rollback {found.name}"] if found.old and not rolled_back else [])

@@ -1,0 +1,163 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The option `pinned`: a constraint keeps a service on the node that has its data.
+
+The constraint of the service decides which node that is, so a client that moves the data only replaces the constraint. It names the
+hostname, because a host that joins again keeps its data and gets a new ID. A label of the node outlives the service, as its data does.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from .._core.item import Item
+from .._core.plan import Call, Problem, Step
+from .._core.table import dig, read
+from .._nodes.model import hostname
+from .._nodes.plan import DATA_LABELS
+from .local_data import DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, local_data, unknown_declarations
+from .model import SERVICE
+from .placement import meets
+from .scheduling import Candidates
+from .tasks import created, is_running
+
+Document = Mapping[str, Any]
+CONSTRAINTS = "placement.constraints"
+_HELD = (CONSTRAINTS, "placement.replicas_max_per_node")
+ONE_NODE = ("node.hostname == ", "node.id == ")
+
+
+def node_label(service: str) -> str:
+    """The label of the node that has the data of a service."""
+    return DATA_LABELS + service
+
+
+@dataclass
+class Pins:
+    """Plans the pins of one list of services. `tasks` are by service ID. `labels` has the labels of each node as they will be, by ID."""
+
+    nodes: Sequence[Item]
+    tasks: Mapping[str, Sequence[Document]]
+    problems: list[Problem] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.labels = {node.id: dict(node.values["labels"]) for node in self.nodes}
+
+    def entry(self, item: Item, current: Item | None, exact: bool) -> Item:
+        """The entry with the constraints that its option `pinned` needs. Without the option, a pinned service stays pinned."""
+        before = current.values if current else {}
+        managed = exact or CONSTRAINTS in item.values
+        if current and HOLD_LABEL in (current.document["Spec"].get("Labels") or {}):
+            return self._held(item, current, exact)
+        pinned = item.values.get("pinned", managed and before.get("pinned"))
+        bound = next((each for each in before.get(CONSTRAINTS, ()) if each.startswith(ONE_NODE)), "") if before.get("pinned") else ""
+        own = item.values.get(CONSTRAINTS, ()) if managed else tuple(each for each in before.get(CONSTRAINTS, ()) if each != bound)
+        if not pinned:
+            if "pinned" in item.values:
+                self._remember(item.name, None)
+            return _with(item, {CONSTRAINTS: own}) if "pinned" in item.values and bound else item
+        values = {**({} if exact else before), **item.values, CONSTRAINTS: own}
+        if str(values.get("mode")).startswith("global"):
+            self.problems.append(Problem(item.where, "a global service cannot be pinned, and its tasks never move", "remove `pinned`"))
+            return item
+        node = next((each for each in self.nodes if meets(bound, each)), None) if bound else self._choose(item, current, values)
+        if node:
+            self._check(item, node, own)
+            self._remember(item.name, node)
+        constraint = bound or (self._constraint(node) if node else "")
+        return _with(item, {"pinned": True, CONSTRAINTS: tuple(sorted({*own, constraint} - {""}))})
+
+    def steps(self) -> list[Step]:
+        """The updates of the nodes whose labels change."""
+        return [_label_step(node, self.labels[node.id]) for node in self.nodes if self.labels[node.id] != node.values["labels"]]
+
+    def _held(self, item: Item, current: Item, exact: bool) -> Item:
+        if not exact and not {"pinned", *_HELD} & set(item.values):
+            return item
+        reason = "its placement stays unchanged, because the service waits for the node with its data"
+        self.warnings.append(f"{item.where}: {reason}. Run the interrupted playbook again.")
+        return _with(item, {option: current.values[option] for option in ("pinned", *_HELD)})
+
+    def _choose(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
+        """The node of the running tasks, else the one that had the service before, else the one with the fewest pinned services."""
+        by_id = {node.id: node for node in self.nodes}
+        tasks = [task for task in self.tasks.get(current.id if current else "", ()) if task.get("NodeID") in by_id]
+        running = [by_id[each] for each in sorted({task["NodeID"] for task in tasks if is_running(task)})]
+        known = [node for node in self.nodes if node_label(item.name) in node.values["labels"]]
+        if len(running) > 1:
+            reason = f"its tasks run on {', '.join(sorted(map(hostname, running)))}, and `pinned` keeps all tasks on one node"
+            self.problems.append(Problem(item.where, reason, "use one service for each node, or `mode: global`"))
+            return None
+        if running and known and running[0] not in known:
+            moved = f"it was pinned to {hostname(known[0])}, and runs on {hostname(running[0])}"
+            self.warnings.append(f"{item.where}: {moved}. It stays there, and {hostname(known[0])} has its earlier data.")
+        started = [task for task in tasks if dig(task, ("Status", "ContainerStatus", "ContainerID")) and task["Status"]["State"] != "ready"]
+        found = running or known or [by_id[task["NodeID"]] for task in sorted(started, key=created, reverse=True)]
+        return found[0] if found else self._emptiest(item, current, values)
+
+    def _emptiest(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
+        def load(node: Item) -> tuple[int, bool, str]:
+            return sum(name.startswith(DATA_LABELS) for name in self.labels[node.id]), node.values["role"] == "manager", hostname(node)
+
+        candidates = Candidates(self.nodes)
+        if self.nodes and not candidates.active(values):
+            self.problems.append(Problem(item.where, "it cannot be pinned, because no active node can run it", "check its `placement`"))
+        elif current and len(candidates.suitable(values)) > 1:
+            fix = "add the constraint `node.hostname == NODE` for one run"
+            self.problems.append(Problem(item.where, "it has no task that shows which node has its data", fix))
+        return min(candidates.active(values), key=load, default=None)
+
+    def _check(self, item: Item, node: Item, constraints: Sequence[str]) -> None:
+        for constraint in constraints:
+            if not meets(constraint, node):
+                reason = f"it is pinned to {hostname(node)}, which has its data and does not meet the constraint {constraint!r}"
+                self.problems.append(Problem(item.where, reason, "change the constraint. To leave the data behind, turn `pinned` off"))
+
+    def _constraint(self, node: Item) -> str:
+        by_name = f"node.hostname == {hostname(node)}"
+        return by_name if [each.id for each in self.nodes if meets(by_name, each)] == [node.id] else f"node.id == {node.id}"
+
+    def _remember(self, service: str, node: Item | None) -> None:
+        for labels in self.labels.values():
+            labels.pop(node_label(service), None)
+        if node:
+            self.labels[node.id][node_label(service)] = "true"
+
+
+def _with(item: Item, values: Mapping[str, Any]) -> Item:
+    return replace(item, values={**item.values, **values})
+
+
+def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
+    before = node.values["labels"]
+    changed = {name.removeprefix(DATA_LABELS): name in labels for name in sorted(set(labels) ^ set(before))}
+    notes = [f"{'note' if has else 'forget'} that it has the data of service {name}" for name, has in changed.items()]
+    call = Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, {**node.document["Spec"], "Labels": dict(labels)})
+    return Step("update", f"node {hostname(node)}", f"update the labels of node {hostname(node)}: {', '.join(notes)}", call)
+
+
+def data_warning(spec: Document, nodes: Sequence[Item]) -> str:
+    """The warning for a plan that replaces the tasks of a service (its `Spec`). Empty if the new tasks find their data."""
+    data = local_data(spec)
+    if not data or "Replicated" not in spec["Mode"]:
+        return ""
+    values = read(SERVICE, {"Spec": spec})
+    active, replicas = len(Candidates(nodes).active(values)), 1 if values["replicas"] is None else int(values["replicas"])
+    if active < 2 or not replicas or (values["placement.replicas_max_per_node"] == 1 and replicas >= active):
+        return ""
+    keep = "Set `pinned` to keep it on its node" if replicas == 1 else "Use one pinned service for each replica"
+    return (
+        f"service {spec['Name']}: Docker can start a new task on another node, where {', '.join(map(str, data))} is empty or old. "
+        f"{keep}, or name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}."
+    )
+
+
+def declaration_warnings(item: Item, spec: Document) -> list[str]:
+    """A misspelled entry would leave the mount local data without a word."""
+    fix = "Use the name of a volume, a folder of the host or a path in the container, separated by commas."
+    return [f"{item.where}: the label {label} has {name!r}, which is no mount of it. {fix}" for label, name in unknown_declarations(spec)]

@@ -1,0 +1,143 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Failed deploys: when the wait gives up, what it reports, and which tasks have completed."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.completion import completed_tasks
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.convergence import Progress, progress
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.failures import DELETED, failure_report, with_repeats
+from fakes.engine import FakeEngine
+
+NODES = {"n1": "node1"}
+CHECK = {"Healthcheck": {"Test": ["CMD-SHELL", "pg_isready"]}}
+EXIT_3 = {"Err": "task: non-zero exit (3)", "ContainerStatus": {"ExitCode": 3}}
+
+
+def service(condition="any", container=None, **fields):
+    template = {"ContainerSpec": {"Image": "app:2", **(container or {})}, "RestartPolicy": {"Condition": condition}}
+    return {"Spec": {"Name": "app", "Mode": {"Replicated": {}}, "TaskTemplate": template}, "ServiceStatus": {"DesiredTasks": 1}, **fields}
+
+
+def task(document, number, state, **status):
+    time = f"2026-01-01T00:{number:02}:00Z"
+    desired = state if state in ("ready", "running") else "shutdown"
+    found = {"ID": f"t{number}", "Slot": 1, "NodeID": "n1", "CreatedAt": time, "Spec": document["Spec"]["TaskTemplate"]}
+    return {**found, "DesiredState": desired, "Status": {"State": state, "Timestamp": time, **status}}
+
+
+def given_up(history_limit=5, timeout=40, database_at=None, state="failed", status=EXIT_3):
+    """The second at which the wait gives up on a program that exits every 6 s, and its progress."""
+    app, history = service(), {}
+    for attempt in range(1, 50):
+        now = attempt * 6
+        tasks = [*(task(app, each, state, **status) for each in range(attempt)), task(app, attempt, "ready")][-history_limit:]
+        database = [] if database_at is None else [Progress("db", int(now >= database_at), 1)]
+        found = with_repeats([progress(app, tasks, NODES), *database], history, {"app": timeout}, now)
+        history = json.loads(json.dumps(history))
+        if all(each.stopped or each.done for each in found):
+            return now - 6, found[0]
+    return None, None
+
+
+def test_program_that_exits_at_its_start_fails_soon_with_its_cause():
+    seconds, found = given_up()
+    assert seconds == 42
+    assert failure_report(found, "", False) == [
+        "Service app has failed.",
+        "  Cause:   node1: task: non-zero exit (3); 8 attempts without progress (failure_timeout)",
+        "  Serving: no task",
+        "  Next:    docker service logs --tail 20 app   (or run again with -e swarm_task_logs=true)",
+    ]
+
+
+def test_program_gets_its_time_again_when_its_database_runs():
+    assert given_up(database_at=96)[0] == 132
+
+
+def test_user_sets_the_time():
+    assert (given_up(timeout=10)[0], given_up(timeout=0)[0]) == (12, None)
+
+
+def test_failures_count_although_docker_deletes_their_tasks():
+    seconds, found = given_up(history_limit=1)
+    assert (seconds, found.failure) == (42, DELETED)
+
+
+def test_program_that_exits_with_0_and_is_restarted_fails_too():
+    seconds, found = given_up(state="complete", status={})
+    assert (seconds, found.failure) == (42, "node1: exit code 0") and "replicated-job" in failure_report(found, "", False)[-1]
+
+
+def test_newest_task_is_quoted_with_its_health_check():
+    app = service(container=CHECK)
+    older = task(app, 1, "failed", **EXIT_3, Timestamp="2026-01-01T09:00:00Z")
+    old_version = task(service(), 0, "running")
+    report = failure_report(progress(app, [old_version, older, task(app, 2, "complete")], NODES), "exit code 2: no response", False)
+    assert report[1:5] == [
+        "  Cause:   node1: exit code 0, or stopped as unhealthy",
+        "  Check:   pg_isready",
+        "  Output:  exit code 2: no response",
+        "  Serving: 1 old and 0 new of 1 tasks",
+    ]
+    assert report[-1] == "  Next:    docker service rollback app"
+
+
+def test_failure_of_an_earlier_update_is_not_quoted():
+    app = service(UpdateStatus={"State": "updating", "StartedAt": "2026-01-01T00:05:00Z"})
+    assert progress(app, [task(app, 1, "failed", **EXIT_3), task(app, 5, "ready")], NODES).failure == ""
+
+
+@pytest.mark.parametrize("condition", ["none", "on-failure"])
+def test_one_shot_service_has_completed(condition):
+    once = service(condition)
+    found = progress(once, [task(once, 1, "failed", **EXIT_3), task(once, 2, "complete")], NODES)
+    assert (found.done, found.line) == (True, "app 1/1 completed")
+
+
+@pytest.mark.parametrize(
+    ("document", "status"),
+    [(service("any"), {}), (service("on-failure", CHECK), {}), (service("on-failure"), {"Timestamp": "2026-01-01T00:01:30Z"})],
+    ids=["restarted", "can be unhealthy", "stopped with SIGTERM"],
+)
+def test_server_that_exits_with_0_has_not_completed(document, status):
+    tasks = [task(document, 0, "failed", Err="No such container"), task(document, 1, "complete", **status)]
+    assert completed_tasks(document, tasks) == [] and progress(document, tasks, NODES).failure.startswith("node1: exit code 0")
+
+
+def test_task_of_an_earlier_version_has_not_completed():
+    assert completed_tasks(service("none", {"Image": "app:3"}), [task(service("none"), 1, "complete")]) == []
+
+
+@pytest.fixture
+def paused(run_module):
+    """An Engine on which the update of web is paused."""
+    engine = FakeEngine()
+    engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
+    run_module("services", engine, {"services": [{"name": "web", "image": "web:1"}]})
+    engine.managed().failing["web:2"], engine.managed().update_outcome = 3, "paused"
+    result = run_module("services", engine, {"services": [{"name": "web", "image": "web:2"}]})
+    assert "non-zero exit (3)" in result["msg"] and "non-zero exit (3)" in result["failures"]["web"][1]
+    engine.managed().update_outcome = ""
+    return engine
+
+
+def test_paused_update_of_an_earlier_run_is_rolled_back(run_module, paused):
+    options = {"services": [{"name": "web", "image": "web:2", "on_failure": "rollback"}]}
+    planned, result = run_module("services", paused, options, check=True), run_module("services", paused, options)
+    assert [step["action"] for step in result["steps"]] == ["rollback"] and planned["steps"] == result["steps"]
+    assert result["failed"] and result["msg"].endswith("non-zero exit (3)). Service web is rolled back to its previous version.")
+    (web,) = paused.managed().services.values()
+    assert web["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == "web:1"
+
+
+def test_broken_service_does_not_stop_the_changes_of_a_playbook(run_module, paused):
+    options = {"services": [{"name": "web", "image": "web:2"}, {"name": "api", "image": "api:1"}]}
+    result = run_module("services", paused, {**options, "_only_changed": True})
+    assert (result["failed"], result["changed"]) == (False, True)
+    assert run_module("services", paused, options)["failed"]

@@ -1,0 +1,174 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The option `pinned`, and the warnings of an update about local data and Traefik."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import InvalidOption
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import parse_items
+from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import read_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE, read_service
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.traefik import traefik_gap
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import with_stack_options
+
+DB = {"name": "db", "image": "postgres:17", "mounts": [{"type": "volume", "source": "db", "target": "/data"}]}
+PINNED = {**DB, "pinned": True}
+NOTE = "io.meshwork.swarm.pinned.db"
+
+
+class Swarm:
+    """Applies the plans to documents of nodes and services."""
+
+    def __init__(self, hostnames=("node1", "node2", "node3"), exact=False):
+        self.exact, self.specs, self.running = exact, {}, []
+        self.nodes = {
+            f"n{number}": {
+                "Spec": {"Role": "worker" if number > 1 else "manager"},
+                "Description": {"Hostname": name},
+                "Status": {"State": "ready"},
+            }
+            for number, name in enumerate(hostnames, 1)
+        }
+
+    def plan(self, *entries):
+        version = {"Version": {"Index": 1}}
+        found = Services(
+            tuple(read_service({"ID": name, "Spec": spec, **version}) for name, spec in self.specs.items()),
+            desired_tasks={"db": 1},
+            nodes=tuple(read_node({"ID": name, **node, **version}) for name, node in self.nodes.items()),
+            tasks={"db": [{"NodeID": node, "DesiredState": "running", "Status": {"State": "running"}} for node in self.running]},
+        )
+        exact = frozenset(each["name"] for each in entries if self.exact)
+        return plan_services(RequestedServices(parse_items(SERVICE, entries, "services"), exact=exact), found)
+
+    def deploy(self, *entries):
+        plan = self.plan(*entries)
+        assert not plan.problems
+        for step in plan.steps:
+            if step.name:
+                self.specs[step.name] = step.call.body
+            else:
+                self.nodes[step.call.path.split("/")[2]]["Spec"] = step.call.body
+        assert self.plan(*entries).steps == ()
+        return plan
+
+    def constraints(self, name="db"):
+        return (self.specs[name]["TaskTemplate"].get("Placement") or {}).get("Constraints") or []
+
+    def noted(self):
+        return [name for name, node in self.nodes.items() if NOTE in node["Spec"].get("Labels", {})]
+
+
+@pytest.fixture(params=[False, True], ids=["entry", "stack"])
+def swarm(request):
+    """A database that runs on node3."""
+    found = Swarm(exact=request.param)
+    found.deploy(DB)
+    found.running = ["n3"]
+    return found
+
+
+def test_service_is_pinned_to_the_node_of_its_task_without_a_restart(swarm):
+    plan = swarm.deploy(PINNED)
+    assert (swarm.constraints(), swarm.noted()) == (["node.hostname == node3"], ["n3"])
+    assert ([step.impact for step in plan.steps], plan.warnings) == (["", ""], ())
+
+
+@pytest.mark.parametrize("option", [{"pinned": True}, {}])
+def test_pin_survives_other_changes_while_its_node_is_down(swarm, option):
+    swarm.deploy(PINNED)
+    swarm.running, swarm.nodes["n3"]["Status"]["State"] = [], "down"
+    swarm.deploy({**DB, **option, "image": "postgres:18", "placement": {"constraints": ["node.role == worker"]}})
+    assert swarm.constraints() == ["node.hostname == node3", "node.role == worker"]
+
+
+def test_removed_service_returns_to_its_data(swarm):
+    swarm.deploy(PINNED)
+    swarm.specs, swarm.running = {}, []
+    assert swarm.deploy(PINNED).steps[0].description.endswith("pinned to node3")
+
+
+def test_another_client_can_pin_the_service_to_another_node(swarm):
+    swarm.deploy(PINNED)
+    swarm.specs["db"]["TaskTemplate"]["Placement"]["Constraints"] = ["node.hostname==node2"]
+    assert [step.item for step in swarm.deploy(PINNED).steps] == ["node node2", "node node3"]
+    assert swarm.noted() == ["n2"]
+
+
+def test_unpinned_service_keeps_nothing(swarm):
+    swarm.deploy(PINNED)
+    swarm.deploy({**DB, "pinned": False})
+    assert (swarm.constraints(), swarm.noted()) == ([], [])
+
+
+def test_constraint_that_excludes_the_node_with_the_data_is_refused(swarm):
+    swarm.deploy(PINNED)
+    (problem,) = swarm.plan({**PINNED, "placement": {"constraints": ["node.role == manager"]}}).problems
+    assert "pinned to node3, which has its data and does not meet the constraint 'node.role == manager'" in problem.reason
+
+
+@pytest.mark.parametrize(("running", "reason"), [(["n2", "n3"], "its tasks run on node2, node3"), ([], "it has no task that shows")])
+def test_node_with_the_data_is_never_guessed(swarm, running, reason):
+    swarm.running = running
+    assert swarm.plan(PINNED).problems[0].reason.startswith(reason)
+
+
+def test_new_services_are_spread_over_the_workers_first():
+    swarm = Swarm()
+    swarm.deploy(*({**PINNED, "name": name} for name in "abc"))
+    assert [swarm.constraints(name) for name in "abc"] == [[f"node.hostname == node{number}"] for number in (2, 3, 1)]
+
+
+def test_hostname_of_two_nodes_is_not_used():
+    swarm = Swarm(("node1", "twin", "twin"))
+    swarm.deploy(PINNED)
+    assert swarm.constraints() == ["node.id == n2"]
+
+
+def test_placement_of_a_service_that_waits_for_its_node_stays(swarm):
+    swarm.specs["db"]["Labels"]["io.meshwork.swarm.hold"] = "{}"
+    swarm.specs["db"]["TaskTemplate"]["Placement"] = {"Constraints": ["node.id==n3"]}
+    plan = swarm.deploy({**DB, "image": "postgres:18", "placement": {"constraints": []}})
+    assert swarm.constraints() == ["node.id==n3"] and "waits for the node with its data" in plan.warnings[0]
+
+
+def test_update_that_can_leave_the_data_behind_has_a_warning(swarm):
+    newer = {"image": "postgres:18"}
+    assert "on another node, where volume db is empty or old. Set `pinned`" in swarm.plan({**DB, **newer}).warnings[0]
+    assert swarm.plan({**PINNED, **newer}).warnings == swarm.plan({**DB, "labels": {"a": "b"}}).warnings == ()
+    assert swarm.plan({**DB, **newer, "labels": {"meshwork.swarm.disposable": "db"}}).warnings == ()
+    assert "has 'cache', which is no mount" in swarm.plan({**DB, "labels": {"meshwork.swarm.disposable": "cache"}}).warnings[0]
+
+
+def test_update_behind_traefik_names_the_gap_and_the_fix(swarm):
+    web = {**PINNED, "labels": {"traefik.enable": "true"}}
+    assert swarm.deploy(web).warnings == ()
+    (warning,) = swarm.plan({**web, "env": {"V": "2"}}).warnings
+    assert "for up to 15 s" in warning and "traefik.swarm.lbswarm=true" in warning
+
+
+@pytest.mark.parametrize(
+    ("labels", "fix"),
+    [
+        ({"traefik.http.routers.web.rule": "Host(`a`)"}, "traefik.swarm.lbswarm=true"),
+        ({"traefik.enable": "true", "traefik.docker.network": "public"}, "traefik.docker.lbswarm=true"),
+        ({"traefik.enable": "true", "traefik.swarm.lbswarm": "true"}, ""),
+        ({"traefik.enable": "true", "traefik.docker.LBSwarm": "True"}, ""),
+        ({"traefik.enable": "false", "traefik.http.routers.web.rule": "Host(`a`)"}, ""),
+        ({}, ""),
+    ],
+)
+def test_labels_of_traefik(labels, fix):
+    gap = traefik_gap({"Name": "web", "Labels": labels})
+    assert fix in gap and bool(gap) == bool(fix)
+
+
+def test_stack_pins_the_services_that_it_names():
+    services = [{"name": "shop_db"}, {"name": "shop_web"}]
+    assert [each["pinned"] for each in with_stack_options(services, {"name": "shop", "pinned": ["db"]})] == [True, False]
+    assert with_stack_options(services, {"name": "shop", "pinned": None}) == services
+    with pytest.raises(InvalidOption, match="db, web"):
+        with_stack_options(services, {"name": "shop", "pinned": ["bd"]})
