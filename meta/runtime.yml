@@ -6,8 +6,9 @@ action_groups:
     - _drain_impact
     - _engine_documents
     - _ingress_bypass
+    - _maintenance_host
+    - _maintenance_swarm
     - _node_addresses
-    - _node_traffic
     - _rebalance
     - _wait_for_tasks
     - attachments

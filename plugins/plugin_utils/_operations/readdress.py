@@ -32,6 +32,7 @@ from .._hosts.rolling_restart import running_services
 from .._site.cluster import addresses as addresses_of_site
 from .._site.run import Run
 from .restarts_in_place import Member, Node, Restart, plan_restarts
+from .turns import detached
 
 RECORD = "io.meshwork.swarm.readdress"
 """The label on a node that is being moved. Its value is a Record."""
@@ -343,7 +344,7 @@ def decide_moves(run: Run) -> dict[str, Any]:
         move["merge_labels"] = move["joins"] or not move["exact"]
         move["reachability"] = ["reachable"] if move["joins"] and move["role"] == "manager" else ["reachable", ""]
         move["servers"] = [*move["old_ids"], run.info_of(move["host"])["membership"]["hostname"]]
-        move["old_nodes"] = [{"id": node_id, "state": "absent"} for node_id in move["old_ids"]]
+        move["old_nodes"] = [{"id": node_id, "state": "absent", "_away": "rejoin"} for node_id in move["old_ids"]]
     never = "Docker must restart on this host, but engine_restart is never. Run again with `-e engine_restart=direct`."
     shown["problems"] += [
         f"{each.host}: {never}" for each in plan.restarts if each.impact and run.site[each.host].engine_restart == "never"
@@ -351,4 +352,5 @@ def decide_moves(run: Run) -> dict[str, Any]:
     batches = [[move["node_id"]] for move in shown["moves"] if move["leaves"]]
     services = info.get("services", ())
     waits = {"running_services": running_services(services), "other_services": [{"name": s["name"]} for s in services if not s["stable"]]}
-    return {**shown, **waits, "batches": batches, "changes": bool(plan.moves or plan.restarts)}
+    shown["summary"] += detached(run, [move["host"] for move in shown["moves"] if move["leaves"]])
+    return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}

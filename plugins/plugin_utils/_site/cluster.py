@@ -174,7 +174,7 @@ def nodes(run: Run) -> Json:
         entry.update({"labels": own.nodes_labels} if own.nodes_labels or "swarm_labels" in own.raw else {})
         entry.update({"availability": own.nodes_availability} if own.nodes_availability else {})
         entries.append(entry if role == "worker" and name == chosen else {**entry, "role": role})
-    return {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "wait_timeout")}
+    return {"nodes": entries, **run.own.options("nodes", "merge_labels", "zone_label", "accept_data_loss", "wait_timeout")}
 
 
 def last_demotion(run: Run) -> Json:

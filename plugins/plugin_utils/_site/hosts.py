@@ -8,8 +8,6 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Mapping
-from typing import Any
 
 from ...module_utils._core.table import Json
 from ...module_utils._daemon.role import VARIABLES as ENGINE_VARIABLES
@@ -70,27 +68,9 @@ def gwbridge_members(run: Run) -> Json:
     return {"hosts": [] if run.check_mode else list(dict.fromkeys(found))}
 
 
-def gwbridge_replacements(run: Run) -> Json:
-    """The variables of the role maintenance for each of these hosts."""
-    swarm, nodes = run.info_of(run.live_manager), []
-    for name in gwbridge_members(run)["hosts"]:
-        result, node = run.site[name].result("host_gwbridge_result"), run.info_of(name)["membership"]["node_id"]
-        availability = result["saved_availability"] or next(each["availability"] for each in swarm["nodes"] if each["id"] == node)
-        found = {"host": name, "node_id": node, "availability": availability, "differs": result["needs_drain"]}
-        nodes.append({**found, "manager": other_manager(run, name)})
-    replaced = [node for node in nodes if node["differs"]]
-    summary = [f"{node['host']}: recreate docker_gwbridge (its tasks move to other nodes)" for node in replaced]
-    return {"nodes": nodes, "services": stable_services(swarm), "summary": summary, "batches": [[node["node_id"]] for node in replaced]}
-
-
 def other_manager(run: Run, host: str) -> str:
     """The manager that changes the node of a host while its Docker restarts: another one, if there is one."""
     return str(next((name for name in run.view.get("managers", ()) if name != host), host))
-
-
-def stable_services(info: Mapping[str, Any]) -> list[Json]:
-    """The services that run all their tasks, and must do so again after a restart."""
-    return [{"name": service["name"], "state": "present"} for service in info.get("services", ()) if service["stable"]]
 
 
 def firewall(run: Run) -> Json:

@@ -68,9 +68,6 @@ TASKS = {
     "drained_gwbridge": Task(hosts.drained_gwbridge),
     "firewall": Task(hosts.firewall, hosts.firewall_problems, hosts.after_firewall),
     "docker_rules": Task(hosts.docker_rules, after=hosts.after_docker_rules),
-    "stable_services": Task(
-        lambda _run: {"gather": ["services"]}, after=lambda _run, info: {**info, "stable": hosts.stable_services(info)}
-    ),
     "image_references": Task(services.image_references, reads=True),
     "images": Task(services.images),
     "load_images": Task(services.load_images),

@@ -10,6 +10,11 @@
     # the firewall of every node must accept the new addresses
     live_manager_needs: "{{ ['swarm', 'nodes'] if readdress_firewall | bool else ['swarm'] }}"
 
+- name: Note what runs
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: survey
+
 - name: Plan the moves
   meshwork.swarm._decide:
     what: readdress

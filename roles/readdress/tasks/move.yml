@@ -20,6 +20,8 @@
           io.meshwork.swarm.readdress: "{{ readdress_move.record }}"
         availability: drain
         role: "{{ 'worker' if readdress_move.demotes else omit }}"
+        _away: rejoin
+    _storage: "{{ maintenance_mounts.storage }}"
     wait_timeout: "{{ readdress_wait_timeout }}"
   run_once: true
   delegate_to: "{{ readdress_move.manager }}"
@@ -117,10 +119,11 @@
   delegate_to: "{{ readdress_move.manager }}"
   when: readdress_move.old_nodes | length > 0
 
-- name: Wait until the services run all their tasks again
-  meshwork.swarm.services:
-    services: "{{ readdress_plan.running_services }}"
-    wait_timeout: "{{ readdress_wait_timeout }}"
-  run_once: true
-  delegate_to: "{{ readdress_move.manager }}"
-  when: readdress_plan.running_services | length > 0
+- name: Wait until all that ran before is back
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: compare
+  vars:
+    # as on a drained node, a container on an overlay network does not start again
+    __maintenance_compared: "{{ {readdress_move.host: 'drain'} }}"
+    maintenance_wait_timeout: "{{ readdress_wait_timeout }}"

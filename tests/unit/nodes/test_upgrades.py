@@ -15,7 +15,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.upgrade imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.leftovers import held, plan_restart
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.engine_versions import broken_encryption
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import EngineHost, plan_restarts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import batch_size, group
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import batch_size
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.turns import group
 
 APT = """The following packages have been kept back:
   held-a held-b

@@ -133,7 +133,7 @@ def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str
     task.site["w1"].raw["swarm_data_path_addr"] = "eth1"  # type: ignore[index]
     plan = readdress.decide_moves(task)
     assert ["would not encrypt these networks: back" in problem for problem in plan["problems"]] == [True] * (not allow)
-    assert [move["old_nodes"] for move in plan["moves"]] == [[{"id": "id-w1", "state": "absent"}]] * bool(allow)
+    assert [move["old_nodes"] for move in plan["moves"]] == [[{"id": "id-w1", "state": "absent", "_away": "rejoin"}]] * bool(allow)
     assert len(task.site.warnings) == allow.endswith("apart")
 
 
