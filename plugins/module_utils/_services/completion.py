@@ -38,3 +38,8 @@ def _one_shot_seconds(spec: Document) -> int:
     if template["RestartPolicy"]["Condition"] == "none":
         return ONE_SHOT_SECONDS["none"]
     return ONE_SHOT_SECONDS["command" if any(dig(template, ("ContainerSpec", each)) for each in ("Command", "Args")) else "image"]
+
+
+def can_complete(service: Document) -> bool:
+    """Whether `completed_tasks` needs the tasks of this service."""
+    return is_job(service) or bool(_one_shot_seconds(service["Spec"]))
