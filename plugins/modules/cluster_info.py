@@ -235,6 +235,7 @@ networks:
 services:
   description:
     - The services, with their C(stack), their virtual IPs and ports, and the number of C(running) and C(desired) tasks.
+    - C(completed) is the number of tasks that have done their work, in a job or a one-shot service.
     - C(stable) is true if a service runs all its tasks, and no update is paused. Jobs are never stable.
   returned: if gathered, on a live manager
   type: list

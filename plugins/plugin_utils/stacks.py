@@ -21,7 +21,7 @@ from ._compose.convert import Stack, convert_project
 from ._compose.convert_service import normalized
 from ._compose.limits import Tally
 from ._compose.load import load_project
-from ._compose.options import stack_options
+from ._compose.options import stack_options, with_stack_options
 from ._compose.plan import plan_entries
 from ._compose.read_files import read_bytes, read_text
 from ._inventory.source import WORDS, Sources
@@ -114,6 +114,7 @@ def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], tally: 
     stack = convert_project(project, read_bytes, entry.get("ignore") or ())
     references = {**{normalized(image): each for image, each in image_references.items()}, **image_references}
     team = {"team": entry["team"]} if entry.get("team") else {}
+    stack = replace(stack, services=tuple(with_stack_options(stack.services, entry)))
     return replace(
         stack,
         networks=_with_option(stack.networks, entry, "replace"),

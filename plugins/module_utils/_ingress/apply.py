@@ -24,6 +24,7 @@ from .._networks.pools import read_default_pools
 from .._networks.subnets import SWARM_POOLS
 from .._secrets.use import IN_PROGRESS
 from .._services.convergence import Progress, unfinished
+from .._services.port_change import for_all_tasks
 from .._services.ports import show_ports
 from . import bypass
 from .model import Ingress, RequestedIngress
@@ -99,7 +100,7 @@ class IngressWork(ManagerWork[Ingress]):
             raise OutOfSequence(str(step.call), 404, f"{step.item} no longer exists")
         if self._suspended_at is None and step.call.change == "suspend":
             self._suspended_at = time.monotonic()
-        super().apply(replace(step, call=step.call.call(service.document)))
+        super().apply(replace(step, call=for_all_tasks(step.call.call(service.document), service.document, self._found.progress)))
         self._updated[service.id] = step.call.change
 
     def settled(self, awaited: str, found: Ingress) -> bool:

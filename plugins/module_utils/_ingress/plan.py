@@ -122,7 +122,7 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
 def _replacement_steps(existing: Item, creation: Sequence[Step], current: Ingress) -> list[Step]:
     """Suspend the ports, wait until no task uses the network, replace it, and restore the ports."""
     steps = [_suspend_step(service) for service in current.publishing]
-    paused = {progress.name for progress in current.progress if progress.stopped}
+    paused = {each.name for each in current.progress if each.stopped or (each.moved and each.old and each.updating != "updating")}
     steps += [retry_step(service) for service in current.suspended if service.name in paused]
     if steps or current.users:
         # a node with a task on the network cannot remove it, and has no routing mesh until Docker is restarted there

@@ -16,6 +16,7 @@ from .._networks.capacity import Listing, capacity
 from .._networks.model import NETWORK, read_network
 from .._networks.read import network_names
 from .._networks.read_containers import attachments, show_attachments
+from .._services.completion import can_complete, completed_tasks
 from .._services.model import SERVICE, named_networks, read_service
 from .._services.ports import read_ports, show_ports
 from .model import SWARM, read_swarm
@@ -50,7 +51,12 @@ def show_network(document: Mapping[str, Any]) -> Shown:
 def _services(engine: Engine) -> list[Shown]:
     services = engine.get("/services", {"status": "true"}) or ()
     names = network_names(engine, _swarm_networks(engine), services)
-    return [_service(document, names) for document in services]
+    ending = [each["ID"] for each in services if can_complete(each)]
+    tasks = engine.get("/tasks", {"filters": {"service": ending}}) or () if ending else ()
+    return [
+        {**_service(each, names), "completed": len(completed_tasks(each, [task for task in tasks if task["ServiceID"] == each["ID"]]))}
+        for each in services
+    ]
 
 
 def _service(document: Mapping[str, Any], names: Mapping[str, str]) -> Shown:

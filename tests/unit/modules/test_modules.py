@@ -134,6 +134,7 @@ def test_the_options_match_the_option_table(name: str, spec_of: Any) -> None:
             "recreate",
             "stack",
             "on_failure",
+            "failure_timeout",
             "container",
             "network",
             "replace",
