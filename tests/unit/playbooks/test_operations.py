@@ -15,7 +15,7 @@ def test_an_interrupted_move_is_completed(play: Play) -> None:
     done = play("readdress", hosts, listing={"nodes": [*nodes, old]}, readdress_firewall=False, readdress_allow_encrypted_apart=True)
     assert [call.options["nodes"] for call in done.calls if call.module == "nodes"] == [
         [{"id": "id-w1", "name": "w1", "role": "worker", "availability": "pause", "labels": {"disk": "ssd"}}],
-        [{"id": "old", "state": "absent"}],
+        [{"id": "old", "state": "absent", "_away": "rejoin"}],
     ], done.output
     assert done.text.count("readdress_allow_encrypted_apart was renamed") == 1
 
