@@ -24,6 +24,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "gwbridge_members": hosts.gwbridge_members,
     "gwbridge_replacements": restarts.gwbridge,
     "firewall_restart": restarts.firewall,
+    "backup_manager": restarts.backup_manager,
     "backup_restart": restarts.backup,
     "storage": turns.storage,
     "images_source": services.images_source,

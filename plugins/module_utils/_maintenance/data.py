@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from .._core.item import Item
@@ -46,7 +47,13 @@ def needed_hold(service: Service, nodes: Sequence[Item], away: Away) -> Hold | N
 
 def is_waiting(service: Service) -> bool:
     """Whether a task of a held service does not run yet. A release would let it start on any node."""
-    return bool(service.held) and len(service.tasks) < min(sum(service.held.values()), replicas(service.spec))
+    if not service.held:
+        return False
+    # not by ID, since a node that has joined again has another one
+    running = Counter(task["NodeID"] for task in service.tasks)
+    return sum(min(count, max(service.held.values())) for count in running.values()) < min(
+        sum(service.held.values()), replicas(service.spec)
+    )
 
 
 def hold_steps(nodes: Sequence[Item], services: Sequence[Service], away: Away) -> Iterator[Step]:
@@ -68,12 +75,11 @@ def release_steps(services: Sequence[Service], away: Away) -> Iterator[Step]:
 
 
 def homes(service: Service, nodes: Sequence[Item]) -> set[str]:
-    """The nodes (IDs) that have the data of a service: it runs there, or it waits for them."""
+    """The nodes (IDs) that have the data of a service: it runs there, or it waits for them. A node that is down has lost it already."""
     if not service.data:
         return set()
     suitable = service.suitable(nodes) if service.replicated and not service.placed else []
-    bound = [node.id for node in nodes if [node.id] == suitable and ready(node)]
-    return {*service.placed, *service.held, *bound}
+    return {*service.held, *(node.id for node in nodes if ready(node) and (node.id in service.placed or [node.id] == suitable))}
 
 
 def is_parted(service: Service, nodes: Sequence[Item], node: str, kind: str) -> bool:

@@ -15,10 +15,8 @@ from dataclasses import dataclass, field
 
 from .._core.errors import SwarmError
 from .._core.formats import read_json, write_json
-from .._core.item import OUR_LABELS
+from .._services.local_data import HOLD_LABEL as LABEL
 from .move import Document, constraints, placement, with_placement
-
-LABEL = OUR_LABELS + "hold"
 
 
 @dataclass(frozen=True)

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 
 from ...module_utils._core.table import Json
@@ -72,6 +73,18 @@ def firewall(run: Run) -> Json:
         repair=True,
     )
     return plan_turns(run, operation)
+
+
+def backup_manager(run: Run) -> Json:
+    """The `host` for a backup. Services with local data are down while their manager stops, and a stop of the leader costs an election."""
+    data = Counter(node for service in run.result("backup_swarm").get("services", {}).values() for node in service["data"])
+    leaders = {node["id"] for node in run.info_of(run.live_manager)["nodes"] if node["leader"]}
+
+    def cost(host: str) -> tuple[bool, int, bool]:
+        node = run.info_of(host)["membership"]["node_id"]
+        return host not in run.active, data[node], node in leaders
+
+    return {"host": run.own.value("backup_manager") or min(run.view["managers"], key=cost)}
 
 
 def backup(run: Run) -> Json:

@@ -13,7 +13,7 @@ argument_specs:
         description: The directory on the controller for the archives, created with mode 0700. By default C(swarm-backups) in the current directory.
         type: str
       backup_manager:
-        description: The manager to back up. By default the first live manager that is not the leader.
+        description: The manager to back up. By default a live manager without local data of services, if possible not the leader.
         type: str
         default: ""
       backup_allow_interruption:

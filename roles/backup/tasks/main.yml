@@ -21,11 +21,23 @@
     live_manager_gather: [swarm, nodes]
     live_manager_needs: [swarm, manager]
 
-- name: Choose the manager for the backup, if possible not the leader
+- name: Find the nodes that have the data of services
+  meshwork.swarm._maintenance_swarm:
+    step: note
+  register: backup_swarm
+  run_once: true
+  delegate_to: "{{ live_manager_host }}"
+  when: not backup_manager
+
+- name: Choose the manager for the backup
+  meshwork.swarm._decide:
+    what: backup_manager
+  register: backup_choice
+  run_once: true
+
+- name: Record the manager for the backup
   ansible.builtin.set_fact:
-    backup_host: "{{ backup_manager or __backup_infos | meshwork.swarm._choose_manager(live_manager_view.managers) }}"
-  vars:
-    __backup_infos: "{{ live_manager_view.managers | map('extract', hostvars, 'live_manager_info') }}"
+    backup_host: "{{ backup_choice.host }}"
   run_once: true
 
 - name: Check that this manager is in the run

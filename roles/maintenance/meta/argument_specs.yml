@@ -6,7 +6,7 @@ argument_specs:
   main:
     short_description: Prepare a node for a restart of Docker
     description:
-      - Checks that the managers keep their majority, and drains the node. The entry point C(finish) returns the node to service.
+      - Checks the majority of the managers, notes what runs, and drains the node. The entry point C(finish) returns the node to service.
       - Each task runs once, not once for each host of the play.
     options: &options
       maintenance_host:
@@ -34,7 +34,7 @@ argument_specs:
         choices: ["", active, pause, drain]
         default: ""
       maintenance_services:
-        description: The services to wait for, each with its C(name). Only list services that run all their tasks now.
+        description: Services that must run all their tasks at the end, each with its C(name). The role waits for the tasks that ran before anyway.
         type: list
         elements: dict
         default: []
@@ -46,7 +46,9 @@ argument_specs:
         type: list
         elements: str
       maintenance_require_traffic:
-        description: Fail if the routing mesh or an overlay network does not answer on the node afterwards. Otherwise, the role reports this.
+        description:
+          - Fail if the routing mesh or an overlay network does not answer on the node afterwards.
+          - Otherwise, only the ports that answered there before must answer.
         type: bool
         default: false
       maintenance_wait_timeout:
@@ -55,7 +57,7 @@ argument_specs:
         default: 300
   finish:
     short_description: Return a node to service after a restart of Docker
-    description: Unlocks the manager, waits until the node is ready and its routing mesh answers, restores its availability, and waits for the services.
+    description: Unlocks the manager, waits until the node is ready and its routing mesh answers, restores its availability, and waits for all that ran.
     options: *options
   packages:
     short_description: Install packages

@@ -104,6 +104,10 @@ def test_a_hold_ends_only_when_the_task_runs_again(places: str, away: Any, relea
     assert bool([*release_steps([held(db("a"), places)], away)]) == released
 
 
+def test_more_tasks_on_another_node_do_not_end_a_hold() -> None:
+    assert not [*release_steps([held(db("abb"), "bb")], {})] and [*release_steps([held(db("abb"), "abb")], {})]
+
+
 def test_a_hold_in_its_stored_format_is_released() -> None:
     label = (
         '{"constraints": ["node.id!=c"], "format_version": 1, "has_placement": false, "max_replicas": [0, 1], "tasks": {"a": 1, "b": 1}}'

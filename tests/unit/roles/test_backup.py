@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.filter._backup import choose_manager, lost_with_the_job, old_address_advice
+from ansible_collections.meshwork.swarm.plugins.filter._backup import lost_with_the_job, old_address_advice
 
 Play = Callable[..., tuple[list[str], str]]
 # runs the last argument on this machine, as the host would
@@ -101,12 +101,6 @@ def test_the_default_folder_is_refused_under_awx(
 def test_only_folders_of_the_job_are_refused_and_only_under_awx(folder: str, lost: bool) -> None:
     assert lost_with_the_job(folder, "/project", 7, "") == lost
     assert not lost_with_the_job(folder, "/project", "", "")
-
-
-@pytest.mark.parametrize(("managers", "chosen"), [(["a", "b", "c"], "b"), (["b", "a"], "b"), (["a"], "a")])
-def test_the_leader_is_stopped_only_if_it_is_the_only_manager(managers: list[str], chosen: str) -> None:
-    nodes = [{"id": f"id-{host}", "leader": host == "a"} for host in "abc"]
-    assert choose_manager([{"membership": {"node_id": f"id-{host}"}, "nodes": nodes} for host in managers], managers) == chosen
 
 
 def test_the_advice_after_a_restore_has_the_command_for_the_old_address() -> None:

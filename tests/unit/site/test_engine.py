@@ -50,3 +50,23 @@ def test_a_repair_restarts_only_the_hosts_that_it_names() -> None:
 )
 def test_the_swarm_is_read_only_if_a_node_has_work(found: dict[str, str], variables: dict[str, Any], waits: bool) -> None:
     assert engine.waiting(swarm(found, **variables)) == {"any": waits}
+
+
+@pytest.mark.parametrize(("data", "chosen"), [([], "m2"), (["n2"], "m3"), (["n2", "n3"], "m1"), (["n1", "n2", "n3"], "m2")])
+def test_a_backup_avoids_managers_with_data_and_then_the_leader(data: list[str], chosen: str) -> None:
+    hosts = {f"m{at}": {"live_manager_info": {**report(at, "manager"), "nodes": NODES}} for at in (1, 2, 3)}
+    note = {"services": {node: {"data": {node: ""}} for node in data}}
+    assert restarts.backup_manager(run_of(hosts, common={"backup_swarm": note})) == {"host": chosen}
+
+
+def test_a_host_with_a_note_of_an_earlier_run_has_the_first_turn_except_in_a_repair() -> None:
+    common = {"maintenance_found": {"noted": True}, "engine_allow_interruption": True}
+    plan = restarts.engine(swarm({"_restart_reason": ""}, **common))
+    assert [step["hosts"] for step in plan["steps"]] == [[], []] and "wait for what ran there" in plan["summary"][0]
+    assert not restarts.engine(swarm({}, engine_repairs={}, **common))["steps"]
+
+
+def test_a_node_that_an_earlier_release_has_left_drained_gets_its_availability() -> None:
+    found = {"saved_availability": "pause", "saved_node_id": "n2"}
+    (step,) = restarts.engine(swarm({"_restart_reason": ""}, maintenance_found=found))["steps"]
+    assert (step["nodes"], step["hosts"]) == ([{"host": "w1", "node_id": "n2", "availability": "pause"}], [])
