@@ -68,6 +68,10 @@ problems:
   description: What is still missing.
   returned: for V(mesh) and V(back)
   type: list
+acted:
+  description: Whether the module has written or deleted a file, or started a container.
+  returned: for V(save), V(back) and V(forget)
+  type: bool
 containers:
   description: The standalone containers that run.
   returned: for V(read)

@@ -72,7 +72,7 @@ class HostStep:
         for path, text in files.items():
             if not self._checking:
                 self._host.write(WriteFile(path, text + "\n"))
-        return {"changed": bool(files)}
+        return {"acted": bool(files)}
 
     def mesh(self) -> Mapping[str, Any]:
         """Wait for the routing mesh and the overlay networks. Also returns whether something on this node `waits` until it is active."""
@@ -101,7 +101,7 @@ class HostStep:
             return [*missing_containers(noted, current, params["availability"]), *(f"port {port}/tcp does not answer" for port in closed)]
 
         problems = look_until(look, lambda found: not found, params["seconds"])
-        return {"changed": bool(self._starts), "problems": problems, "services": note.get("services", {})}
+        return {"acted": bool(self._starts), "problems": problems, "services": note.get("services", {})}
 
     def _start(self, engine: Engine, containers: Sequence[Document]) -> None:
         """Docker tries only once to start a container on an overlay network, which fails while the node is drained."""
@@ -116,7 +116,7 @@ class HostStep:
         paths = [path for path in (*stored_names(FILE), *(() if self._params["keep_note"] else (NOTE,))) if self._host.exists(path)]
         for path in () if self._checking else paths:
             self._host.remove(RemoveFile(path))
-        return {"changed": bool(paths)}
+        return {"acted": bool(paths)}
 
     def _stored(self) -> Document:
         text = self._host.read(NOTE)

@@ -5,5 +5,7 @@
 - name: Delete the saved availability
   meshwork.swarm._maintenance_host:
     step: forget
+  register: maintenance_forgotten
+  changed_when: maintenance_forgotten.acted | default(false)
   run_once: true
   delegate_to: "{{ maintenance_host }}"

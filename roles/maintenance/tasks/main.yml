@@ -27,6 +27,8 @@
     availability: "{{ __maintenance_each.availability }}"
     services: "{{ maintenance_info.services }}"
     ports: "{{ maintenance_info.published }}"
+  register: maintenance_saved
+  changed_when: maintenance_saved.acted | default(false)
   loop: "{{ __maintenance_nodes }}"
   loop_control:
     loop_var: __maintenance_each

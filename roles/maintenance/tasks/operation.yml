@@ -23,6 +23,8 @@
     - name: Delete an outdated saved availability
       meshwork.swarm._maintenance_host:
         step: forget
+      register: maintenance_forgotten
+      changed_when: maintenance_forgotten.acted | default(false)
       when: inventory_hostname in maintenance_plan.outdated
 
     - name: Process one batch

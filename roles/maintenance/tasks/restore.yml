@@ -49,6 +49,7 @@
     ports: "{{ maintenance_info.published | default([]) }}"
     seconds: "{{ maintenance_wait_timeout }}"
   register: maintenance_back
+  changed_when: maintenance_back.acted | default(false)
   loop: "{{ __maintenance_nodes }}"
   loop_control: *each
   run_once: true
@@ -78,6 +79,8 @@
   meshwork.swarm._maintenance_host:
     step: forget
     keep_note: "{{ __maintenance_missing | length > 0 }}"
+  register: maintenance_forgotten
+  changed_when: maintenance_forgotten.acted | default(false)
   loop: "{{ __maintenance_nodes }}"
   loop_control: *each
   run_once: true
