@@ -22,7 +22,7 @@ options:
     description: V(read) reads the host, V(save) stores a note, V(mesh) and V(back) wait, and V(forget) deletes what was stored.
     type: str
     choices: ["read", "save", "mesh", "back", "forget"]
-    required: true
+    default: read
   node_id:
     description: The ID of the node.
     type: str
@@ -111,7 +111,7 @@ def main() -> None:
     """Run the module."""
     options = {
         **argument_spec(),
-        "step": {"type": "str", "choices": ["read", "save", "mesh", "back", "forget"], "required": True},
+        "step": {"type": "str", "choices": ["read", "save", "mesh", "back", "forget"], "default": "read"},
         "node_id": {"type": "str", "default": ""},
         "availability": {"type": "str", "default": ""},
         "services": {"type": "dict", "default": {}},

@@ -22,7 +22,7 @@ options:
     description: V(note) notes the services, V(ready) waits for the nodes, and V(services) waits for what was noted.
     type: str
     choices: ["note", "ready", "services"]
-    required: true
+    default: note
   nodes:
     description: The IDs of the nodes that go, or that are back.
     type: list
@@ -103,7 +103,7 @@ def main() -> None:
     """Run the module."""
     options = {
         **argument_spec(),
-        "step": {"type": "str", "choices": ["note", "ready", "services"], "required": True},
+        "step": {"type": "str", "choices": ["note", "ready", "services"], "default": "note"},
         "nodes": {"type": "list", "elements": "str", "default": []},
         "resumed": {"type": "list", "elements": "str", "default": []},
         "notes": {"type": "list", "elements": "dict", "default": []},

@@ -16,10 +16,10 @@ from .._nodes import apply as nodes
 from .._nodes.model import Nodes
 from .._nodes.plan import UpdateNode
 from .._nodes.read import list_nodes
+from .._services.local_data import HOLD_LABEL
 from .apply_move import apply_move, restore, update
 from .data import DRAIN, REMOVAL, data_problems, hold_steps, release_steps
 from .drain import newly_drained, with_moves
-from .hold import LABEL as HOLD
 from .hold import Hold, held_spec, released_spec
 from .move import Move, interrupted, is_moving
 from .read_storage import list_services
@@ -53,7 +53,9 @@ class NodesWork(nodes.NodesWork):
     def _has_work(self) -> bool:
         if set(self._away.values()) - {DRAIN}:
             return True
-        return any(is_moving(each["Spec"]) or HOLD in (each["Spec"].get("Labels") or {}) for each in self.engine.get("/services") or ())
+        return any(
+            is_moving(each["Spec"]) or HOLD_LABEL in (each["Spec"].get("Labels") or {}) for each in self.engine.get("/services") or ()
+        )
 
     def plan(self, found: Nodes) -> Plan[Nodes]:
         plan, services = super().plan(found), self._services
