@@ -145,7 +145,7 @@ def _plan(name: str, options: Mapping[str, Any], engine: Any) -> tuple[dict[str,
         outcome.planned(work, plan)
         shown.update(_digests(name, options, work, plan, engine, params))
         shown["pending"] = [] if plan.problems else _pending(name, work, current, plan.steps)
-        shown.update({"awaited": [each.name for each in work.found if not each.done]} if name == "services" else {})
+        shown.update({"awaited": [each.name for each in work.waiting.found if not each.done]} if name == "services" else {})
     except NoLeader:
         raise
     except SwarmError as error:
