@@ -14,6 +14,7 @@ from ...module_utils._core.errors import SwarmError, sentence
 from ...module_utils._core.table import Json
 from ...module_utils._membership.addresses import host_part
 from ...module_utils._networks.model import SHORT_ID
+from ...module_utils._nodes.plan import DATA_LABELS
 from ...module_utils._nodes.windows import WINDOWS
 from .._site.groups import MANAGERS, SWARM, WORKERS
 from .model import Host, filled
@@ -111,5 +112,6 @@ def _addresses(name: str, node: Node, host: Host | None) -> Json:
 
 
 def node_variables(node: Node) -> Json:
-    """The labels and the availability of a node."""
-    return filled({"swarm_labels": node["labels"], "swarm_availability": "" if node["availability"] == "active" else node["availability"]})
+    """The labels and the availability of a node. The labels of pinned services belong to these services."""
+    labels = {name: value for name, value in node["labels"].items() if not name.startswith(DATA_LABELS)}
+    return filled({"swarm_labels": labels, "swarm_availability": "" if node["availability"] == "active" else node["availability"]})

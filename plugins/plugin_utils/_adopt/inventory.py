@@ -167,6 +167,5 @@ def _stack(file: ComposeFile, result: Adopted) -> Json:
     result.files[f"{STACKS}/{file.stack}.yml"] = f"---\n{text}".encode()
     result.files.update({f"{STACKS}/{path}": content for path, content in file.contents.items()})
     env = {name: private(value, name) for name, value in variables.items()}
-    return filled(
-        {"name": file.stack, "files": [Template(f"{{{{ inventory_dir }}}}/{STACKS}/{file.stack}.yml")], "team": file.team, "env": env}
-    )
+    files = [Template(f"{{{{ inventory_dir }}}}/{STACKS}/{file.stack}.yml")]
+    return filled({"name": file.stack, "files": files, "team": file.team, "pinned": file.pinned, "env": env})

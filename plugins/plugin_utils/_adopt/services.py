@@ -41,8 +41,8 @@ def service_options(current: Item, found: Services, notes: list[str]) -> Json:
     name, at, digest = str(values["image"]).partition("@")
     if at:
         # the docker CLI adds the digest of a tag, and the platforms of this image. The label of a stack has what its author wrote
-        pinned = ":" not in name.rpartition("/")[2] or values["labels"].get(IMAGE_LABEL, "").endswith(f"@{digest}")
-        values.update({"image": values["image"] if pinned else name, "placement.platforms": ()})
+        chosen = ":" not in name.rpartition("/")[2] or values["labels"].get(IMAGE_LABEL, "").endswith(f"@{digest}")
+        values.update({"image": values["image"] if chosen else name, "placement.platforms": ()})
     basis = {option: values[option] for option in ("mode", "max_concurrent") if values[option] is not None}
     defaults = {**predicted_service(Item(current.name, basis)).values, "mode": "replicated", "max_concurrent": 1, "init": False}
     shown = without_defaults(SERVICE, values, defaults)

@@ -38,6 +38,7 @@ class ComposeFile:
     networks: Objects = field(default_factory=dict)
     configs: Objects = field(default_factory=dict)
     team: str = ""
+    pinned: list[str] = field(default_factory=list)
     sections: dict[str, Json] = field(
         default_factory=lambda: {name: {} for name in ("services", "networks", "volumes", "configs", "secrets")}
     )
@@ -51,6 +52,7 @@ class ComposeFile:
         key = name.removeprefix(f"{self.stack}_")
         self.sections["services"][key] = compose_service(key, marked(options, name), self.define)
         self.team = options.get("team", "")
+        self.pinned += [key] if options.get("pinned") else []
 
     def define(self, section: str, name: str, options: Json | None) -> str:
         """Add an object, and return its key. Each service has its own options for a volume, so one name can need several keys."""
@@ -139,7 +141,7 @@ def _not_in_compose(stack: str, item: Item, options: Json) -> str:
     file.add_service(item.name, options)
     try:
         (converted,) = file.read_back().services
-        return ", ".join(exact_differences({**converted, "team": file.team or None}, item))
+        return ", ".join(exact_differences({**converted, "team": file.team or None, "pinned": bool(file.pinned)}, item))
     except SwarmError:
         return "options"
 

@@ -99,3 +99,16 @@ def test_the_gateway_of_a_lan_stays(kind: dict[str, Any]) -> None:
     engine, pools = RecordedEngine(), [{"Subnet": "192.168.1.0/24", "Gateway": "192.168.1.1"}]
     engine.answers["/networks"].append({"Id": "a", "Name": "lan", "Scope": "local", "IPAM": {"Config": pools}, **kind})
     assert adopted(engine)[0]["swarm_host_local_networks"][-1]["gateway"] == "192.168.1.1"
+
+
+def test_a_pinned_service_stays_pinned(tmp_path: Path) -> None:
+    engine, label = RecordedEngine(), "io.meshwork.swarm.pinned"
+    node = next(each for each in engine.answers["/nodes"] if each["Description"]["Hostname"] == "node1")
+    for name in ("shop_db", "plain"):
+        spec = engine.named("/services", name)
+        spec["Labels"][label] = node["Spec"]["Labels"][f"{label}.{name}"] = "true"
+        spec["TaskTemplate"]["Placement"] = {"Constraints": ["node.hostname == node1"]}
+    trip = RoundTrip(engine, tmp_path)
+    assert trip.plan(engine) == []
+    assert (trip.entry("swarm_stacks", "shop")["pinned"], trip.entry("swarm_services", "plain")["pinned"]) == (["db"], True)
+    assert not [name for name, content in trip.adopted.files.items() if label.encode() in content]
