@@ -33,6 +33,8 @@ apt-get -qq update
 DEBIAN_FRONTEND=noninteractive apt-get -qq --no-install-recommends -oDPkg::Options::=--force-unsafe-io install {" ".join(ROCKY_TOOLS)}
 rm /etc/debian_version /usr/bin/apt /usr/bin/apt-* /usr/bin/dpkg /usr/bin/dpkg-query
 printf 'NAME="Rocky Linux"\\nID="rocky"\\nID_LIKE="rhel centos fedora"\\nVERSION_ID="9.6"\\n' > /usr/lib/os-release
+# Rocky Linux has this plugin in another package
+rm /usr/lib/python3/dist-packages/dnf-plugins/local.py
 mkdir -p /etc/rpm /etc/yum.repos.d
 echo '%_dbpath /var/lib/rpm' > /etc/rpm/macros
 printf '[baseos]\\nbaseurl={SERVER}/current/baseos\\ngpgcheck=1\\ngpgkey={SERVER}/current/centos/gpg\\n' > /etc/yum.repos.d/rocky.repo
@@ -146,7 +148,7 @@ def test_a_version_applies_to_the_installed_packages_unless_another_source_is_na
     assert shows(plan, "docker-ce=5:29.2.1-1~ubuntu.24.04~noble") and shows(plan, "docker-ce-3:29.2.1-1.el9, docker-ce-cli-1:29.2.1-1.el9")
     assert "docker.io" not in plan and shows(plan, "containerd changes from 1.7.28 to 2.2.3")
     other = reader.types(f"{PLAYBOOK}site --check --tags engine --limit {UBUNTU} -e engine_source=distribution -e engine_version=26.1")
-    assert shows(other, "docker.io=26.1.5") and shows(other, "removes docker-ce, docker-ce-cli")
+    assert shows(other, "docker.io=26.1.5") and shows(other, "removes containerd.io, docker-ce, docker-ce-cli")
 
 
 @pytest.mark.usefixtures("updated")

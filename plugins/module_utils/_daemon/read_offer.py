@@ -62,7 +62,7 @@ class Lists:
             {name: version for offer in offers for name, version in offer.packages.items()},
             tuple(name for offer in offers for name in offer.kept),
             " ".join(filter(None, (offer.error for offer in offers))),
-            tuple(name for offer in offers for name in offer.removed),
+            tuple(sorted(name for offer in offers for name in offer.removed)),
         )
 
     def _run(self, command: Command) -> Finished:

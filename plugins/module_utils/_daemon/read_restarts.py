@@ -32,13 +32,10 @@ def reboot_reason(host: Host, manager: str) -> str:
 
 
 def _core_packages(host: Host, manager: str, booted: float) -> list[str]:
-    """Those that were installed since the boot. The status 1 is also any error of dnf, such as a missing plugin."""
-    done = host.run(Command((manager, "needs-restarting", "-r")))
-    listed = re.findall(r"^ +\* (\S+)", done.output, re.MULTILINE)
-    if done.status == 0 or listed:
-        return listed
+    """Those that were installed since the boot. dnf knows more of them, but only with a plugin. Its status 1 is also any error."""
+    listed = re.findall(r"^ +\* (\S+)", host.run(Command((manager, "needs-restarting", "-r"))).output, re.MULTILINE)
     rows = host.run(Command(("rpm", "--query", "--queryformat=%{NAME} %{INSTALLTIME}\\n", *CORE_PACKAGES))).output
-    return [name for name, installed in re.findall(r"^(\S+) (\d+)$", rows, re.MULTILINE) if int(installed) > booted]
+    return listed + [name for name, installed in re.findall(r"^(\S+) (\d+)$", rows, re.MULTILINE) if int(installed) > booted]
 
 
 def is_replaced(host: Host, unit: str) -> bool:

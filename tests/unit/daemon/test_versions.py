@@ -149,8 +149,8 @@ def test_apt_runs_again_only_for_a_lock():
 @pytest.mark.parametrize(
     ("answers", "reason"),
     [
-        ([Finished(0, "Reboot should not be necessary.\n", "")], ""),
-        ([Finished(1, "Core libraries or services have been updated since boot-up:\n  * systemd\n  * glibc\n", "")], "glibc, systemd"),
+        ([Finished(0, "Reboot should not be necessary.\n", ""), Finished(0, "glibc 1\n", "")], ""),
+        ([Finished(1, "updated since boot-up:\n  * systemd\n  * glibc\n", ""), Finished(0, "", "")], "glibc, systemd"),
         ([Finished(1, "", "No such command"), Finished(1, "glibc 9999999999\nsystemd 1\npackage dbus is not installed\n", "")], "glibc"),
     ],
 )
