@@ -41,9 +41,10 @@ printf '[baseos]\\nbaseurl={SERVER}/current/baseos\\ngpgcheck=1\\ngpgkey={SERVER
 dnf --assumeyes --quiet --releasever 9 install rocky-release glibc runc needs-podman-docker
 """
 VARIABLES = {"engine_version": "28.5", "upgrade_allow_interruption": True, "engine_allow_interruption": True}
+PIP = f"--no-index --find-links {SERVER}/wheels/ --trusted-host 10.97.0.1"
 HOSTS = {
     UBUNTU: {"engine_source": "docker", "engine_repository_url": f"{SERVER}/current/ubuntu"},
-    ROCKY: {"engine_repository_url": f"{SERVER}/current/centos", "engine_pip_arguments": f"--no-index --find-links {SERVER}/wheels/"},
+    ROCKY: {"engine_repository_url": f"{SERVER}/current/centos", "engine_pip_arguments": PIP},
 }
 INSTALLED = {
     UBUNTU: "dpkg-query --show --showformat='${Version} ' docker-ce docker-ce-cli containerd.io",
