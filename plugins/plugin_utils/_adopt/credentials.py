@@ -102,7 +102,7 @@ def _has_credential(text: str) -> bool:
 def to_review(options: Mapping[str, Any]) -> Iterator[str]:
     """The options of an object that seem to have a credential, such as "args" and "labels[basicauth.users]"."""
     for option in REVIEWED:
-        value = options.get(option) or ""
+        value: Any = options.get(option) or ""
         if option.endswith("labels"):
             # the other words of a label name a router or a middleware
             lines = {name: f"{'.'.join(name.split('.')[-2:])}={each}" for name, each in (value or {}).items()}
