@@ -28,7 +28,7 @@ options:
     default: needed
   engine_version:
     description: The version of the packages of the Engine. If empty, the newest one.
-    type: str
+    type: raw
     default: ""
   engine_packages:
     description: The packages of the Engine. By default the installed ones of the distribution or of Docker.
@@ -96,7 +96,7 @@ def main() -> None:
     options = {
         "scope": {"type": "str", "choices": ["all", "engine", "none"], "default": "none"},
         "reboot": {"type": "str", "choices": ["always", "needed", "never"], "default": "needed"},
-        "engine_version": {"type": "str", "default": ""},
+        "engine_version": {"type": "raw", "default": ""},
         "engine_packages": {"type": "list", "elements": "str", "default": []},
         "plan_only": {"type": "bool", "default": False},
         "package_timeout": {"type": "int", "default": 3600},

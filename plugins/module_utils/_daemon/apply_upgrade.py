@@ -44,7 +44,8 @@ class UpgradeWork(Reconciliation[Software]):
         manager = package_manager(self._host)
         if not manager and params["scope"] != "none":
             raise SwarmError("This host has neither apt nor dnf. Upgrade its packages yourself, and run the playbook reboot.")
-        self._request = Request(manager, params["scope"], params["engine_version"], parse_packages(params["engine_packages"], manager))
+        version, packages = params["engine_version"], parse_packages(params["engine_packages"], manager)
+        self._request = Request(manager, params["scope"], str(version or ""), packages, isinstance(version, float))
         self._commands: tuple[Command, ...] = ()
         self._found = Software()
         self._upgraded = False

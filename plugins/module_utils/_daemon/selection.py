@@ -19,12 +19,13 @@ from .versions import CONTAINERD, ENGINES, WITH_ENGINE, Wanted, engines, major, 
 
 @dataclass(frozen=True)
 class Request:
-    """The options of the module `_upgrade`, with the package manager of the host."""
+    """The options of the module `_upgrade`, with the package manager of the host. `unquoted`: YAML has read the version as a number."""
 
     manager: str
     scope: str = "all"
     version: str = ""
     packages: Sequence[Wanted] = ()
+    unquoted: bool = False
 
     @property
     def known(self) -> tuple[str, ...]:
@@ -73,7 +74,12 @@ def select(request: Request, installed: Versions, available: Versions, held: Col
         only=[each.name for each in free] if request.scope == "engine" else None,
         pins={each.name: each.argument(request.manager, available, _full(installed)) for each in free if each.version},
         kept=tuple(each.name for each in staying if _newest(each, installed, available) != _newest(each, installed, {})),
-        problems=(*_unknown(request, wanted), *unavailable(free, available, installed), *_held_elsewhere(request, staying, installed)),
+        problems=(
+            *_unknown(request, wanted),
+            *_ambiguous(request, wanted, installed, available),
+            *unavailable(free, available, installed),
+            *_held_elsewhere(request, staying, installed),
+        ),
     )
     if not any(each.name in ENGINES and (each.version or each.name in held) for each in wanted):
         return selection
@@ -102,6 +108,15 @@ def _unknown(request: Request, wanted: Sequence[Wanted]) -> list[Problem]:
     unknown = (request.scope == "engine" and not wanted) or (request.version and not any(each.version for each in wanted))
     reason = "this host has no package of Docker that the role knows"
     return [Problem("engine_packages", reason, "set the names of its packages")] if unknown else []
+
+
+def _ambiguous(request: Request, wanted: Sequence[Wanted], installed: Versions, available: Versions) -> list[Problem]:
+    """As a number, 29.10 is 29.1, and the run would downgrade the Engine."""
+    longer = f"{request.version}0"
+    others = [Wanted(each.name, longer) for each in wanted if request.unquoted and each.version == request.version]
+    reason = f"without quotes, YAML reads both {request.version} and {longer} as the number {request.version}"
+    exists = any(_newest(each, installed, available) for each in others)
+    return [Problem("engine_version", reason, "put the version in quotes")] if exists else []
 
 
 def _held_elsewhere(request: Request, held: Sequence[Wanted], installed: Versions) -> list[Problem]:

@@ -99,6 +99,15 @@ def test_a_version_is_never_ignored():
     assert selected("25.0.8", installed={"docker": ("0:25.0.8-1.amzn2023",)}).pins == {"docker": "docker-25.0.8-1.amzn2023"}
 
 
+@pytest.mark.parametrize(
+    ("newest_one", "unquoted", "refused"), [("29.10.0", True, True), ("29.10.0", False, False), ("29.7.2", True, False)]
+)
+def test_a_number_that_can_mean_two_versions_is_refused(newest_one, unquoted, refused):
+    available = dict.fromkeys(("docker-ce", "docker-ce-cli"), ("29.1.3-1", f"{newest_one}-1"))
+    problems = select(Request("apt", "all", "29.1", unquoted=unquoted), INSTALLED, available, ()).problems
+    assert ["Put the version in quotes" in str(each) for each in problems] == [True] * refused
+
+
 def test_the_plan_names_removed_packages_and_the_next_containerd():
     found = Software(Offer({"containerd.io": "2.2.3-1.el9"}, removed=("runc",)), installed=INSTALLED)
     assert describe("never", found) == "upgrade 1 package (containerd.io), remove runc, change containerd from 1.7.28 to 2.2.3"
