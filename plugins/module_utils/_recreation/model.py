@@ -66,6 +66,7 @@ class UsedNetworks(Networks):
 
     services: Mapping[str, NetworkService] = field(default_factory=dict)
     nodes: int = 1
+    all_nodes: Sequence[Item] = ()
     attachments: Sequence[Mapping[str, str]] = ()
     container_nodes: frozenset[str] | None = None
 

@@ -18,8 +18,10 @@ from .._networks.model import NETWORK, requested_driver, subnets_of
 from .._networks.problems import USE_INGRESS_MODULE, vni_problems, windows_problems
 from .._nodes.plan import held_by_paused
 from .._services.model import is_job
+from .._services.pinning import data_warning
+from .._services.traefik import traefik_gap
 from .model import NetworkService, Replacement, UsedNetworks
-from .service import publishes_host_port
+from .service import exclusive_data, publishes_host_port, stops_first
 from .stages import NEW, OLD, Stage
 
 
@@ -115,7 +117,7 @@ def capacity_problems(
     demand = Demand(
         vips=sum(service.vip for service in stage.services),
         tasks=sum(service.progress.requested for service in services) + len(stage.on_network | stage.on_parallel),
-        extra=max(0 if publishes_host_port(service.spec) else service.parallelism for service in services),
+        extra=max(0 if stops_first(service.spec) else service.parallelism for service in services),
         constrained=any((service.spec["TaskTemplate"].get("Placement") or {}).get("Constraints") for service in services),
     )
     problems = []
@@ -132,7 +134,7 @@ def capacity_problems(
 
 
 def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...]:
-    """Services that can lose requests when their tasks are replaced."""
+    """Services that can lose requests or their data when their tasks are replaced."""
     warnings = []
     for service in stage.services:
         spec = current.services[service.name].spec
@@ -146,4 +148,10 @@ def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...
                 f"service {service.name}: it publishes a port in host mode, so each old task stops before the new one starts. "
                 "Requests to this port fail in the meantime."
             )
+        if data := exclusive_data(spec):
+            warnings.append(
+                f"service {service.name}: it writes to {data}, so each old task stops before the new one starts. Requests can fail in "
+                "the meantime. If two tasks may write there at once, set `update_config.order: start-first`."
+            )
+        warnings += filter(None, (data_warning(spec, current.all_nodes), traefik_gap(spec)))
     return tuple(warnings)

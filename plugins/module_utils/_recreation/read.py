@@ -29,7 +29,7 @@ def read_used_networks(engine: Engine, current: Networks, replacements: Sequence
     nodes = {node.id: node for node in list_nodes(engine)}
     services = {str(each["Spec"]["Name"]): _network_service(each, tasks or (), nodes, ids) for each in documents}
     active = sum(takes_tasks(node) for node in nodes.values())
-    return with_services(current, services=services, nodes=active, attachments=show_attachments(engine))
+    return with_services(current, services=services, nodes=active, all_nodes=tuple(nodes.values()), attachments=show_attachments(engine))
 
 
 def read_network_service(engine: Engine, current: UsedNetworks, name: str) -> UsedNetworks:

@@ -15,6 +15,7 @@ from .._core.formats import read_json, write_json
 from .._core.item import JOURNAL
 from .._core.table import Json
 from .._networks.model import networks_of
+from .._services.local_data import written_data
 from .._services.model import DEFAULT_UPDATE
 
 SETTINGS_LABEL = JOURNAL + "update-config"
@@ -77,16 +78,27 @@ def _added_by_move(entry: str) -> bool:
 def update_settings_for_move(spec: Mapping[str, Any]) -> Json | None:
     """The UpdateConfig during the move: start-first, and no further tasks after a failure. None if the service's own one is suitable.
 
-    A service with a port in host mode keeps stop-first, because its old task holds the port.
+    A service for which `stops_first` is true keeps its order.
     """
     own: Mapping[str, Any] | None = spec.get("UpdateConfig")
     settings: Json = dict(DEFAULT_UPDATE if own is None else own)
-    if not publishes_host_port(spec):
+    if not stops_first(spec):
         settings["Order"] = "start-first"
     if settings.get("FailureAction") == "continue":
         settings["FailureAction"] = "pause"
     defaults = {**DEFAULT_UPDATE, "Parallelism": 0}
     return None if {**defaults, **settings} == {**(DEFAULT_UPDATE if own is None else defaults), **(own or {})} else settings
+
+
+def stops_first(spec: Mapping[str, Any]) -> bool:
+    """Whether an old task must stop before the new one starts: it holds a port of the host, or both would write to the same data."""
+    return publishes_host_port(spec) or bool(exclusive_data(spec))
+
+
+def exclusive_data(spec: Mapping[str, Any]) -> str:
+    """The mounts that two tasks must not write to at once, as text. Only the user knows that a program allows it, and sets start-first."""
+    allowed = (spec.get("UpdateConfig") or {}).get("Order") == "start-first"
+    return "" if allowed else ", ".join(map(str, written_data(spec)))
 
 
 def publishes_host_port(spec: Mapping[str, Any]) -> bool:
