@@ -87,7 +87,7 @@ def service(swarm: Machines, name: str, *options: str, peers: Sequence[str] = ()
         *("--network", f"name={NETWORK},alias={name}-alias"),
         *("--env", f"ME={name}", "--env", f"PEERS={' '.join(peers)}", "--env", f"RATE={12 / replicas:g}", "--stop-grace-period", "60s"),
         *("--health-cmd", "wget -q -O /dev/null http://127.0.0.1:8080/", "--health-interval", "5s", "--health-timeout", "60s"),
-        *("--health-retries", "20", "--update-failure-action", "continue"),
+        *("--health-retries", "20", "--update-failure-action", "continue", "--label", "meshwork.swarm.disposable=/log"),
         *(word for source, target in mounts.items() for word in ("--mount", f"type=bind,src={source},dst={target}")),
         *options,
         *("meshwork-lab:1", "/usr/bin/python3", "/story/caller.py"),

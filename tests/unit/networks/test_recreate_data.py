@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Services with data on a network that is recreated."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from fakes.module import Runner
+
+from .test_recreate_plan import REQUESTED, running, updates, with_services
+
+VOLUME = {"Type": "volume", "Source": "db", "Target": "/data"}
+NFS = {**VOLUME, "VolumeOptions": {"DriverConfig": {"Name": "local", "Options": {"type": "nfs", "o": "addr=192.0.2.9"}}}}
+
+
+def replaced(run_module: Runner, mount: dict[str, Any], **more: Any) -> tuple[set[str], str]:
+    """The orders of the updates that replace the task of db, and the warnings."""
+    engine = with_services()
+    template = {"ContainerSpec": {"Image": "postgres:17", "Mounts": [mount]}, "Networks": [{"Target": "back"}]}
+    spec = {"Name": "db", "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": template, **more}
+    engine.do(Call("POST", "/services/create", body=spec))
+    warnings: list[str] = []
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(AnsibleModule, "warn", lambda _module, text: warnings.append(text))
+        result = run_module("networks", running(engine), {"networks": [REQUESTED]})
+    assert not result["failed"], result
+    return {(body.get("UpdateConfig") or {}).get("Order", "stop-first") for body in updates(engine, "db")[:4]}, "\n".join(warnings)
+
+
+@pytest.mark.parametrize("mount", [VOLUME, NFS, {"Type": "bind", "Source": "/srv/db", "Target": "/data"}])
+def test_two_tasks_never_write_to_the_same_data(run_module: Runner, mount: dict[str, Any]) -> None:
+    orders, result = replaced(run_module, mount)
+    assert orders == {"stop-first"} and "service db: it writes to" in result
+
+
+@pytest.mark.parametrize(
+    ("mount", "more"),
+    [
+        ({**VOLUME, "ReadOnly": True}, {}),
+        (VOLUME, {"Labels": {"meshwork.swarm.disposable": "db"}}),
+        (VOLUME, {"UpdateConfig": {"Order": "start-first"}}),
+    ],
+)
+def test_other_services_start_first(run_module: Runner, mount: dict[str, Any], more: dict[str, Any]) -> None:
+    orders, result = replaced(run_module, mount, **more)
+    assert orders == {"start-first"} and "it writes to" not in result
+
+
+def test_the_plan_names_a_service_behind_traefik(run_module: Runner) -> None:
+    assert "service db: Traefik sends requests" in replaced(run_module, VOLUME, Labels={"traefik.enable": "true"})[1]
