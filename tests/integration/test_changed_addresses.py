@@ -94,6 +94,19 @@ def test_the_new_addresses_stay_after_a_restart(swarm: Machines, ansible: Ansibl
     assert play(ansible, "site", "--check").succeeded().plan["changes"] == []
 
 
+def test_the_only_manager_moves_and_data_stays_on_its_node(swarm: Machines, ansible: Ansible) -> None:
+    """The task has no constraint, so Docker would start it on the manager while its worker looks for the old address."""
+    create = f"docker service create --name store --mount source=store,target=/data --constraint node.hostname==node3 {IMAGE}"
+    swarm.shell("node1", f"{create} && docker service update --constraint-rm node.hostname==node3 store", timeout=240)
+    swarm.shell("node1", "ip address add 10.97.1.51/24 dev eth1")
+    address = "swarm_address={{ '10.97.1.51' if inventory_hostname == 'node1' else 'eth1' }}"
+    play(ansible, "readdress", "-e", address, "-e", "readdress_allow_interruption=true").succeeded()
+    assert list(swarm.tasks("store").values()) == ["node3"]
+    assert not swarm.inspect("service", "store")["Spec"]["TaskTemplate"].get("Placement", {}).get("Constraints")
+    assert swarm.everywhere_stripped("docker volume ls -q --filter name=store") == {"node1": "", "node2": "", "node3": "store"}
+    swarm.shell("node1", "docker service rm store")
+
+
 def test_a_locked_manager_needs_its_key(swarm: Machines, ansible: Ansible) -> None:
     key = swarm.shell("node1", "docker swarm update --autolock >/dev/null; sleep 5; docker swarm unlock-key -q").strip()
     change_address(swarm, "node1", "10.97.1.31")

@@ -12,6 +12,8 @@ import pytest
 from stories.machines import Machines, eventually
 
 ECHO = "--detach --network idle --entrypoint nc meshwork-lab:1 -ll -p 5432 -e cat"
+# after an answered keepalive, the kernel waits for at least tcp_keepalive_intvl. Its 75 s only matter for the shortened timeout
+KEEPALIVES = "--sysctl net.ipv4.tcp_keepalive_time=5 --sysctl net.ipv4.tcp_keepalive_intvl=5"
 CLIENT = """
 import json, socket, sys, time
 sockets = {name: socket.create_connection((address, 5432), 10) for name, address in json.loads(sys.argv[1]).items()}
@@ -36,7 +38,7 @@ def node(bare: None, machines: Machines) -> Iterator[str]:
         "docker network create --driver overlay --attachable idle",
         f"docker service create --name vip --stop-grace-period 1s {ECHO}",
         f"docker service create --name dnsrr --stop-grace-period 1s --endpoint-mode dnsrr {ECHO}",
-        "docker run --detach --name client --network idle --sysctl net.ipv4.tcp_keepalive_time=5 meshwork-lab:1",
+        f"docker run --detach --name client --network idle {KEEPALIVES} meshwork-lab:1",
     ]
     machines.shell(machines.manager, " && ".join(lines), timeout=240)
     yield machines.manager

@@ -28,7 +28,6 @@ from ...module_utils._membership.addresses import (
 from ...module_utils._membership.model import Addresses, read_addresses, read_interfaces, read_shown_membership
 from ...module_utils._membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FIRST, own_problem
 from ...module_utils._membership.quorum import arithmetic, majority
-from .._hosts.rolling_restart import running_services
 from .._site.cluster import addresses as addresses_of_site
 from .._site.run import Run
 from .restarts_in_place import Member, Node, Restart, plan_restarts
@@ -350,7 +349,8 @@ def decide_moves(run: Run) -> dict[str, Any]:
         f"{each.host}: {never}" for each in plan.restarts if each.impact and run.site[each.host].engine_restart == "never"
     ]
     batches = [[move["node_id"]] for move in shown["moves"] if move["leaves"]]
-    services = info.get("services", ())
-    waits = {"running_services": running_services(services), "other_services": [{"name": s["name"]} for s in services if not s["stable"]]}
+    restarted = {run.info_of(each.host)["membership"]["node_id"] for each in plan.restarts if each.impact}
+    held = [{"id": node["id"], "_away": "restart"} for node in info.get("nodes", ()) if node["id"] in restarted]
+    waits = {"held_nodes": held, "other_services": [{"name": each["name"]} for each in info.get("services", ()) if not each["stable"]]}
     shown["summary"] += detached(run, [move["host"] for move in shown["moves"] if move["leaves"]])
     return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}

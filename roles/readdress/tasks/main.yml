@@ -36,6 +36,17 @@
     - readdress_firewall | bool
     - not ansible_check_mode
 
+- name: Keep the tasks with local data on the nodes that restart
+  meshwork.swarm.nodes:
+    nodes: "{{ readdress_plan.held_nodes }}"
+    _storage: "{{ maintenance_mounts.storage }}"
+    wait_timeout: "{{ readdress_wait_timeout }}"
+  run_once: true
+  delegate_to: "{{ live_manager_host | default(inventory_hostname, true) }}"
+  when:
+    - readdress_plan.held_nodes | length > 0
+    - not ansible_check_mode
+
 - name: Restart the nodes that cannot leave and join again
   ansible.builtin.include_tasks: restart.yml
   loop: "{{ readdress_plan.restarts }}"

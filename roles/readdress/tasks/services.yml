@@ -2,13 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Wait until the services that ran have all their tasks again
-  meshwork.swarm.services:
-    services: "{{ readdress_plan.running_services }}"
-    wait_timeout: "{{ readdress_wait_timeout }}"
-  run_once: true
-  delegate_to: "{{ live_manager_host }}"
-  when: readdress_plan.running_services | length > 0
+- name: Wait until all that ran before is back
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: compare
+  vars:
+    # the restart has started the standalone containers
+    __maintenance_compared: {}
+    maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
+  # a manager that was locked could not note it
+  when: maintenance_before is not skipped
 
 # they can have waited for a node that is back, or have a problem of their own
 - name: Wait for the other services
