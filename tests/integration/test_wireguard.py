@@ -27,7 +27,7 @@ MTU = "com.docker.network.driver.mtu"
 
 
 @pytest.fixture(scope="module")
-def tunnel(bare: None, machines: Machines, ansible: Ansible, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
+def tunnel(bare: None, machines: Machines, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
     """The kernel of the lab has no WireGuard, so the nodes get Debian's wireguard-go."""
     folder = tmp_path_factory.mktemp("wireguard")
     unpacked("wireguard-go", folder, "usr/bin/wireguard-go", "wireguard-go")
@@ -50,9 +50,12 @@ def tunnel(bare: None, machines: Machines, ansible: Ansible, tmp_path_factory: p
         ]
         machines.shell(node, "\n".join(["set -e", *lines]))
     yield machines
-    ansible.playbook("reset.yml", "-e", "{reset_confirmation: remove the swarm}").succeeded()
+    machines.leave()
     wait_for_tunnel = "/etc/systemd/system/docker.service.d/91-meshwork-swarm-interfaces.conf"
     machines.everywhere(f"systemctl stop wg0; rm -rf {PROGRAMS} {wait_for_tunnel}; systemctl daemon-reload")
+    # Docker can keep the gossip port after a leave
+    for node in machines.nodes:
+        machines.shell(node, "systemctl restart docker", timeout=240)
 
 
 def play(ansible: Ansible, name: str, *arguments: str, **variables: object) -> Run:
