@@ -83,7 +83,7 @@ def test_a_service_brings_its_config_and_removes_no_other(cluster: Machines, ans
 
 
 def test_a_service_that_was_broken_before_stops_no_other_change(cluster: Machines, ansible: Ansible, folder: Path) -> None:
-    ansible.module(cluster.manager, "services", {"services": [{**FLAKY, "networks": ["back"]}], "wait": False}).succeeded()
+    ansible.module(cluster.manager, "services", {"services": [FLAKY], "wait": False}).succeeded()
     variables = {**inventory(folder, "1.4", FLAKY, {**WEB, "labels": {"v": "2"}}), "services_wait_timeout": 20}
     done = play(ansible, folder, "site", variables, "--tags", "services,stacks")
     assert "daily-flaky" in done.failures[0].message and done.returncode == 2, done.output
