@@ -16,8 +16,12 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster, read_cluster
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import TASKS, Case
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import HINT, NOT_CHECKED, Finding, Note, same_problem
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
@@ -40,23 +44,30 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         evidence = all_evidence(task_vars or {})
         cluster = read_cluster(evidence)
-        refused, notes = self._access(cluster, task_vars or {})
-        findings = [*(case.finding for case in find_causes(cluster)), *refused]
+        defined, notes = self._against_inventory(cluster, task_vars or {})
+        cases = [*find_causes(cluster), *defined]
+        findings = investigate(cluster, cases)
         earlier = self._task.args.get("confirm")
         known = set(map(same_problem, earlier or ()))
         confirmed = [finding for finding in findings if same_problem(vars(finding)) in known]
         if findings and not confirmed and (earlier is None or not self._task.args.get("last", True)):
-            return {"findings": [finding.shown() for finding in findings], "notes": [], "confirmed": False}
+            return {
+                "findings": [finding.shown() for finding in findings],
+                "notes": [],
+                "confirmed": False,
+                "_count": plan_counts(cluster, cases),
+            }
         notes += find_notes(cluster)
         notes += [Note(HINT, each.host, each.subject, f"only the last diagnosis found: {each.seen}") for each in findings if not confirmed]
         return self._show(confirmed, evidence, notes)
 
-    def _access(self, cluster: Cluster, variables: dict[str, Any]) -> tuple[list[Finding], list[Note]]:
-        """The only check that needs the inventory. A mistake there must not stop a diagnosis."""
+    def _against_inventory(self, cluster: Cluster, variables: dict[str, Any]) -> tuple[list[Case], list[Note]]:
+        """The checks that need the inventory. A mistake there must not stop a diagnosis."""
         try:
-            return list(check_access(cluster, current_run(self, variables))), []
+            run = current_run(self, variables)
+            return [*check_standalone(cluster, run), *(Case(each, TASKS, proven=True) for each in check_access(cluster, run))], []
         except (SwarmError, AnsibleError) as error:
-            return [], [Note(NOT_CHECKED, "swarm", "teams of networks", str(error))]
+            return [], [Note(NOT_CHECKED, "swarm", "standalone containers and teams of networks", str(error))]
 
     def _show(self, findings: Sequence[Finding], evidence: dict[str, Any], notes: Sequence[Note]) -> dict[str, Any]:
         for line, color in render(findings, evidence, Display().verbosity > 0, notes):

@@ -105,6 +105,11 @@ findings:
       description: Other observations with the same cause.
       type: list
       elements: str
+    evidence:
+      description: Errors on the hosts of the finding, and how these hosts differ from those that work. The most important line is first.
+      type: list
+      elements: str
+      version_added: 1.3.0
     outside_docker:
       description: True if a restart of Docker cannot replace the commands of the repair.
       type: bool

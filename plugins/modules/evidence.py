@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `evidence`. Its code is in module_utils/_doctor."""
+"""The module `evidence`. Its code is in module_utils/_evidence."""
 
 from __future__ import annotations
 
@@ -36,6 +36,11 @@ options:
       - The current time of another clock in seconds since 1970, such as C({{ now().timestamp() }}) for the controller. With it, the clocks
         of several hosts can be compared.
     type: float
+  _details:
+    description: Private. Also read the errors in the journal, and the state for the comparison with other hosts.
+    type: bool
+    default: false
+    version_added: 1.3.0
 notes:
   - The module must run as root.
 seealso:
@@ -55,7 +60,7 @@ RETURN = r"""
 evidence:
   description:
     - The state of the host. The document is for the checks of the doctor, and its keys can change in any release.
-    - It contains no secrets. Of the journal, it only has the number and the time of known errors.
+    - It contains no secrets. Possible credentials in errors are hidden.
   returned: success
   type: dict
 """
@@ -73,6 +78,7 @@ def main() -> None:
             **argument_spec(),
             "peers": {"type": "list", "elements": "str", "default": []},
             "reference_clock": {"type": "float"},
+            "_details": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )

@@ -9,16 +9,23 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-VARIABLE = "doctor_evidence"
+VARIABLE, COUNTED = "doctor_evidence", "__doctor_counted"
 
 
 def all_evidence(variables: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
     """The evidence of each host in the play, or the error of the module there."""
-    return {host: _evidence(variables["hostvars"].raw_get(host)) for host in variables["ansible_play_hosts_all"]}
+    hosts = {host: variables["hostvars"].raw_get(host) for host in variables["ansible_play_hosts_all"]}
+    return {
+        host: host_evidence(own.get(VARIABLE) or {}, own.get(COUNTED) or {}, str(own.get("ansible_host") or ""))
+        for host, own in hosts.items()
+    }
 
 
-def _evidence(variables: Mapping[str, Any]) -> Mapping[str, Any]:
-    result: Mapping[str, Any] = variables.get(VARIABLE) or {}
+def host_evidence(result: Mapping[str, Any], counted: Mapping[str, Any], address: str = "") -> Mapping[str, Any]:
+    """The evidence of one host, from the results of the modules `evidence` and `_count_packets`."""
     found: Mapping[str, Any] = result.get("evidence") or {}
+    if "details" in found:
+        # the packets are counted right before the details are read
+        return {**found, "packets": counted.get("packets")}
     error = " ".join(str(result.get("msg") or "an earlier task failed").split())
-    return found or {"error": error, "unreachable": bool(result.get("unreachable")), "address": str(variables.get("ansible_host") or "")}
+    return found or {"error": error, "unreachable": bool(result.get("unreachable")), "address": address}

@@ -29,7 +29,7 @@ from .read_firewall import Swarm, published_ports, read_firewall
 from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_tables, read_units, uptime
 from .read_mounts import FileSystems
 from .read_namespaces import CONTAINER, kind_of, namespace_names, read_denied, read_namespaces
-from .read_tasks import read_ended
+from .read_tasks import read_ended, read_troubled, read_volumes
 from .send_packets import esp_seen, next_peers, ping_networks, reach, resolve_tasks, send_esp
 from .send_requests import CLIENTS, ask_nameservers, request_ports, ring, targets
 
@@ -65,6 +65,10 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["listening"] = [*listening()]
     evidence.update(_from_kernel(host, evidence, names, params["peers"]))
     evidence.update(_from_requests(evidence))
+    if params.get("_details"):
+        from .read_details import read_details
+
+        evidence["details"] = read_details(host, evidence)
     evidence["seconds"] = round(time.monotonic() - began, 1)
     return evidence
 
@@ -76,6 +80,8 @@ def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileS
     found["networks"] = read_networks(engine, names)
     found["containers"] = read_containers(engine, systems)
     found["ended"] = read_ended(engine, systems, clock)
+    found["troubled"] = read_troubled(engine, clock)
+    found["volumes"] = read_volumes(engine)
     found["addresses"] = host_addresses(engine)
     if found["membership"]["live_manager"]:
         try:

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Any
 
 from .._core.item import STACK_LABEL, Item
-from .._core.private import mask
 from .._core.table import dig
 from .._engine.client import Engine
 from .._membership.model import instant
@@ -24,11 +23,16 @@ from .._networks.pools import read_default_pools
 from .._networks.read_overlays import read_endpoints
 from .._nodes.model import platform
 from .._nodes.read import list_nodes, show_node
+from .._services.completion import completed_tasks
+from .._services.convergence import tasks_by_service
+from .._services.local_data import HOLD_LABEL, local_data
+from .._services.names import aliases_of
 from .._services.placement import meets
 from .cluster import CURRENT, ENDED
+from .errors import without_credentials
 from .read_host import STOPPED, process_state
 from .read_mounts import FileSystems
-from .read_tasks import TASK, full_mounts, read_program_ports
+from .read_tasks import TASK, covered_mounts, full_mounts, read_program_ports
 
 Document = Mapping[str, Any]
 Shown = dict[str, Any]
@@ -160,6 +164,8 @@ def read_containers(engine: Any, systems: FileSystems) -> list[Shown]:
             **_nameservers(f"{folder}/{each['Id']}/resolv.conf"),
             "labels": _owners(each.get("Labels")),
             "full": full_mounts(engine, each, systems),
+            "covered": covered_mounts(engine, each, systems),
+            "volumes": {str(mount["Destination"]): str(mount["Name"]) for mount in each.get("Mounts") or () if mount.get("Name")},
             "listening": read_program_ports(engine, each["Id"]) if _publishes(each) else None,
         }
         for each in engine.get("/containers/json") or ()
@@ -216,6 +222,8 @@ def read_swarm(engine: Any, clock: float) -> Shown:
     pools = read_default_pools(cluster)
     listing, items = Listing(services, tasks, nodes), list_nodes(engine)
     specs = {str(each["ID"]): each["Spec"] for each in services}
+    own = tasks_by_service(tasks)
+    completed = {task["ID"] for each in services for task in completed_tasks(each, own.get(each["ID"], ()))}
     return {
         "data_path_port": int(cluster.get("DataPathPort") or 4789),
         "pools": [*pools.subnets],
@@ -225,7 +233,11 @@ def read_swarm(engine: Any, clock: float) -> Shown:
         "nodes": [{**show_node(node), "os": platform(node)} for node in items],
         "networks": [_swarm_network(each, listing) for each in networks],
         "services": [_service(each, names, items) for each in services],
-        "tasks": [_task(each, specs[each["ServiceID"]], clock) for each in _relevant(tasks, clock) if each.get("ServiceID") in specs],
+        "tasks": [
+            {**_task(each, specs[each["ServiceID"]], clock), "completed": each["ID"] in completed}
+            for each in _relevant(tasks, clock)
+            if each.get("ServiceID") in specs
+        ],
     }
 
 
@@ -248,7 +260,7 @@ def _swarm_network(document: Document, listing: Listing) -> Shown:
 
 
 def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[Item]) -> Shown:
-    """A service. `failed_task` is the ID of the task that has stopped its update.
+    """A service. `failed_task` is the ID of the task that has stopped its update, and `data` the targets of volumes with local data.
 
     `suitable` has the IDs of the nodes that meet its placement constraints, and is None without constraints. `unmet` are the
     constraints that no node meets.
@@ -257,7 +269,7 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
     template: Document = spec.get("TaskTemplate") or {}
     endpoint: Document = document.get("Endpoint") or {}
     constraints = (template.get("Placement") or {}).get("Constraints") or ()
-    attached = template.get("Networks") or spec.get("Networks") or ()
+    aliases = aliases_of(spec, networks)
     return {
         "name": str(spec["Name"]),
         "updated": instant(str(document.get("UpdatedAt") or "")) or 0.0,
@@ -269,18 +281,23 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "unmet": [str(each) for each in constraints if not any(meets(str(each), node) for node in nodes)],
         "mode": next(iter(spec.get("Mode") or {"Replicated": {}})).lower(),
         "replicas": int(((spec.get("Mode") or {}).get("Replicated") or {}).get("Replicas") or 0),
-        "networks": [networks.get(str(each.get("Target")), str(each.get("Target"))) for each in attached],
+        "networks": list(aliases),
+        "aliases": aliases,
+        "held": HOLD_LABEL in (spec.get("Labels") or {}),
+        "data": [each.target for each in local_data(spec) if each.kind == "volume"],
+        "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),
         "order": str((spec.get("UpdateConfig") or {}).get("Order") or ""),
         "suitable": [node.id for node in nodes if all(meets(str(each), node) for each in constraints)] if constraints else None,
-        "ports": [
-            {
-                "protocol": str(port.get("Protocol") or "tcp"),
-                "target": int(port.get("TargetPort") or 0),
-                "published": int(port.get("PublishedPort") or 0),
-                "mode": str(port.get("PublishMode") or "ingress"),
-            }
-            for port in endpoint.get("Ports") or ()
-        ],
+        "ports": [_port(port) for port in endpoint.get("Ports") or ()],
+    }
+
+
+def _port(port: Document) -> Shown:
+    return {
+        "protocol": str(port.get("Protocol") or "tcp"),
+        "target": int(port.get("TargetPort") or 0),
+        "published": int(port.get("PublishedPort") or 0),
+        "mode": str(port.get("PublishMode") or "ingress"),
     }
 
 
@@ -300,14 +317,20 @@ def _relevant(tasks: Sequence[Document], clock: float) -> list[Document]:
 
 
 def _task(task: Document, service: Document, clock: float) -> Shown:
-    """A task. `age` is how long it is in its state, in seconds. It is `outdated` if its service has changed since. `ports` are for TCP."""
+    """A task. `age` is how long it is in its state, in seconds. It is `outdated` if its service has changed since. `ports` are for TCP.
+
+    Docker keeps a running task whose node meets the new constraints of its service. Such a task is `moved`, and not outdated.
+    """
+    changed = [key for key in DEFINITION if dig(task, ("Spec", key)) != dig(service, ("TaskTemplate", key))]
+    moved = changed == ["Placement"] and task["Status"]["State"] == "running"
     status: Document = task["Status"]
-    error = " ".join(str(mask(str(status.get("Err") or ""))).split())
+    error = " ".join(without_credentials(str(status.get("Err") or "")).split())
     ports = (status.get("PortStatus") or {}).get("Ports") or ()
     return {
         "id": str(task["ID"]),
         "service": str(service["Name"]),
-        "outdated": any(dig(task, ("Spec", key)) != dig(service, ("TaskTemplate", key)) for key in DEFINITION),
+        "outdated": bool(changed) and not moved,
+        "moved": moved,
         "ports": sorted({int(port["PublishedPort"]) for port in ports if port.get("PublishedPort") and port.get("Protocol") == "tcp"}),
         "slot": int(task.get("Slot") or 0),
         "node": str(task.get("NodeID") or ""),

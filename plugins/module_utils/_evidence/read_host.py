@@ -44,8 +44,8 @@ PARAMETERS = (
 )
 OF_INTERFACE = ("rp_filter", "forwarding")
 DEFAULT_RULES = ("from all lookup local", "from all lookup main", "from all lookup default")
-JOURNAL = ("journalctl", "--quiet", "--no-pager", "--output=short-unix", "--since=-1h", "--lines=20000")
-JOURNAL_SOURCES = ("_SYSTEMD_UNIT=docker.service", "+", "_TRANSPORT=kernel")
+JOURNAL = ("journalctl", "--quiet", "--no-pager", "--output=short-unix", "--lines=20000")
+JOURNAL_SOURCES = ("--since=-1h", "_SYSTEMD_UNIT=docker.service", "_TRANSPORT=stdout", "+", "_TRANSPORT=kernel")
 
 
 def read_units(host: Host) -> dict[str, Shown]:

@@ -8,23 +8,58 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
+from typing import NamedTuple
 
-MOUNTS = Path("/proc/self/mountinfo")
 LOCAL = ("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "vfat", "tmpfs")
 """Other file systems are not read: one on a server that is down would block the module."""
 FULL_SHARE, FULL_BYTES = 0.01, 16 << 20
+MAX_LINKS = 40
+
+
+class Mount(NamedTuple):
+    """A line of /proc/PID/mountinfo. `root` is the folder of the file system that is mounted at `point`."""
+
+    device: str
+    root: str
+    point: str
+    kind: str
+    options: tuple[str, ...] = ()
+
+    def place(self, path: str) -> tuple[str, PurePosixPath]:
+        """The device and the folder in it, for a path below the mount point."""
+        return self.device, self.root / PurePosixPath(path).relative_to(self.point)
+
+
+def read_mounts(process: int | str = "self") -> list[Mount]:
+    """The mounts that a process sees, from the oldest one. Raises OSError if it has ended."""
+    found = []
+    for line in Path(f"/proc/{process}/mountinfo").read_text(encoding="utf-8", errors="replace").splitlines():
+        own, source = (part.split(" ") for part in line.split(" - ", 1))
+        root, point = (re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), each) for each in own[3:5])
+        found.append(Mount(own[2], root, point, source[0], (*own[5].split(","), source[-1].partition(",")[0])))
+    return found
+
+
+def covering(host: Sequence[Mount], source: str, seen: Mount) -> str:
+    """The mount point that hides the folder that a container has `seen` at the `source` of its mount. "" if the host sees it, too."""
+    above = [each for each in host if PurePosixPath(source).is_relative_to(each.point)]
+    places = [each.place(source) for each in above]
+    own = (seen.device, PurePosixPath(seen.root))
+    if own not in places:
+        return ""
+    # the kernel does not always list the root before the other mounts
+    top = max(reversed(above), key=lambda each: len(each.point))
+    return "" if top.place(source) == own else top.point
 
 
 class FileSystems:
     """The mounted file systems. `full` has what each full one lacks ("space" or "inodes"), by its mount point."""
 
     def __init__(self) -> None:
-        self._types: dict[str, str] = {}
-        for line in MOUNTS.read_text(encoding="utf-8", errors="replace").splitlines():
-            own, _dash, source = line.partition(" - ")
-            path = re.sub(r"\\([0-7]{3})", lambda found: chr(int(found[1], 8)), own.split(" ")[4])
-            self._types[path] = source.split(" ")[0]
+        self.mounts = read_mounts()
+        self._types = {mount.point: mount.kind for mount in self.mounts}
         found = {path: _lacks(path) for path, kind in self._types.items() if kind in LOCAL}
         self.full = {path: lacks for path, lacks in found.items() if lacks}
 
@@ -34,6 +69,16 @@ class FileSystems:
             return ""
         found = self._mount_point(os.path.realpath(path))
         return found if found in self.full else ""
+
+    def resolved(self, path: str) -> str:
+        """A path without symbolic links, as far as it is on local file systems."""
+        for _link in range(MAX_LINKS):
+            parts = (*reversed(Path(path).parents), Path(path))
+            link = next((each for each in parts if self._types.get(self._mount_point(str(each))) in LOCAL and each.is_symlink()), None)
+            if link is None:
+                break
+            path = os.path.normpath(link.parent / os.readlink(link) / Path(path).relative_to(link))
+        return path
 
     def _mount_point(self, path: str) -> str:
         return next((str(each) for each in (PurePosixPath(path), *PurePosixPath(path).parents) if str(each) in self._types), "")

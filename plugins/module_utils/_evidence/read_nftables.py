@@ -34,20 +34,20 @@ def read_nftables(host: Host, chains: Sequence[Mapping[str, Any]], unread: dict[
     if not others and not host.has("nft"):
         return {}
     try:
-        ruleset = _list(host, JSON)
+        ruleset = list_ruleset(host, JSON)
         if not any(f'"{action}"' in ruleset for action in ("drop", "reject", "dnat", "redirect")):
             return {}
         early = [" ".join(key) for key, table in read_ruleset(ruleset).items() if table.family in LINK_LAYER and "drop" in repr(table)]
         if early:
             unread[SUBJECT] = f"table {', '.join(early)} drops packets, and only the families ip and inet are checked"
-        return {"nft": parse(ruleset, _list(host, HANDLES))}
+        return {"nft": parse(ruleset, list_ruleset(host, HANDLES))}
     except CommandFailed as error:
         if others:
             unread[SUBJECT] = f"the kernel has the chain {', '.join(others)}. {error}"
         return {}
 
 
-def _list(host: Host, form: int) -> str:
+def list_ruleset(host: Host, form: int) -> str:
     """The ruleset, from the program or else from its library, which firewalld installs. Raises CommandFailed."""
     if host.has("nft"):
         return host.output(Command(("nft", "-j" if form == JSON else "-a", "list", "ruleset")))

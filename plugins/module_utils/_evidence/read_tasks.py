@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
@@ -15,7 +16,8 @@ from typing import Any
 from .._core.errors import EngineError, SwarmError
 from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
-from .read_mounts import FileSystems
+from .errors import shortened, without_credentials
+from .read_mounts import FileSystems, covering, read_mounts
 from .read_namespaces import program_ports
 
 Document = Mapping[str, Any]
@@ -66,6 +68,54 @@ def full_mounts(engine: Any, container: Document, systems: FileSystems) -> dict[
     mounts = [each for each in container.get("Mounts") or () if systems.full and each.get("RW")]
     found = {str(each["Destination"]): systems.full_at(_source(engine, each)) for each in mounts}
     return {path: place for path, place in found.items() if place}
+
+
+def covered_mounts(engine: Any, container: Document, systems: FileSystems) -> list[Shown]:
+    """The mounts of a running container whose `source` was hidden by a later mount at `point`."""
+    sources = {str(each["Destination"]): _source(engine, each) for each in container.get("Mounts") or ()}
+    sources = {target: source for target, source in sources.items() if source.startswith("/")}
+    try:
+        process = engine.get(f"/containers/{container['Id']}/json")["State"]["Pid"] if sources else 0
+        # with the propagation rslave, the later mount is in the container, too
+        seen = {mount.point: mount for mount in read_mounts(process)} if process else {}
+        points = {each: covering(systems.mounts, systems.resolved(sources[each]), seen[each]) for each in sources if each in seen}
+    except (EngineError, OSError):
+        # it has stopped in the meantime
+        return []
+    return [{"target": target, "source": sources[target], "point": point} for target, point in points.items() if point]
+
+
+def read_volumes(engine: Any) -> dict[str, Shown]:
+    """The named volumes on the disk of this host: when each was `created`, and whether it is `empty`."""
+    return {
+        str(each["Name"]): {"created": instant(str(each.get("CreatedAt") or "")) or 0.0, "empty": _is_empty(str(each["Mountpoint"]))}
+        for each in engine.get("/volumes").get("Volumes") or ()
+        if each.get("Driver") == "local" and not each.get("Options") and not re.fullmatch("[0-9a-f]{64}", each["Name"])
+    }
+
+
+def _is_empty(folder: str) -> bool:
+    try:
+        with os.scandir(folder) as entries:
+            return next(entries, None) is None
+    except OSError:
+        return True
+
+
+def read_troubled(engine: Any, clock: float) -> dict[str, Shown]:
+    """The standalone containers that do not run, or are unhealthy, by their name."""
+    found: dict[str, Shown] = {}
+    for query in ({"status": ["created", "restarting", "exited", "dead"]}, {"health": ["unhealthy"]}):
+        for each in engine.get("/containers/json", {"all": True, "filters": {**query, "is-task": ["false"]}}) or ():
+            name = str((each.get("Names") or [""])[0]).lstrip("/")
+            found.setdefault(name, {"state": str(each["State"])})
+            if len(found) <= MAX_ENDED:
+                with suppress(EngineError):
+                    container = engine.get(f"/containers/{each['Id']}/json")
+                    error = shortened(without_credentials(str(container["State"].get("Error") or "")))
+                    restart = str((container["HostConfig"].get("RestartPolicy") or {}).get("Name") or "no")
+                    found[name].update(ending(container, clock), error=error, restart=restart)
+    return found
 
 
 def _source(engine: Any, mount: Document) -> str:

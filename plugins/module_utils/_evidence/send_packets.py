@@ -20,8 +20,9 @@ from .._kernel import netlink
 from .._kernel.namespaces import Namespace, docker_namespace
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._probe.plan import share
+from .._probe.results import REFUSED
 from .._probe.send_loop import Listener, Request, RequestLoop
-from .._probe.send_requests import DnsQuery, Ping, TcpConnection
+from .._probe.send_requests import DEADLINE, Datagram, DnsQuery, Ping, TcpConnection
 from .cluster import addresses_of
 
 Shown = dict[str, Any]
@@ -32,6 +33,8 @@ MAX_PINGS = 32
 """For each network."""
 CONNECT_SECONDS, PING_SECONDS, ALL_SECONDS = 3.0, 3.0, 15.0
 IP_MTU = 14
+CLOSED_PORT = 1
+"""No program listens in a load balancer, so its kernel answers TCP with a reset, and UDP with an ICMP error."""
 UNUSED_SPI = 0x4D455348
 """The receiver drops ESP packets without a state, and its kernel records them as a connection before that."""
 
@@ -93,9 +96,10 @@ def _route(peer: str) -> Shown:
 
 
 def ping_networks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping[str, Mapping[str, Any]]) -> list[Shown]:
-    """Ping one address on each other node over each overlay network, from the load balancer of the network: a small and a full-size packet.
+    """Ping one address on each other node over each overlay network, from the load balancer of the network.
 
     Each node has a load balancer on each network of its tasks, and on the ingress network. Its kernel answers, whatever the containers do.
+    The result says whether a `small` and a `full` ping, `tcp` and `udp` got an answer.
     """
     pings = []
     with ExitStack() as opened:
@@ -111,13 +115,30 @@ def ping_networks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping
                 continue
             mtus = {own.partition("/")[0]: link["mtu"] for link in state["links"].values() for own in link["addresses"]}
             for vtep, address in targets:
-                small, full = Ping(namespace, address, PING_SECONDS), Ping(namespace, address, PING_SECONDS, mtus)
-                pings.append((name, vtep, address, small, full))
-        run_requests(ping for *_target, small, full in pings for ping in (small, full))
-    return [
-        {"network": name, "vtep": vtep, "address": address, "small": small.answer.answered, "full": full.answer.answered}
-        for name, vtep, address, small, full in pings
-    ]
+                pings.append(({"network": name, "vtep": vtep, "address": address}, overlay_requests(namespace, address, mtus)))
+        run_requests(request for _target, requests in pings for request in requests[:2])
+        run_requests(request for _target, requests in pings if requests[0].answer.answered for request in requests[2:])
+    return [{**target, **_answers(*requests)} for target, requests in pings]
+
+
+def overlay_requests(namespace: Namespace, address: str, mtus: Mapping[str, int]) -> tuple[Ping, Ping, TcpConnection, Datagram]:
+    """A small and a full-size ping, a TCP connection and a UDP datagram."""
+    return (
+        Ping(namespace, address, PING_SECONDS),
+        Ping(namespace, address, PING_SECONDS, mtus),
+        TcpConnection(namespace, address, CLOSED_PORT, CONNECT_SECONDS),
+        Datagram(namespace, address, CLOSED_PORT, PING_SECONDS),
+    )
+
+
+def _answers(small: Ping, full: Ping, tcp: TcpConnection, udp: Datagram) -> Shown:
+    """TCP and UDP are None if they were not tested."""
+    return {
+        "small": small.answer.answered,
+        "full": full.answer.answered,
+        "tcp": None if tcp.answer.detail == DEADLINE else tcp.answer.is_open or tcp.answer.outcome == REFUSED,
+        "udp": None if udp.detail == DEADLINE or not udp.done else udp.answered is not None,
+    }
 
 
 def _targets(network: Mapping[str, Any], namespaces: Mapping[str, Mapping[str, Any]]) -> list[tuple[str, str]]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from .model import Finding, Repair
+from .model import Finding, Repair, listed
 from .repairs import text
 
 NODE, CONNECT, GOSSIP, PATH, SIZE, ESP = "node", "connect", "gossip", "path", "size", "esp"
@@ -39,6 +39,9 @@ class Case:
     `kind` is what it is, and `causes` are the kinds of findings that it can explain. `hosts` are the hosts with the problem: two for a
     connection. `scopes` are the sets of hosts for which it explains others; by default `hosts`. An empty set means all hosts or all
     `networks`. A `minor` case is reported only if it explains another one. No other case explains one whose cause is `proven`.
+
+    For the evidence: `suspects` are the hosts of a case without `hosts`, `peers` those that lose packets to or from its host, and `age`
+    the seconds since it began.
     """
 
     finding: Finding
@@ -49,6 +52,9 @@ class Case:
     scopes: tuple[frozenset[str], ...] = ()
     minor: bool = False
     proven: bool = False
+    suspects: frozenset[str] = frozenset()
+    peers: tuple[str, ...] = ()
+    age: float | None = None
 
     def explains(self, other: Case) -> bool:
         """Whether this case is the cause of another one."""
@@ -90,4 +96,7 @@ def _with(case: Case, explained: Sequence[Case]) -> Case:
             tuple(dict.fromkeys(command for each in (*reversed(repairs), repair) for command in each.undo)),
         )
     fix = text(repair, case.finding.fix) if case.finding.fix == text(case.finding.repair, "") else case.finding.fix
-    return replace(case, finding=replace(case.finding, explains=tuple(texts), repair=repair, fix=fix), minor=False)
+    # a service that lacks tasks is always named
+    services = listed(list(dict.fromkeys(each.finding.subject for each in explained if each.kind == TASKS)))
+    impact = f"{case.finding.impact}. It also affects {services}" if services else case.finding.impact
+    return replace(case, finding=replace(case.finding, explains=tuple(texts), repair=repair, fix=fix, impact=impact), minor=False)

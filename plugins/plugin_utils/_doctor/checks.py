@@ -13,6 +13,7 @@ from ...module_utils._evidence.cluster import Cluster, read_cluster
 from . import (
     checks_balancers,
     checks_containers,
+    checks_data,
     checks_encryption,
     checks_gwbridge,
     checks_hosts,
@@ -21,11 +22,13 @@ from . import (
     checks_nodes,
     checks_overlay,
     checks_paths,
+    checks_port_changes,
     checks_published,
     checks_routes,
     checks_tasks,
 )
 from .cases import Case, fold
+from .losses import losses
 from .model import Finding
 
 Check = Callable[[Cluster], Iterator[Case]]
@@ -58,6 +61,7 @@ CAUSES: tuple[Check, ...] = (
     checks_overlay.check_stale_interfaces,
     checks_overlay.check_interfaces,
     checks_published.check_listeners,
+    checks_port_changes.check_port_changes,
     checks_hosts.check_docker_rules,
     checks_encryption.check_tunnels,
 )
@@ -77,6 +81,9 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_nameservers.check_nameservers,
     checks_tasks.check_tasks,
     checks_tasks.check_mounts,
+    checks_data.check_volumes,
+    checks_data.check_covered,
+    checks_networks.check_service_names,
     checks_published.check_programs,
 )
 BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
@@ -95,8 +102,7 @@ def find_causes(cluster: Cluster) -> tuple[Case, ...]:
         return [case for check in checks for case in check(cluster)]
 
     causes, states, underlay, overlay = run(CAUSES), run(STATES), run(BETWEEN_HOSTS), run(BETWEEN_CONTAINERS)
-    # what no state of a host explains was lost between the hosts
     unexplained = [case for case in (*fold([*causes, *underlay]), *fold([*causes, *states, *overlay])) if not case.finding.id]
-    lost = checks_paths.losses(cluster, unexplained)
+    lost = losses(cluster, unexplained)
     found = fold([*causes, *lost, *states, *run(CONSEQUENCES), *underlay, *overlay, *checks_published.check_requests(cluster)])
     return tuple(case for case in found if case.finding.id)

@@ -32,6 +32,9 @@ class Cause:
 
 
 _VOLUME = r"/volumes/([^/]+)/_data"
+_IN_CONTAINER = r"(?:container process|container init).*"
+"""runc reports this for the program of the container. Without it, the same words are about a program of the host."""
+_MISSING = r'exec: "([^"]+)": (?:stat \S+ no such file|executable file not found)'
 ERRORS: Mapping[str, Cause] = {
     # the scheduler lists one reason for each group of nodes. The constraints are checked against the nodes themselves
     r"host-mode port already in use": Cause(
@@ -69,7 +72,7 @@ ERRORS: Mapping[str, Cause] = {
         "the Engine of the node does not have network {0}",
         "If it is a local or config-only network, define it in swarm_local_networks. Otherwise restart Docker on the host",
     ),
-    r"port is already allocated|address already in use": Cause(
+    r"port is already allocated|bind: address already in use": Cause(
         "F55", "another program on the host uses the published port", "Stop the program that `ss -ltnp` shows, or publish another port"
     ),
     r"encryption keys not present|modules to install IPSEC": Cause(
@@ -93,8 +96,13 @@ ERRORS: Mapping[str, Cause] = {
     r"[Nn]o such image|pull access denied|manifest unknown|manifest for|repository does not exist": Cause(
         "F111", "the node does not have the image, and cannot pull it", "Correct the image. For a private registry, set `swarm_registries`"
     ),
-    r'exec: "([^"]+)": (?:stat \S+ no such file|executable file not found)': Cause("F110", "the image has no program {0}", PROGRAM, True),
-    r'exec: "([^"]+)": (?:permission denied|is a directory)': Cause("F110", "{0} in the container is not executable", PROGRAM, True),
+    rf"{_IN_CONTAINER}{_MISSING}": Cause("F110", "the image has no program {0}", PROGRAM, True),
+    rf'{_IN_CONTAINER}exec: "([^"]+)": (?:permission denied|is a directory)': Cause(
+        "F110", "{0} in the container is not executable", PROGRAM, True
+    ),
+    rf"^(?!.*container process).*{_MISSING}": Cause(
+        "F110", "Docker finds no program {0} on the node that it can run", "Install the packages of Docker on the node again", True
+    ),
     r"unable to find (user|group) ([^\s:]+)": Cause("F110", "the image has no {0} {1}", "Use its number, or add it to the image", True),
     r"failed to initialize logging driver": Cause("F110", "its log driver does not start", "Correct its options, or start its server"),
     r"unhealthy container": Cause("F110", "its health check fails, so Docker stops the container", f"{LOGS}, and check the health check"),
@@ -121,7 +129,7 @@ def find_cause(cluster: Cluster, service: Document, task: Document) -> Cause:
     ending = cluster.ending(task)
     waits = not task["node"] or task["state"] == "pending"
     found = (placement(cluster, service) if waits else _container(ending)) or _full(cluster, task, ending) or _error(task["error"])
-    found = found or _exit(task, ending) or _unknown(task)
+    found = found or _not_restarted(service, task) or _exit(task, ending) or _unknown(task)
     return replace(found, fix=found.fix.replace("SERVICE", service["name"]))
 
 
@@ -132,6 +140,9 @@ def placement(cluster: Cluster, service: Document) -> Cause | None:
     suitable = [node for node in cluster.nodes if node["id"] in service["suitable"]]
     if any(node["availability"] == "active" and node["state"] == "ready" for node in suitable):
         return None
+    if service.get("held"):
+        text = "it waits for the node with its data, which a running or interrupted operation has drained"
+        return Cause("F112", text, "Run that playbook again, or the playbook site. Do not remove the constraint", True)
     if suitable:
         states = {cluster.host_name(node["id"]): node["availability"] if node["state"] == "ready" else "down" for node in suitable}
         listed = ", ".join(f"{name} ({state})" for name, state in states.items())
@@ -195,6 +206,14 @@ def _error(error: str) -> Cause | None:
         if found:
             return replace(cause, text=cause.text.format(*found.groups()), fix=cause.fix.format(*found.groups()))
     return None
+
+
+def _not_restarted(service: Document, task: Document) -> Cause | None:
+    if task["state"] not in ("complete", "shutdown") or service.get("restart", "any") == "any" or "job" in service["mode"]:
+        return None
+    how = "the program has ended with exit code 0" if task["state"] == "complete" else "the swarm has stopped the task"
+    fix = "Run `docker service update --force SERVICE`. Set `condition: any` in the restart policy of a server, or use a job"
+    return Cause("F110", f"{how}, and the restart condition {service['restart']} starts no new task", fix, True)
 
 
 def _exit(task: Document, ending: Document) -> Cause | None:

@@ -284,9 +284,7 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
         subject="rules of Docker in iptables",
         seen=f"{len(missing)} rule{' is' if len(missing) == 1 else 's are'} missing: {'; '.join(missing)}",
         expected="dockerd creates them when it starts",
-        cause="another program or user deleted them, or put other rules before them"
-        if encryption
-        else "another program or user deleted them",
+        cause="they were deleted, or dockerd could not create them" + (", or other rules come before them" if encryption else ""),
         impact=impact,
         fix=text(change, RESTART_FIX),
         repair=change,

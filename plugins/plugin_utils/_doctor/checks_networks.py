@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Document, HostState
 from ...module_utils._ingress.names import NAME as BYPASS
@@ -16,6 +17,7 @@ from ...module_utils._membership.leftovers import leftovers
 from ...module_utils._networks.address_plan import collect_host_addresses
 from ...module_utils._networks.model import container_mtu, underlay_mtu
 from ...module_utils._networks.pools import DefaultPools
+from ...module_utils._services.names import shared_names
 from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NAMES, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
 from .model import UNKNOWN, Finding
 from .repairs import RESTART, RESTART_FIX
@@ -190,7 +192,8 @@ def _larger_network(cluster: Cluster, name: str, usual: int, needed: int) -> Cas
         impact=f"large packets on network {name} are fragmented or lost, so that connections hang",
         fix=f"Set `mtu: {fits}` and `replace: rolling` for this network in swarm_networks",
     )
-    return _case(finding, name, SIZE)
+    # no problem of a host explains it, and hidden behind one, it would not explain the lost packets
+    return replace(_case(finding, name, SIZE), proven=True)
 
 
 def check_node_local_networks(cluster: Cluster) -> Iterator[Case]:
@@ -231,6 +234,15 @@ def check_duplicate_names(cluster: Cluster) -> Iterator[Case]:
                 )
                 impact = "containers can be connected to the wrong network"
                 yield _case(Finding("F82", host.name, f"network {name}", seen, "one network", cause, impact, fix), name, TASKS)
+
+
+def check_service_names(cluster: Cluster) -> Iterator[Case]:
+    """Names that lead to several services with running tasks."""
+    running = {service["name"]: service.get("aliases") or {} for service in cluster.services if cluster.running(service["name"])}
+    for each in shared_names(running):
+        cause, impact = "Docker does not refuse an alias that is in use", f"clients of {each.name} reach any of these services"
+        finding = Finding("F127", SWARM, f"name {each.name} on network {each.network}", each.reason, "", cause, impact, each.fix)
+        yield Case(finding, NAMES, proven=True)
 
 
 def check_bypass(cluster: Cluster) -> Iterator[Case]:

@@ -24,6 +24,8 @@ FULL_PERCENT = 2.0
 MANY_RESTARTS, STABLE_SECONDS = 3, 600.0
 TASKS_ONLY = frozenset((TASKS,))
 RECENT_SECONDS, MANY_MESSAGES = 120.0, 5
+HEARTBEAT_SECONDS = 15.0
+"""Three heartbeats, after which a manager marks a node as down."""
 START_SECONDS = 60.0
 """How long before its last message dockerd can show why it does not start."""
 START_FAILURES: Mapping[str, tuple[str, str, str]] = {
@@ -105,6 +107,8 @@ def _lost_host(cluster: Cluster, host: HostState) -> Iterator[Case]:
     if ready and node.get("os") == WINDOWS:
         return
     cause, fix = "the host is down, or SSH does not reach it", "Start the host, and check its network and its ansible_host"
+    if ready:
+        cause, fix = "SSH does not reach it, although its Engine reports to the managers", "Check sshd, the firewall and its ansible_host"
     if not host.evidence.get("unreachable", True):
         cause, fix = "SSH works, but the module fails there", "Correct what the error names, and run again"
     impact = "the managers list its node as ready, but the doctor has not checked it" if ready else LOST
@@ -115,7 +119,7 @@ def _lost_host(cluster: Cluster, host: HostState) -> Iterator[Case]:
 def _engine(host: HostState) -> Case:
     """The Engine does not answer. Its journal often shows why it does not start."""
     unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
-    identity, seen, cause = "F102", "the Engine does not answer", str(host.engine["error"])
+    identity, seen, cause = "F102", "the Engine does not answer", f"{UNKNOWN}. {host.engine['error']}"
     fix = "Read `journalctl -u docker`, and correct the cause. If the Engine hangs, drain the node, and run `systemctl restart docker`"
     own_repair: Repair | None = None
     if unit.get("stopped"):
@@ -151,7 +155,8 @@ def _containerd(host: HostState) -> Iterator[Case]:
     found = None if unit["stopped"] else repair(("systemctl", "start", "containerd"))
     fix = text(found, "Run `systemctl kill --signal=SIGCONT containerd`")
     impact = "no container can start on this host"
-    finding = Finding("F103", host.name, "containerd", seen, "containerd runs", "containerd was stopped", impact, fix, found)
+    cause = "containerd was stopped" if unit["stopped"] or unit["active"] == "inactive" else "containerd does not start"
+    finding = Finding("F103", host.name, "containerd", seen, "containerd runs", cause, impact, fix, found)
     # the containers of the host can stop, too
     yield Case(finding, NODE, frozenset((host.name,)), causes=EVERYTHING)
 
@@ -335,22 +340,24 @@ def check_nodes(cluster: Cluster) -> Iterator[Case]:
         if node["state"] == "ready" or replaced:
             continue
         name = cluster.host_name(node["id"])
-        host = cluster.by_node.get(node["id"])
-        running = host is not None and host.active
-        finding = Finding(
-            id="F45",
-            host=name,
-            subject="node",
-            seen=f"the managers list the node as {node['state']}",
-            expected="ready",
-            cause="its Engine runs, but its heartbeats do not reach a manager" if running else "the host is down, or not in the inventory",
-            impact="its tasks were started on other nodes",
-            fix="Let the node reach the managers over 2377/tcp"
-            if running
-            else f"Start the host. If it is gone for good, run the playbook remove_node (removal_node={node['id']})",
-        )
+        cause, fix, change = _why_down(cluster.by_node.get(node["id"]), node["id"])
+        seen, impact = f"the managers list the node as {node['state']}", "its tasks were started on other nodes"
+        finding = Finding("F45", name, "node", seen, "ready", cause, impact, fix, change)
         # a problem between the node and a manager explains it, too
         yield Case(finding, NODE, frozenset((name, *managers)), causes=UNDERLAY, scopes=(frozenset((name,)),))
+
+
+def _why_down(host: HostState | None, node: str) -> tuple[str, str, Repair | None]:
+    """The cause, the fix and the repair. A manager can mark a node as down while it registers, and then never corrects that."""
+    if host is None or not host.active:
+        fix = f"Start the host, or add it to the inventory. If it is gone for good, run the playbook remove_node (removal_node={node})"
+        return f"{UNKNOWN}. No host of this run works as this node", fix, None
+    answered = (host.evidence.get("details") or {}).get("answered")
+    started = (((host.evidence.get("units") or {}).get("docker") or {}).get("uptime") or START_SECONDS) >= START_SECONDS
+    if started and (host.membership.get("live_manager") or (answered is not None and answered < HEARTBEAT_SECONDS)):
+        return "its Engine is connected to a manager and gets answers, but the managers have not set the node ready", RESTART_FIX, RESTART
+    fix = "Read `journalctl -u docker` on the node and on the leader. If nothing else helps, restart Docker on the node"
+    return f"{UNKNOWN}. Its Engine runs, and the doctor has seen no answer of a manager to it", fix, None
 
 
 def check_hostnames(cluster: Cluster) -> Iterator[Case]:

@@ -4,23 +4,23 @@
 
 """Checks of what the nodes measured: connections, pings over the overlay networks, ESP packets, and what they learned from each other.
 
-These are symptoms. If no state of a host explains them, packets are lost between the hosts.
+These are symptoms. `losses` has the findings for those that no state of a host explains.
 """
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from ...module_utils._evidence.journal import RECENT
-from .cases import CONNECT, ESP, GOSSIP, PATH, SIZE, UNDERLAY, Case
-from .model import UNKNOWN, Finding, listed
+from .cases import CONNECT, ESP, GOSSIP, PATH, SIZE, Case
+from .model import UNKNOWN, Finding
 
 ESP_SECONDS = 5.0
 """The clocks of the hosts can differ by this, and a packet needs a moment."""
-MANAGEMENT, GOSSIP_TCP, GOSSIP_UDP, LARGE = "2377/tcp", "7946/tcp", "7946/udp", "large packets"
+MANAGEMENT, GOSSIP_TCP, GOSSIP_UDP = "2377/tcp", "7946/tcp", "7946/udp"
+INSIDE = {"tcp": "TCP packets of overlay networks", "udp": "UDP packets of overlay networks"}
 PROBE_SECONDS = 30.0
 """dockerd probes one of the other nodes each second."""
 NO_ROUTE = "No route to host"
@@ -48,7 +48,7 @@ def check_connections(cluster: Cluster) -> Iterator[Case]:
 def check_pings(cluster: Cluster) -> Iterator[Case]:
     """Pings over each overlay network. A node can still have entries for endpoints that are gone."""
     existing = {
-        (endpoint.host, endpoint.address)
+        (endpoint.host, endpoint.address): endpoint
         for overlay in cluster.overlays.values()
         for endpoint in overlay.endpoints
         # a container has its endpoint before it runs, and until after it has stopped
@@ -57,13 +57,17 @@ def check_pings(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         for ping in host.evidence.get("pings") or ():
             other = cluster.by_address.get(ping["vtep"])
-            if ping["full"] or other is None or (other.name, ping["address"]) not in existing:
+            if other is None or (other.name, ping["address"]) not in existing:
                 continue
             name = ping["network"]
             if not ping["small"]:
                 yield _symptom(host, other, PATH, f"network {name}", f"no reply from {other.name}", (name,))
-            else:
+            elif not ping["full"]:
                 yield _symptom(host, other, SIZE, f"network {name}", f"no reply from {other.name} to packets of full size", (name,))
+            # a container can drop packets to its closed ports
+            for protocol, subject in INSIDE.items() if not existing[other.name, ping["address"]].container else ():
+                if ping["small"] and ping.get(protocol) is False:
+                    yield _symptom(host, other, PATH, subject, f"no reply from {other.name} on network {name}, but to ping", (name,))
 
 
 def check_esp(cluster: Cluster) -> Iterator[Case]:
@@ -112,10 +116,10 @@ def check_gossip(cluster: Cluster) -> Iterator[Case]:
             missing = [address for address in expected[network["id"]] - known if overlay.by_address[address].host not in lost]
             if missing and not network.get("services_unknown"):
                 yield _unknown_tasks(host, name, sorted({running[address] for address in missing}), len(missing))
-        yield from _failed_probes(cluster, host)
+        yield from failed_probes(cluster, host)
 
 
-def _failed_probes(cluster: Cluster, host: HostState) -> Iterator[Case]:
+def failed_probes(cluster: Cluster, host: HostState) -> Iterator[Case]:
     """Nodes that answer only over TCP, from the journal of dockerd. A busy node misses a single probe now and then."""
     recent: Sequence[Any] = ((host.evidence.get("journal") or {}).get("gossip_udp") or {}).get("recent") or ()
     if len(recent) < RECENT or host.evidence["clock"] - recent[0][0] > PROBE_SECONDS:
@@ -135,101 +139,8 @@ def _unknown_tasks(host: HostState, name: str, services: Sequence[str], count: i
         subject=f"network {name}",
         seen=f"the Engine does not know {count} running task{'' if count == 1 else 's'} of {', '.join(services)}",
         expected="it knows each task on its networks",
-        cause="it missed messages of the other nodes, also through known errors of Docker before 29.8",
+        cause=f"{UNKNOWN}. Docker before 29.8 has errors with which a node misses messages of the others",
         impact=f"containers on this node do not reach all tasks of {', '.join(services)}, and names can fail to resolve",
         fix=f"Run `docker service update --force {services[0]}` on a manager. If that does not help, restart Docker on this node",
     )
     return Case(finding, GOSSIP, frozenset((host.name,)), frozenset((name,)), frozenset((PATH, SIZE, "forwarding", "balancer")))
-
-
-def losses(cluster: Cluster, symptoms: Sequence[Case]) -> list[Case]:
-    """Findings for symptoms that no state of a host explains, for as few hosts as possible."""
-    pairs: dict[frozenset[str], set[str]] = {}
-    for case in symptoms:
-        pairs.setdefault(case.hosts, set()).update(_ports(cluster, case))
-    found = []
-    while pairs:
-        counts = Counter(host for pair in pairs for host in pair)
-        # a host in the most pairs is the likely place. Of two equal hosts, the one whose packets were lost first is named
-        worst = max(counts, key=lambda host: (counts[host], host))
-        own = {pair: ports for pair, ports in pairs.items() if worst in pair}
-        pairs = {pair: ports for pair, ports in pairs.items() if worst not in pair}
-        found.append(_loss(cluster, worst, own))
-    return found
-
-
-def _ports(cluster: Cluster, case: Case) -> set[str]:
-    """Which packets a symptom shows to be lost."""
-    if case.kind == CONNECT:
-        return {case.finding.subject, *([NO_ROUTE] if case.finding.seen.endswith(NO_ROUTE) else [])}
-    if case.kind in (ESP, GOSSIP):
-        return {"ESP" if case.kind == ESP else GOSSIP_UDP}
-    encrypted = bool(case.networks.intersection(cluster.encrypted))
-    if case.kind == SIZE:
-        return {LARGE}
-    return {"ESP" if encrypted else f"{cluster.data_path_port}/udp"}
-
-
-def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) -> Case:
-    ports = set().union(*pairs.values())
-    vxlan = f"{cluster.data_path_port}/udp"
-    if ports != {LARGE}:
-        ports.discard(LARGE)
-    everything = GOSSIP_TCP in ports and (vxlan in ports or "ESP" in ports or NO_ROUTE in ports)
-    ports.discard(NO_ROUTE)
-    others = sorted({other for pair in pairs for other in pair if other != host})
-    shown = "all other nodes" if len(others) == len(cluster.active) - 1 and len(others) > 1 else ", ".join(others)
-    lost = "all packets" if everything else ", ".join(sorted(ports))
-    identity, impact = "F01", "containers on these nodes do not reach each other"
-    fix = f"Open {lost} between the nodes in both directions, in each firewall and security group between them"
-    if everything:
-        identity, fix = "F01", "Check the network between these hosts: cables, switches, routes, and firewalls"
-    elif ports == {LARGE}:
-        identity, impact = "F07", "connections between these nodes hang as soon as they send much data"
-        fix = "Raise the MTU of the network between the hosts, or set a smaller `mtu` for the networks in swarm_networks"
-    elif ports == {"ESP"}:
-        identity, impact = "F04", "containers on these nodes do not reach each other over encrypted networks"
-        fix = "Open IP protocol 50 (ESP) between the nodes in both directions, in each firewall and security group between them"
-    elif ports == {GOSSIP_UDP}:
-        identity, impact = "F03", "nodes learn late or never of new tasks on other nodes, and names do not resolve"
-    finding = Finding(
-        id=identity,
-        host=host,
-        subject=lost,
-        seen=f"{lost} between {host} and {shown} {'is' if lost == 'ESP' else 'are'} lost",
-        expected="the nodes reach each other on all ports of the swarm",
-        cause=_loss_cause(cluster, [host, *others]),
-        impact=impact,
-        fix=fix,
-    )
-    if ports == {GOSSIP_UDP} and _was_interrupted(cluster, [host, *others]):
-        finding = _interruption(host, shown, impact)
-    scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)
-    return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes)
-
-
-def _loss_cause(cluster: Cluster, names: Sequence[str]) -> str:
-    unread = [f"{subject} on {name}" for name in names for subject in cluster.by_name[name].firewall.get("unread") or ()]
-    if unread:
-        return f"{UNKNOWN}. The doctor has not read the {listed(unread)}"
-    return "no rule or route of the hosts explains it, so they are lost between the hosts, where the doctor cannot look"
-
-
-def _was_interrupted(cluster: Cluster, names: Sequence[str]) -> bool:
-    """Whether the journals show that a node did not answer at all for some time, and no loss of UDP packets now."""
-    hosts = [cluster.by_name[name] for name in names]
-    suspected = any("gossip_lost" in (host.evidence.get("journal") or {}) for host in hosts)
-    return suspected and not any(case for host in hosts for case in _failed_probes(cluster, host))
-
-
-def _interruption(host: str, others: str, impact: str) -> Finding:
-    return Finding(
-        id="F46",
-        host=host,
-        subject="peers of overlay networks",
-        seen=f"{host} and {others} reach each other, but do not know all networks of each other",
-        expected="each node knows the others on its networks",
-        cause="the journals show that a node did not answer for some seconds, so the others removed it",
-        impact=impact,
-        fix="The nodes compare their state every 30 seconds. If the problem remains after two minutes, restart Docker on this node",
-    )

@@ -154,7 +154,8 @@ def check_requests(cluster: Cluster) -> Iterator[Case]:
         where, impact = hosts[0] if len(hosts) == 1 else "swarm", "clients get no answer from these ports"
         finding = Finding(identity, where, "published ports", seen, "each one gets an answer", cause, impact, fix)
         # the routing mesh sends connections to any other node
-        yield Case(finding, REQUEST, frozenset(hosts if mode == "host" else ()), frozenset((GWBRIDGE,)) if mode == "host" else ingress)
+        place, networks = (frozenset(hosts), frozenset((GWBRIDGE,))) if mode == "host" else (frozenset(), ingress)
+        yield Case(finding, REQUEST, place, networks, suspects=frozenset(hosts))
 
 
 def _cause(failure: Failure) -> tuple[str, str, str]:
@@ -170,8 +171,11 @@ def _cause(failure: Failure) -> tuple[str, str, str]:
         cause = f"{UNKNOWN}{local}, and the doctor has found no firewall rule that drops those of others"
         return "F118", cause, "Open the port in each firewall and security group in front of the host"
     if set(failure.outcomes) == {"no answer"}:
-        cause = "the connections are accepted, but the program neither sends data nor closes them"
+        cause = f"{UNKNOWN}. The connections are accepted, but no program sends data or closes them"
         return "F118", cause, f"Read `docker service logs {failure.service['name']}`, and replace a task that hangs"
+    if set(failure.outcomes) == {"reset"}:
+        cause = f"{UNKNOWN}. The connections are accepted, and then reset by the program or by a rule"
+        return "F118", cause, f"Read `docker service logs {failure.service['name']}`"
     return "F118", UNKNOWN, "Run the playbook trace with `-e to=PORT -e probe=true`, which shows where the packets end"
 
 

@@ -7,13 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ...module_utils._evidence.cluster import CURRENT, ENDED, WAITING_SECONDS, Cluster, Document, HostState
+from ...module_utils._evidence.errors import pattern_of, shortened
 from .cases import TASKS, Case
 from .checks_errors import KILLED, MOVED, TERMINATED, Cause, find_cause, free, lacking, placement
 from .checks_nodes import has_full_disk
-from .model import UNKNOWN, Finding
+from .model import UNKNOWN, Finding, duration
 
 STARTING_SECONDS = 90.0
 """How long a task can start, which includes the download of its image."""
@@ -48,10 +49,32 @@ def check_tasks(cluster: Cluster) -> Iterator[Case]:
             nodes = sorted({cluster.host_name(each["node"]) for _cause, _trouble, each in group if each["node"]})
             where = f"On {', '.join(nodes)}, {trouble.what}" if nodes else trouble.what.capitalize()
             seen = f"{_count(cluster, service)}. {where}" + (f": {task['error']}" if task["error"] else "")
-            yield _case(cluster, service, cause, seen, nodes)
+            yield _with_history(_case(cluster, service, cause, seen, nodes), nodes, trouble.tasks)
         lost = placement(cluster, service) if service["mode"] == "global" and service.get("suitable") == [] else None
         if lost and not groups and any(not task.get("outdated") for task in tasks):
             yield _case(cluster, service, lost, "it had tasks, and has none now", ())
+        elif not groups and _lacks_tasks(cluster, service):
+            fix = f"Read `journalctl -u docker` on the leader, and run `docker service update --force {service['name']}`"
+            cause = Cause("F110", f"{UNKNOWN}. The managers have not created the other tasks", fix)
+            yield _case(cluster, service, cause, _count(cluster, service), ())
+
+
+def _lacks_tasks(cluster: Cluster, service: Document) -> bool:
+    age = cluster.by_name[cluster.live].evidence["clock"] - service["updated"]
+    return bool(service["mode"] == "replicated" and len(_slots(cluster, service)) < service["replicas"] and age > WAITING_SECONDS)
+
+
+def _with_history(case: Case, nodes: Sequence[str], tasks: Sequence[Document]) -> Case:
+    """The case with the other errors of its tasks, the earliest first."""
+    errors: dict[str, list[Document]] = {}
+    for task in reversed(tasks):
+        errors.setdefault(pattern_of(task["error"]), []).append(task)
+    lines = [
+        f"{len(same)} of its tasks, the first {duration(same[0]['age'])} ago: {shortened(same[0]['error'])}"
+        for same in errors.values()
+        if not any(task["error"] in case.finding.seen for task in same)
+    ]
+    return replace(case, finding=replace(case.finding, evidence=tuple(lines)), suspects=frozenset(nodes), age=tasks[-1]["age"])
 
 
 def is_paused(service: Document) -> bool:
@@ -104,9 +127,27 @@ def _troubles(cluster: Cluster, service: Document) -> Iterator[Trouble]:
         elif not current:
             if missing and ended and ended[0] is tasks[0] and (ended[0]["error"] or cluster.ending(ended[0]).get("failed_check")):
                 yield Trouble("a task has failed, and the restart policy allows no other one", ended)
+            elif missing and _is_left(service, tasks[0]):
+                yield Trouble("a task has ended, and Docker starts no other one", tasks[:1])
         elif _repeats(cluster, ended, current):
             again = "tasks are rejected again and again" if ended[0]["state"] == "rejected" else "tasks end again and again"
             yield Trouble(again if len(ended) > 1 else "a task has failed, and the next one has not run longer yet", ended)
+        elif _is_down(service, tasks, current):
+            yield Trouble("no task runs", ended or current)
+
+
+def _is_left(service: Document, task: Document) -> bool:
+    """Whether the last task of a slot must be replaced, whatever has ended it."""
+    if "job" in service["mode"] or task.get("completed"):
+        return False
+    return bool(task["state"] == "complete" or task["age"] > WAITING_SECONDS)
+
+
+def _is_down(service: Document, tasks: Sequence[Document], current: Sequence[Document]) -> bool:
+    """Whether a slot is without a running task for longer than a start takes, and not between two runs of its program."""
+    scheduled = service.get("restart_delay", 0.0) > SCHEDULE_SECONDS and all(task["state"] != "failed" for task in tasks[:2])
+    waiting = all(task["state"] != "running" and task["age"] > STARTING_SECONDS for task in current)
+    return waiting and not scheduled and "job" not in service["mode"]
 
 
 def _is_stuck(task: Document) -> bool:

@@ -44,7 +44,7 @@ class Finding:
 
     `id` is its row in docs/diagnose.md, `host` the host to repair (or "swarm"), and `subject` the object with the problem. `fix` is a
     command for this host, or an option of this collection. `explains` lists the other observations that have the same cause.
-    If the problem is `outside_docker`, a restart of Docker does not repair it.
+    If the problem is `outside_docker`, a restart of Docker does not repair it. `evidence` has errors and differences between nodes.
     """
 
     id: str
@@ -58,10 +58,11 @@ class Finding:
     repair: Repair | None = None
     explains: tuple[str, ...] = ()
     outside_docker: bool = False
+    evidence: tuple[str, ...] = ()
 
     def shown(self) -> dict[str, Any]:
         """The finding as JSON."""
-        shown: dict[str, Any] = {**vars(self), "explains": list(self.explains)}
+        shown: dict[str, Any] = {**vars(self), "explains": list(self.explains), "evidence": list(self.evidence)}
         if self.repair:
             shown["repair"] = {name: _lists(commands) for name, commands in vars(self.repair).items()}
         return shown
@@ -90,6 +91,12 @@ class Note:
 def listed(names: Sequence[str]) -> str:
     """The first names, and the number of the others."""
     return ", ".join(names[:LISTED]) + (f" and {len(names) - LISTED} more" if len(names) > LISTED else "")
+
+
+def duration(seconds: float) -> str:
+    """A time in the largest unit of which it has two."""
+    unit, name = next((each for each in ((86400, "days"), (3600, "h"), (60, "min")) if seconds >= 2 * each[0]), (1, "s"))
+    return f"{max(seconds, 0) / unit:.0f} {name}"
 
 
 def _lists(commands: Sequence[Arguments]) -> list[list[str]]:

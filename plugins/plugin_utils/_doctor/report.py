@@ -12,6 +12,7 @@ from typing import Any
 from ...module_utils._evidence.cluster import read_cluster
 from .._preflight.checks import Result
 from ..text_table import Line, text_table, wrapped
+from .investigation import FIRST_LINES
 from .model import NOT_CHECKED, Finding, Note
 
 WIDTH = 120
@@ -52,6 +53,10 @@ def _count(number: int, name: str) -> str:
 def _finding(finding: Finding, details: bool) -> list[Line]:
     seen = f"{finding.seen}. Expected: {finding.expected}" if finding.expected else finding.seen
     rows = [("found", seen), ("cause", finding.cause), ("impact", finding.impact), ("fix", finding.fix)]
+    shown = finding.evidence if details else finding.evidence[:FIRST_LINES]
+    rows += [("" if index else "evidence", f"- {text}") for index, text in enumerate(shown)]
+    if len(shown) < len(finding.evidence):
+        rows.append(("", f"and {len(finding.evidence) - len(shown)} more (-v lists them)"))
     if finding.explains and details:
         rows += [("explains", text) for text in finding.explains]
     elif finding.explains:

@@ -3,9 +3,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 ---
+- name: Count the packets between nodes that do not reach each other
+  meshwork.swarm._count_packets:
+    plan: "{{ doctor_diagnosis._count[inventory_hostname] }}"
+  register: __doctor_counted
+  when: inventory_hostname in doctor_diagnosis._count | default({})
+  # without both ends, the diagnosis says that the cause is not known
+  ignore_unreachable: true
+  failed_when: false
+
 # Tasks that start or stop at this moment cause findings that are gone in the next diagnosis.
 - name: Read the evidence of each host again
   ansible.builtin.import_tasks: evidence.yml
+  vars:
+    __doctor_details: true
 
 - name: Show the problems
   meshwork.swarm.diagnosis:

@@ -13,6 +13,7 @@
     peers: "{{ __doctor_peers }}"
     reference_clock: "{{ now().timestamp() }}"
     timeout: 20
+    _details: "{{ __doctor_details | default(false) }}"
   register: doctor_evidence
   # the diagnosis reports hosts that do not answer, and modules that fail there
   ignore_unreachable: true

@@ -138,7 +138,7 @@ def test_a_limited_port_and_a_sender_that_may_not_connect_are_no_findings(hosts:
 def test_a_program_that_hangs(hosts: Hosts) -> None:
     for name in hosts:
         close(hosts, name, tuple(hosts), "no answer")
-    assert "neither sends data nor closes them" in only(hosts).cause
+    assert "no program sends data or closes them" in only(hosts).cause
 
 
 def test_a_state_of_the_host_explains_its_requests(hosts: Hosts) -> None:

@@ -134,3 +134,49 @@ def test_each_stopped_container_is_unhealthy_but_only_failed_checks_count(streak
     health = {"Status": "unhealthy", "FailingStreak": streak, "Log": [{"ExitCode": 7, "Output": "password"}]}
     found = ending({"State": {"Health": health}}, 0.0)
     assert (found["failed_check"], "password" in str(found)) == (failed, False)
+
+
+@pytest.mark.parametrize(
+    ("error", "cause"),
+    [
+        (
+            'unable to retrieve OCI runtime error (open /run/x/log.json): exec: "runc": executable file not found in $PATH',
+            "Docker finds no",
+        ),
+        ('runc create failed: unable to start container process: exec: "runc": executable file not found in $PATH', "the image has no"),
+    ],
+)
+def test_a_program_is_missing_on_the_host_or_in_the_image(hosts: Hosts, error: str, cause: str) -> None:
+    for task in tasks(hosts, "nouser"):
+        task["error"] = task["error"] and error
+    assert findings(hosts)["nouser"].cause.startswith(f"{cause} program runc")
+
+
+@pytest.mark.parametrize(
+    ("state", "wanted", "cause"),
+    [
+        ("complete", "shutdown", "the program has ended with exit code 0, and the restart condition on-failure starts no new task"),
+        ("orphaned", "shutdown", "not known"),
+        ("ready", "ready", "not known"),
+        (None, None, "not known. The managers have not created the other tasks"),
+    ],
+)
+def test_a_service_below_its_replicas_is_a_finding_whatever_the_reason(state: str | None, wanted: str | None, cause: str) -> None:
+    hosts = recorded()
+    swarm = hosts["node1"]["swarm"]
+    swarm["services"].append(
+        {**swarm["services"][0], "name": "queue", "mode": "replicated", "replicas": 1, "ports": [], "restart": "on-failure"}
+    )
+    task = {
+        **swarm["tasks"][0],
+        "id": "q",
+        "service": "queue",
+        "state": state,
+        "wanted": wanted,
+        "age": 100.0,
+        "error": "",
+        "addresses": {},
+    }
+    swarm["tasks"] += [task] if state else []
+    found = findings(hosts)["queue"]
+    assert (found.seen[:16], found.cause[: len(cause)]) == ("0 of 1 tasks run", cause)

@@ -1,0 +1,48 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Standalone containers of the inventory that do not run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...module_utils._evidence.cluster import Cluster, Document, HostState
+from .._site.run import Run
+from .cases import TASKS, Case
+from .model import UNKNOWN, Finding, duration
+
+ONCE = ("no", "on-failure")
+"""With these restart policies, a program that ends with exit code 0 has done its work."""
+
+
+def check_standalone(cluster: Cluster, run: Run) -> Iterator[Case]:
+    """Containers that exist and must run. Raises SwarmError if the inventory is not valid."""
+    for host in cluster.hosts:
+        troubled = host.evidence.get("troubled") or {}
+        for entry in run.site[host.name].containers_list if troubled else ():
+            found = troubled.get(entry["name"])
+            if found and entry.get("state") not in ("absent", "stopped") and not _completed(found):
+                yield _case(host, entry["name"], found)
+
+
+def _completed(found: Document) -> bool:
+    return found["state"] == "exited" and found.get("exit_code") == 0 and found.get("restart") in ONCE
+
+
+def _case(host: HostState, name: str, found: Document) -> Case:
+    running = found["state"] == "running"
+    seen = "it is unhealthy" if running else f"its state is {found['state']}"
+    cause = UNKNOWN
+    if running:
+        cause = f"its health check fails with exit code {found.get('failed_check')}"
+    elif found.get("error"):
+        cause = f"Docker cannot start it: {found['error']}"
+    elif found.get("out_of_memory"):
+        cause = "the kernel has killed it for lack of memory (OOMKilled)"
+    elif found["state"] != "created" and "exit_code" in found:
+        cause = f"the program has ended, or was stopped, with exit code {found['exit_code']}, {duration(found['age'])} ago"
+    fix = f"Read `docker logs {name}` on this host, and correct the cause" + ("" if running else f". Then run `docker start {name}`")
+    finding = Finding("F128", host.name, f"container {name}", seen, "it runs", cause, f"container {name} does not work", fix)
+    return Case(finding, TASKS, frozenset((host.name,)), age=None if running else found.get("age"))

@@ -1,0 +1,81 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The evidence of each finding: what Docker and the kernel say on its nodes, and how these differ from the nodes that work."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ...module_utils._evidence.cluster import Cluster, Document, HostState
+from ...module_utils._evidence.errors import pattern_of
+from .cases import NODE, TASKS, Case
+from .differences import OF_NETWORK, OF_RUNTIME, differences, ranked, state_of
+from .model import Finding, duration
+
+FIRST_LINES, ALL_LINES = 10, 40
+"""How many lines the report shows, and how many with -v."""
+MAX_SUSPECTS = 5
+RECENT_SECONDS, BEFORE_SECONDS = 600.0, 60.0
+"""How old an error can be if the beginning of the problem is not known, and how long it can be before a known beginning."""
+
+
+def investigate(cluster: Cluster, cases: Sequence[Case]) -> list[Finding]:
+    """The findings with their evidence."""
+    affected = {name for case in cases for name in _names(case)}
+    return [replace(case.finding, evidence=_evidence(cluster, case, affected)) for case in cases]
+
+
+def _names(case: Case) -> frozenset[str]:
+    return case.suspects or frozenset(case.finding.host.split(", "))
+
+
+def _evidence(cluster: Cluster, case: Case, affected: set[str]) -> tuple[str, ...]:
+    read = [host for host in cluster.hosts if state_of(host)]
+    suspects = [host for host in read if host.name in _names(case)]
+    others = [host for host in read if host not in suspects and host.active]
+    healthy = [host for host in others if host.name not in affected] or others
+    if len(case.peers) == 1:
+        # nothing says which end of the only pair has the fault
+        suspects += [host for host in read if host.name in case.peers]
+        healthy = [host for host in healthy if host not in suspects]
+    # without a node that works, the one that differs from all others is the best guess
+    compared = [(host, healthy or [each for each in read if each is not host]) for host in suspects[:MAX_SUSPECTS]]
+    errors = [line for _time, line in sorted(each for host, _others in compared for each in _errors(host, healthy, case))]
+    runtime = case.kind in (TASKS, NODE)
+    parts = (*OF_RUNTIME, "interfaces", "network parameters") if runtime else OF_NETWORK
+    # the cause of a proven finding, and of one with commands that repair it, is exact. But a node can be why a program fails
+    exact = (case.proven and case.finding.id != "F110") or bool(case.finding.repair and case.finding.repair.commands and case.kind != NODE)
+    found = [] if exact else [each for host, references in compared for each in differences(host, references, parts)]
+    differing = [str(each) for each in ranked(found, parts, " ".join((case.finding.seen, case.finding.cause, *errors)))]
+    return _mixed(case.finding.evidence, *((errors, differing) if runtime else (differing, errors)))
+
+
+def _mixed(*sources: Sequence[str]) -> tuple[str, ...]:
+    """Each source gets an equal share of the first lines, and the others can use what it leaves."""
+    turns = sorted((place, number) for number, lines in enumerate(sources) for place in range(len(lines)))
+    ordered = (sorted(part, key=lambda turn: turn[::-1]) for part in (turns[:FIRST_LINES], turns[FIRST_LINES:ALL_LINES]))
+    return tuple(sources[number][place] for part in ordered for place, number in part)
+
+
+def _journal(host: HostState) -> Sequence[Document]:
+    errors: Sequence[Document] = (host.evidence.get("details") or {}).get("errors") or ()
+    return errors
+
+
+def _errors(host: HostState, healthy: Sequence[HostState], case: Case) -> Iterator[tuple[float, str]]:
+    """The errors of a host since its problem began, each with its first time. One that all working nodes have, too, says nothing."""
+    known = [{pattern_of(error["text"]) for error in _journal(other)} for other in healthy]
+    own = [error for error in _journal(host) if not known or not all(pattern_of(error["text"]) in each for each in known)]
+    now = float(host.evidence["clock"])
+    since = now - (RECENT_SECONDS if case.age is None else case.age + BEFORE_SECONDS)
+    if host.engine.get("error"):
+        # the last words of the Engine, however old they are
+        since = max((error["last"] for error in own if error["source"] != "kernel"), default=now) - BEFORE_SECONDS
+    for error in own:
+        if error["last"] >= since:
+            age = duration(now - error["first"])
+            when = f"{age} ago" if error["count"] == 1 else f"{error['count']} times in {age}"
+            yield max(error["first"], since) - host.skew, f"{host.name} {error['source']}, {when}: {error['text']}"
