@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Injects faults into a swarm on the lab, and checks that `doctor` names them and that `mend` repairs them: ``make fault-matrix``.
 
-Usage: ``fault_matrix.py [--no-mend] [FAULT...]``, or ``fault_matrix.py inject|undo FAULT``, with the names or IDs in
+Usage: ``fault_matrix.py [--no-mend|--replay] [FAULT...]``, or ``fault_matrix.py inject|undo FAULT``, with the names or IDs in
 tests/faults/faults.yml. ``F28+F49`` injects two faults at once. Without a FAULT, all of them run, and an interrupted run continues. Runs on
-several labs at the same time share the faults.
+several labs at the same time share the faults. Each run saves the evidence of its faults. ``--replay`` judges it again with the current
+checks, without a lab.
 
 Each fault has one line: whether its finding was the first one (``first``), one of several (``named``) or ``missed``, whether `mend`
 repaired it, and the IDs of false findings. The last line is ``injected N named M mended R false K``. The exit status is 1 if a fault was
@@ -33,6 +34,7 @@ FAULTS = CHECKOUT / "tests" / "faults"
 LAB = CHECKOUT / "tests" / "lab" / "lab"
 LAB_NAME = os.environ.get("LAB_NAME") or "main"
 RESULTS = CHECKOUT / ".build" / "faults" / LAB_NAME
+EVIDENCE = RESULTS.parent / "evidence"
 SERVICE = "--name everywhere --mode global --network front --network back --publish 8081:8080 --no-resolve-image --quiet meshwork-lab:1"
 """A service with a task on each node, so that each fault has the same effect on any lab."""
 SETTLE, NAME_WITHIN, RECOVER_WITHIN = 8.0, 75.0, 150.0
@@ -48,6 +50,8 @@ PAIRS = (
     "F102-docker-stopped+F29-ipvs-without-conntrack",
 )
 """The faults that a complete run also injects at the same time."""
+FIRST_LINES = 10
+"""The lines of the evidence in which the words of a fault count."""
 Finding = Mapping[str, Any]
 
 
@@ -114,7 +118,8 @@ def judge(fault: Fault, findings: Sequence[Finding]) -> tuple[str, tuple[str, ..
         return "-", tuple(found)
     correct = set(fault.ids)
     false = tuple(identity for identity in found if identity not in correct)
-    said = " ".join(str(value) for finding in findings if finding["id"] in correct for value in finding.values())
+    shown = [{**finding, "evidence": finding.get("evidence", [])[:FIRST_LINES]} for finding in findings if finding["id"] in correct]
+    said = " ".join(str(value) for finding in shown for value in finding.values())
     if not correct.issubset(found) or not all(words in said for words in fault.says):
         return "missed", false
     return "first" if found[0] in correct else "named", false
@@ -190,7 +195,8 @@ class Swarm:
     def playbook(self, name: str, **variables: Any) -> int:
         """Run a playbook. Returns its exit status."""
         values = json.dumps(variables)
-        return self._run(["ansible-playbook", "-i", "inventories/lab", f"playbooks/{name}.yml", "-e", self.connection, "-e", values])
+        file = name if name.endswith(".yml") else f"playbooks/{name}.yml"
+        return self._run(["ansible-playbook", "-i", "inventories/lab", file, "-e", self.connection, "-e", values])
 
     def _run(self, command: Sequence[str]) -> int:
         with self.log.open("a", encoding="utf-8") as log:
@@ -209,11 +215,13 @@ class Swarm:
             )
         return done.returncode
 
-    def diagnose(self) -> list[Finding]:
-        """The findings of `doctor`."""
+    def diagnose(self, record: str = "") -> list[Finding]:
+        """The findings of `doctor`. Saves the evidence under the name `record`."""
         report = RESULTS / "findings.json"
         report.unlink(missing_ok=True)
-        self.playbook("doctor", doctor_fail=False, doctor_report_path=str(report))
+        EVIDENCE.mkdir(exist_ok=True)
+        playbook, evidence = str(FAULTS / "record.yml") if record else "doctor", str(EVIDENCE / f"{record}.json")
+        self.playbook(playbook, doctor_fail=False, doctor_report_path=str(report), fault_evidence_path=evidence)
         if not report.exists():
             raise SystemExit(f"The playbook doctor failed. See {self.log.relative_to(CHECKOUT)}.")
         findings: list[Finding] = json.loads(report.read_text(encoding="utf-8"))
@@ -248,11 +256,11 @@ def undo(swarm: Swarm, fault: Fault) -> str:
     return "undone by a restart of Docker" if swarm.recovers() else "NOT UNDONE"
 
 
-def watch(swarm: Swarm) -> list[Finding]:
+def watch(swarm: Swarm, fault: Fault) -> list[Finding]:
     """The first findings of repeated diagnoses. A healthy swarm has none."""
     until = time.monotonic() + HEALTHY_FOR
     while True:
-        findings = swarm.diagnose()
+        findings = swarm.diagnose(fault.name)
         if findings or time.monotonic() > until:
             return findings
 
@@ -260,7 +268,7 @@ def watch(swarm: Swarm) -> list[Finding]:
 def search(swarm: Swarm, fault: Fault, until: float) -> list[Finding]:
     """The findings of the first diagnosis that names the fault, or of the last one."""
     while True:
-        findings = swarm.diagnose()
+        findings = swarm.diagnose(fault.name)
         if judge(fault, findings)[0] != "missed" or time.monotonic() > until:
             return findings
         time.sleep(PAUSE)
@@ -276,7 +284,7 @@ def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
         if swarm.shell(fault.inject, "-e"):
             problem = "not injected"
         time.sleep(SETTLE)
-        findings = watch(swarm) if fault.name.startswith(HEALTHY) else search(swarm, fault, began + NAME_WITHIN)
+        findings = watch(swarm, fault) if fault.name.startswith(HEALTHY) else search(swarm, fault, began + NAME_WITHIN)
         named, false = judge(fault, findings)
         if mend and any(finding["repair"] for finding in findings):
             mended = "mended" if swarm.playbook("mend") == 0 else "not mended"
@@ -286,12 +294,36 @@ def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
     return Outcome(fault.name, named, mended, false, problem)
 
 
+def replayed(file: Path) -> list[Finding]:
+    """The findings of the current checks in saved evidence, without those that need the inventory."""
+    sys.path.append(str(CHECKOUT / ".build" / "collections"))
+    from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
+    from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
+    from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
+    from ansible_collections.meshwork.swarm.plugins.plugin_utils.evidence import host_evidence
+
+    saved = json.loads(file.read_text(encoding="utf-8"))
+    cluster = read_cluster({host: host_evidence(result, counted) for host, (result, counted) in saved.items()})
+    return [finding.shown() for finding in investigate(cluster, find_causes(cluster))]
+
+
+def replay(faults: Sequence[Fault]) -> int:
+    """Judge the faults that have saved evidence. Returns the exit status."""
+    files = [(fault, EVIDENCE / f"{fault.name}.json") for fault in faults]
+    judged = [(fault.name, *judge(fault, replayed(file))) for fault, file in files if file.exists()]
+    outcomes = [Outcome(name, named, "-", false) for name, named, false in judged]
+    print(*outcomes, totals(outcomes), sep="\n")
+    return int(not outcomes or any(each.named == "missed" or each.false for each in outcomes))
+
+
 def main(arguments: Sequence[str]) -> int:
     RESULTS.mkdir(parents=True, exist_ok=True)
     # SIGTERM ends the program as Ctrl-C does, so that the fault is undone
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     faults = read_faults((FAULTS / "faults.yml").read_text(encoding="utf-8"))
     words = [word for word in arguments if not word.startswith("--")]
+    if "--replay" in arguments:
+        return replay(select(faults, words or [*faults, *PAIRS]))
     swarm = Swarm()
     if words[:1] in (["inject"], ["undo"]):
         return max(swarm.shell(getattr(fault, words[0]), "-e") for fault in select(faults, words[1:]))

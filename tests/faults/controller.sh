@@ -45,3 +45,10 @@ demote() {
     on node1 "for try in \$(seq 90); do docker node demote $1 && break || sleep 1; done"
     on "$1" "iptables -D INPUT -p tcp --dport 2377 -j ACCEPT"
 }
+
+# switch [RULE]: add a rule of nftables to the switch between the nodes. Without a rule, remove all of them
+switch() {
+    local commands="add table bridge switch; add chain bridge switch frames { type filter hook forward priority -10; }"
+    if (($#)); then commands+="; add rule bridge switch frames $1"; else commands+="; delete table bridge switch"; fi
+    ip netns exec "$(lab netns)" nft "$commands"
+}

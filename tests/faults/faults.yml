@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Faults for `make fault-matrix`. Each name begins with the ID of the finding that `doctor` must report first.
-# If a fault is a case of a more general finding, `finding` has that ID. `says` are words that the finding must contain.
+# If a fault is a case of a more general finding, `finding` has that ID. `says` are words in the finding, or in the first lines of its evidence.
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
 
@@ -22,15 +22,15 @@ healthy-after-a-restart-of-a-node:
     on node3 "systemctl stop docker.socket docker; sync"
     lab fault kill node3
     lab fault start node3
-    on node3 'wait_for has_container'
+    on node3 'wait_for runs everywhere'
     on node1 wait_for all_tasks_run
   undo: lab fault start node3
 
 healthy-during-a-key-rotation:
   inject: |
-    on node1 "rotate_keys_every 30; wait_for has_container; wait_for all_tasks_run"
+    on node1 "rotate_keys_every 30; wait_for runs everywhere; wait_for all_tasks_run"
     on node2 'ip xfrm policy >$saved/policies; rotated() { ! ip xfrm policy | cmp -s $saved/policies; }; wait_for rotated'
-  undo: on node1 "umount --lazy /usr/sbin/dockerd; rm /var/tmp/dockerd; systemctl restart docker; wait_for has_container; wait_for all_tasks_run"
+  undo: on node1 "umount --lazy /usr/sbin/dockerd; rm /var/tmp/dockerd; systemctl restart docker; wait_for runs everywhere; wait_for all_tasks_run"
 
 healthy-with-programs-that-end:
   inject: |
@@ -331,16 +331,8 @@ F40-majority-lost:
     demote node2
 
 F41-certificate-expired:
-  inject: |
-    on node3 'cd /var/lib/docker/swarm/certificates; systemctl stop docker.socket docker
-      cp -n swarm-node.crt $saved/
-      openssl req -x509 -new -key <(sed "/: /d; /^$/d" swarm-node.key) -subj "$(openssl x509 -in $saved/swarm-node.crt -noout -subject -nameopt RFC2253 |
-        sed "s/^subject=/,/; s/,/\n/g" | tac | sed "/^$/d; s#^#/#" | tr -d "\n")" \
-        -not_before 20260101000000Z -not_after 20260401000000Z -out swarm-node.crt
-      systemctl start docker'
-  undo: |
-    on node3 '[ ! -f $saved/swarm-node.crt ] || { systemctl stop docker.socket docker
-      mv $saved/swarm-node.crt /var/lib/docker/swarm/certificates/; systemctl start docker; }'
+  inject: on node3 certificate expire
+  undo: on node3 certificate restore
 
 F42-manager-locked:
   inject: |
@@ -467,7 +459,7 @@ F46-missing-record:
 F49-stale-dns-record:
   inject: |
     on node2 "delete_record; diagnostics off"
-    on node3 'docker rm -f $(container); wait_for has_container'
+    on node3 'docker rm -f $(container); wait_for runs everywhere'
   undo: on node2 "diagnostics off; systemctl restart docker"
 
 F49-stale-backend:
@@ -711,7 +703,7 @@ F60-firewalld-reloaded:
     on node2 'stopped() { [ -z "$(docker ps -q)" ]; }; wait_for stopped
       rules save; systemctl start firewalld; firewall-cmd --set-default-zone=trusted; systemctl restart docker'
     on node1 docker node update --availability active node2
-    on node2 wait_for has_container
+    on node2 wait_for runs everywhere
     on node1 wait_for all_tasks_run
     on node2 firewall-cmd --reload
     # firewalld drops all packets during the reload. If that takes long, the others remove the node for a while, which is another fault (F46)
@@ -843,3 +835,94 @@ F112-needed-node-is-drained:
   undo: |
     on node1 docker service rm waiting
     on node1 docker node update --availability active node3
+
+# --- faults from public reports ---
+
+F127-same-name-in-two-stacks:
+  # moby/moby#41532, #40129: clients reach the database of the other stack
+  says: [prod_db and test_db]
+  inject: |
+    on node1 'for stack in prod test; do
+      echo "{version: \"3.8\", networks: {front: {external: true}}, services: {db: {image: \"meshwork-lab:1\", networks: [front]}}}" |
+        docker stack deploy --resolve-image never -c - $stack; done'
+  undo: on node1 docker stack rm prod test
+
+F06-checksum-offload-breaks-tcp-in-vxlan:
+  # moby/moby#41775 (vmxnet3): ping passes the overlay, and TCP does not. Here, the switch drops the VXLAN frames of node3 that carry TCP.
+  says: [lost between the hosts, node3 sent, TCP in VXLAN]
+  inject: |
+    switch 'ip saddr 10.97.0.13 udp dport 4789 @th,312,8 6 drop'
+  undo: switch
+
+F01-snat-to-a-floating-address:
+  # moby/moby#31583: a rule gives all outgoing traffic the floating address of the host, also that of the swarm
+  says: [changes the source address, --to-source 10.97.0.50]
+  inject: on node3 "ip address add 10.97.0.50/32 dev eth0; iptables -t nat -A POSTROUTING -o eth0 -j SNAT --to-source 10.97.0.50"
+  undo: |
+    on node3 "iptables -t nat -D POSTROUTING -o eth0 -j SNAT --to-source 10.97.0.50
+      ip address delete 10.97.0.50/32 dev eth0; conntrack -D -q 10.97.0.50"
+
+F110-runc-missing:
+  # an interrupted upgrade of the packages. Running tasks stay, and new ones fail
+  says: [no program runc on the node]
+  inject: |
+    on node3 'runc=$(readlink -f $(command -v runc)); echo $runc >$saved/runc; mv $runc $runc.dpkg-tmp'
+    on node1 start victim --restart-delay 3s --constraint node.hostname==node3 meshwork-lab:1
+  undo: |
+    on node3 'runc=$(cat $saved/runc); mv $runc.dpkg-tmp $runc'
+    on node1 docker service rm victim
+
+F110-server-ended-with-zero:
+  # moby/moby#38322
+  says: [exit code 0, on-failure]
+  inject: |
+    on node1 start queue --restart-condition on-failure --constraint node.hostname==node3 meshwork-lab:1
+    on node3 'wait_for runs queue; sleep 20; docker kill -s TERM $(container queue)'
+  undo: on node1 docker service rm queue
+
+F41-certificate-of-the-only-manager-expired:
+  # moby/swarmkit#2933
+  says: [playbook recover]
+  inject: on node1 certificate expire
+  undo: on node1 certificate restore
+
+F12-address-late-at-the-start:
+  # moby/moby#30190: Docker starts before the tunnel with its address
+  says: [10.97.0.13]
+  inject: on node3 "systemctl stop docker.socket docker; ip address delete 10.97.0.13/24 dev eth0; systemctl start docker"
+  undo: on node3 "ip address replace 10.97.0.13/24 dev eth0; ip route replace default via 10.97.0.1; systemctl restart docker"
+
+F124-port-changed-with-start-first:
+  says: [start-first, update --force first]
+  inject: |
+    on node1 "start first --replicas 2 --update-order start-first --publish 8082:8080 meshwork-lab:1; wait_for replicas first 2/2
+      docker service update --quiet --publish-add 8083:8080 first"
+  undo: on node1 docker service rm first
+
+F124-port-changed-after-a-move:
+  says: [earlier ports, update --force moved]
+  inject: |
+    on node1 "start moved --constraint node.role==worker --publish 8084:8080 meshwork-lab:1; wait_for replicas moved 1/1
+      docker service update --detach --constraint-rm node.role==worker --publish-rm 8080 --publish-add 8085:8080 moved"
+  undo: on node1 docker service rm moved
+
+F125-task-on-a-new-volume:
+  says: [node2 has an unused one]
+  inject: |
+    on node1 "start data --constraint node.hostname==node2 --mount src=rows,dst=/data meshwork-lab:1"
+    on node2 'wait_for runs data; docker exec $(container data) touch /data/row'
+    on node1 "docker service update --quiet --constraint-rm node.hostname==node2 --constraint-add node.hostname==node3 data"
+  undo: |
+    on node1 docker service rm data
+    for node in node2 node3; do on $node wait_for docker volume rm --force rows; done
+
+F126-share-mounted-late:
+  # moby/moby#17485
+  says: [/mnt/share was mounted after]
+  inject: |
+    on node3 "mkdir -p /srv/nas /mnt/share"
+    on node1 "start files --constraint node.hostname==node3 --mount type=bind,src=/mnt/share,dst=/data meshwork-lab:1"
+    on node3 "wait_for runs files; mount --bind /srv/nas /mnt/share"
+  undo: |
+    on node1 docker service rm files
+    on node3 umount /mnt/share

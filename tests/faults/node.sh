@@ -23,14 +23,14 @@ balancer() {
     nsenter --net="/run/docker/netns/$name" "${@:2}"
 }
 
-# container: the container of the service "everywhere" on this node
+# container [SERVICE]: the container of a service ("everywhere") on this node
 container() {
-    docker ps -q --filter label=com.docker.swarm.service.name=everywhere
+    docker ps -q --filter "label=com.docker.swarm.service.name=${1:-everywhere}"
 }
 
 # task COMMAND: run a command in the network namespace of this container
 task() {
-    nsenter --net="$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' "$(container)")" "$@"
+    nsenter --net="$(docker inspect -f '{{.NetworkSettings.SandboxKey}}' "$(container everywhere)")" "$@"
 }
 
 # address NODE NETWORK: the address of the container of "everywhere" on a node
@@ -128,9 +128,30 @@ wait_for() {
     done
 }
 
-# has_container: whether the container of "everywhere" runs on this node
-has_container() {
-    [ -n "$(container)" ]
+# runs SERVICE: whether a container of a service runs on this node
+runs() {
+    [ -n "$(container "$1")" ]
+}
+
+# replicas SERVICE RUNNING/WANTED: whether a service has these numbers of tasks
+replicas() {
+    [ "$(docker service ls --filter "name=$1" --format '{{.Replicas}}')" = "$2" ]
+}
+
+# certificate expire|restore: start Docker with an expired certificate of this node, or with its own one
+certificate() {
+    local file=/var/lib/docker/swarm/certificates/swarm-node subject
+    [ "$1" = expire ] || [ -f "$saved/swarm-node.crt" ] || return 0
+    systemctl stop docker.socket docker
+    if [ "$1" = expire ]; then
+        cp -n "$file.crt" "$saved/"
+        subject=$(openssl x509 -in "$file.crt" -noout -subject -nameopt RFC2253 | sed 's/^subject=/,/; s/,/\n/g' | tac | sed '/^$/d; s#^#/#' | tr -d '\n')
+        openssl req -x509 -new -key <(sed '/: /d; /^$/d' "$file.key") -subj "$subject" \
+            -not_before 20260101000000Z -not_after 20260401000000Z -out "$file.crt"
+    else
+        mv "$saved/swarm-node.crt" "$file.crt"
+    fi
+    systemctl start docker
 }
 
 # all_tasks_run: whether each service runs exactly its tasks

@@ -14,7 +14,7 @@ from fault_matrix import FAULTS, Fault, Outcome, Record, judge, read_faults, sel
 
 ALL = read_faults((FAULTS / "faults.yml").read_text(encoding="utf-8"))
 PRINTED = """
-lab() { :; }; forget() { :; }; join() { :; }; promote() { :; }; demote() { :; }
+lab() { :; }; switch() { :; }; forget() { :; }; join() { :; }; promote() { :; }; demote() { :; }
 on() { printf 'on_%s() {\\n%s\\n}\\n' "$1" "${*:2}" >&2; }
 """
 """The functions of controller.sh, without a lab: `on` prints the commands for the node as a function."""
@@ -92,7 +92,7 @@ class Failing(fault_matrix.Swarm):
         self.done.append(commands)
         return 0
 
-    def diagnose(self) -> list[fault_matrix.Finding]:
+    def diagnose(self, record: str = "") -> list[fault_matrix.Finding]:
         if self.done[-1].startswith("inject"):
             raise KeyboardInterrupt
         return []
