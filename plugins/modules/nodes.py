@@ -19,7 +19,7 @@ description:
   - Before a drain, it pauses the node, and services with the update order C(start-first) start their tasks on other nodes. If these tasks
     do not run within O(wait_timeout), the module drains no node. The impact of the drain names the services that have downtime.
   - Fails without any change if a drain or a removal would part a service from its local data. See O(accept_data_loss).
-  - After a drain, the module waits until the node has no tasks.
+  - After a drain, the module waits until the node has no tasks, and until they run on the other nodes that can take them.
   - Removes nodes at the end.
 author:
   - The meshwork.swarm contributors (@meshwork)

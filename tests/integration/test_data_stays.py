@@ -157,3 +157,23 @@ def test_a_node_with_data_goes_for_good_only_if_the_loss_is_accepted(swarm: Mach
         eventually(lambda: set(swarm.tasks("db").values()) - {first}, bool, 60, "db runs on another node")
     finally:
         swarm.shell(swarm.manager, f"docker node update --availability active {first}")
+
+
+def test_a_failed_move_of_several_replicas_keeps_all_old_tasks(cluster: Machines, ansible: Ansible) -> None:
+    """Docker would scale down a task of the full node, and keep the one that fails."""
+    node = cluster.workers[0]
+    options = f"--replicas 2 --update-order start-first --constraint node.hostname=={node} --mount type=bind,src=/only-here,dst=/d,ro"
+    cluster.shell(node, "mkdir -p /only-here")
+    cluster.shell(cluster.manager, f"{CREATE} --name bound {options} meshwork-lab:1")
+    try:
+        eventually(lambda: len(cluster.tasks("bound")), (2).__eq__, 90, "bound runs")
+        cluster.shell(cluster.manager, f"docker service update --detach --no-resolve-image --constraint-rm node.hostname=={node} bound")
+        before, spec = cluster.tasks("bound"), cluster.inspect("service", "bound")["Spec"]
+        entry = {"id": cluster.inspect("node", node)["ID"], "availability": "drain", "_away": "restart"}
+        message = ansible.module(cluster.manager, "nodes", {"nodes": [entry], "wait_timeout": 25}).refused()
+        assert "service bound: its new tasks did not run" in message and "/only-here" in message
+        assert (cluster.tasks("bound"), cluster.inspect("service", "bound")["Spec"]) == (before, spec)
+        assert_nothing_is_left(cluster)
+    finally:
+        cluster.shell(cluster.manager, "docker service rm bound")
+        cluster.shell(node, "rmdir /only-here", check=False)

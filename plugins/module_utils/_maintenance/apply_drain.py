@@ -22,6 +22,7 @@ from .data import DRAIN, REMOVAL, data_problems, hold_steps, release_steps
 from .drain import newly_drained, with_moves
 from .hold import Hold, held_spec, released_spec
 from .move import Move, interrupted, is_moving
+from .note import missing_services, note_remaining
 from .read_storage import list_services
 from .workload import Service
 
@@ -42,13 +43,24 @@ class NodesWork(nodes.NodesWork):
         self._paused: list[str] = []
         self._failures: list[str] = []
         self._began = False
+        self._remaining: dict[str, Any] = {}
 
     def read(self) -> Nodes:
         """After the first step, only a drain that is still to come needs the services: the others wait for the next run."""
         found = super().read()
         due = not self.assumed and (newly_drained(Plan(found, found), self.drained) or (not self._began and self._has_work()))
         self._services = list_services(self.engine, self._storage) if due else ()
+        lasting = [node.id for node in newly_drained(Plan(found, found), self.drained) if self._away[node.id] == DRAIN]
+        if lasting and not self._began:
+            self._remaining = note_remaining(found, self._services, lasting)
         return found
+
+    def pending(self, found: Nodes) -> Sequence[str]:
+        """After a lasting drain, the tasks must run on other nodes, unless the plan has said that they cannot. A role checks the others."""
+        if not (self._began and self._remaining):
+            return super().pending(found)
+        missing = missing_services([self._remaining], found, list_services(self.engine, self._storage), (), None)
+        return [*super().pending(found), *missing.values()]
 
     def _has_work(self) -> bool:
         if set(self._away.values()) - {DRAIN}:

@@ -39,7 +39,7 @@ def note_services(nodes: Sequence[Item], services: Sequence[Service], away: Away
 
 
 def note_remaining(nodes: Sequence[Item], services: Sequence[Service], removed: Collection[str]) -> dict[str, Any]:
-    """The note of what must run when these nodes (IDs) have left. The plan has named the rest."""
+    """The note of what must run when these nodes (IDs) have gone for good. The plan has named the rest."""
     remaining = {}
     for service, noted in note_services(nodes, services, dict.fromkeys(removed, REMOVAL)).items():
         tasks = noted["tasks"] - sum(noted["waiting"].values())
