@@ -82,7 +82,8 @@ def backup_manager(run: Run) -> Json:
 
     def cost(host: str) -> tuple[bool, int, bool]:
         node = run.info_of(host)["membership"]["node_id"]
-        return host not in run.active, data[node], node in leaders
+        # --limit alone does not make the leader stop
+        return host not in run.active or (run.limited and node in leaders), data[node], node in leaders
 
     return {"host": run.own.value("backup_manager") or min(run.view["managers"], key=cost)}
 
