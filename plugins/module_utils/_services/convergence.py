@@ -69,9 +69,9 @@ class Progress:
     that starts. `exited` is the last task whose container has ended. `refused` has the node of each task that could not start for a
     lasting reason, by ID, if no task has started. `nodes` is the number of nodes on which Docker can try it.
 
-    `completed` tasks of a one-shot service count as running. `old` tasks of an earlier spec still run. `tasks` has the slot of each task of
-    the newest spec by ID, and `failures` the IDs of those that have ended. `repeats` is set if the wait has given up after that many
-    failures. `closed` says which published ports do not answer as they should. `moved` tasks have an earlier placement.
+    `completed` tasks of a one-shot service count as running. `old` tasks of an earlier spec still run, and `moved` ones have an earlier
+    placement. `tasks` has the slot of each task of the newest spec by ID, `active` the IDs of those that start or run, and `failures` of
+    those that have ended. `repeats` is set if the wait has given up after that many failures. `closed` says which ports answer wrongly.
     """
 
     name: str
@@ -94,6 +94,7 @@ class Progress:
     moved: int = 0
     tasks: Mapping[str, str] = field(default_factory=dict)
     failures: frozenset[str] = frozenset()
+    active: frozenset[str] = frozenset()
     repeats: int = 0
     closed: str = ""
 
@@ -246,6 +247,7 @@ def _attempts(
         "refused": {str(task.get("ID")): str(task.get("NodeID")) for task in refused},
         "nodes": nodes,
         "tasks": tasks,
+        "active": frozenset(str(task.get("ID")) for task in own if _stage(task)),
         "failures": frozenset(str(task.get("ID")) for task in ends) & frozenset(tasks),
     }
 

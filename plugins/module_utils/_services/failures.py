@@ -43,7 +43,7 @@ def _note(found: Progress, seen: dict[str, Any], now: float) -> None:
     if failed.keys() - seen["failed"].keys():
         seen["failed_at"] = now
     seen["failed"].update(failed)
-    seen.update(tasks=dict(found.tasks), failure=found.failure or seen["failure"])
+    seen.update(tasks={task: found.tasks[task] for task in found.active}, failure=found.failure or seen["failure"])
 
 
 def _judged(found: Progress, seen: Mapping[str, Any], progress: float, timeout: int) -> Progress:

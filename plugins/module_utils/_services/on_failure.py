@@ -15,8 +15,8 @@ from .._core.item import Item
 from .._core.plan import Call, Step
 from .._core.table import dig
 from .convergence import Progress
-from .model import JOBS
-from .port_change import PortChange, forced, update_call
+from .model import JOBS, forced_updates, with_forced
+from .port_change import PortChange, update_call
 
 ROLLED_BACK = "rolled-back:"
 """What the step of a rollback waits for, with the name of the service after it."""
@@ -87,7 +87,8 @@ def _roll_back(service: Item, found: Progress) -> Step:
     call = Call("POST", f"/services/{service.id}/update", query, service.document["Spec"])
     description = f"roll back service {service.name} to its previous version"
     # the load balancer of the previous ports has ended with their last task
-    update = update_call(service, forced(service.document.get("PreviousSpec") or service.document["Spec"]))
+    previous = {"Spec": service.document.get("PreviousSpec") or service.document["Spec"]}
+    update = update_call(service, dict(with_forced(previous, forced_updates(service.document) + 1)["Spec"]))
     if isinstance(update, PortChange) and not found.old:
         return Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)

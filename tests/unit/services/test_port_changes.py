@@ -10,8 +10,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services import apply_ports, read
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.port_change import OPEN, REFUSED, SILENT, unanswered, wrong_answers
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import holds_tasks
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import holds_tasks, suspend_ports
+from fakes import documents
 from fakes.engine import FakeEngine
+from fakes.published import REQUESTED, on_mesh, published
 
 
 def web(*ports, **options):
@@ -129,3 +131,22 @@ def test_run_tests_the_ports_before_it_succeeds(run_module, engine, monkeypatch,
     result = run_module("services", engine, web(8082, on_failure="rollback"))
     assert (result["failed"], ports(service(engine)["Spec"])) == (not listens, [8082 if listens else 8080])
     assert listens or "2 of 2 tasks running, but port 8082 does not answer on node1" in result["msg"]
+    assert service(engine)["Spec"]["TaskTemplate"]["ForceUpdate"] == (1 if listens else 2), "the wait tells the tasks apart by it"
+
+
+@pytest.mark.parametrize("suspended", [False, True], ids=["from the start", "left by 1.2.1"])
+def test_replacement_of_the_ingress_network_reaches_a_moved_task(run_module, monkeypatch, suspended):
+    def fits(task, document, as_before=documents.fits):
+        template = {key: value for key, value in document["Spec"]["TaskTemplate"].items() if key != "Runtime"}
+        return task["Spec"] == {**template, "Placement": {"Constraints": ["node.id!=drained"]}} or as_before(task, document)
+
+    monkeypatch.setattr(documents, "fits", fits)
+    engine = published()
+    task = moved(engine)
+    if suspended:
+        own = engine.managed().services[task["ServiceID"]]
+        engine.do(Call("POST", f"/services/{own['ID']}/update", {"version": own["Version"]["Index"]}, suspend_ports(own["Spec"])))
+        assert task["DesiredState"] == "running"
+    result = run_module("ingress_network", engine, REQUESTED)
+    assert not result["failed"], result["msg"]
+    assert (task["DesiredState"], on_mesh(engine)) == ("shutdown", ["dns", "web", "web"])
