@@ -48,14 +48,13 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
         raise SwarmError("Only root can read network namespaces. Run the task with `become: true`.")
     host = Host(timeout=30.0)
     clock, began = time.time(), time.monotonic()
-    reference = params.get("reference_clock")
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
     evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
     names, systems = namespace_names(), FileSystems()
     try:
         if evidence["units"].get("docker", {}).get("stopped"):
             raise EngineUnreachable("The process dockerd is stopped (SIGSTOP).")
-        evidence.update(_from_engine(params, names, systems, clock, reference))
+        evidence.update(_from_engine(params, names, systems, clock, evidence["unread"]))
     except (EngineUnreachable, EngineError, MissingLibrary) as error:
         evidence.update(_without_engine(error))
     evidence["disks"] = read_disks(evidence["engine"].get("root") or DATA_ROOT)
@@ -73,21 +72,25 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     return evidence
 
 
-def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileSystems, clock: float, reference: float | None) -> Shown:
+def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileSystems, clock: float, unread: dict[str, str]) -> Shown:
     engine: Any = Answers(client.connect(params))
-    found = read_cluster(engine, (), reference, settled=False)
+    found = read_cluster(engine, (), params.get("reference_clock"), settled=False)
     found["engine"] = {**read_engine(engine), "error": ""}
     found["networks"] = read_networks(engine, names)
     found["containers"] = read_containers(engine, systems)
     found["ended"] = read_ended(engine, systems, clock)
     found["troubled"] = read_troubled(engine, clock)
-    found["volumes"] = read_volumes(engine)
     found["addresses"] = host_addresses(engine)
     if found["membership"]["live_manager"]:
         try:
             found["swarm"] = read_swarm(engine, clock)
         except NoLeader as error:
             found["membership"]["error"] = str(error)
+    try:
+        found["volumes"] = read_volumes(engine)
+    except (EngineError, EngineUnreachable) as error:
+        # the Engine asks each volume plugin, and one that hangs does not stop anything else
+        unread["volumes"] = str(error)
     return found
 
 
