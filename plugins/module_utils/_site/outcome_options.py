@@ -11,6 +11,9 @@ from typing import Any
 
 from .._core.plan import Step
 
+IN_CALL = ("state", "exact")
+"""These options only decide what a call contains."""
+
 
 def outcome_options(module: str, spec: Mapping[str, Any], params: Mapping[str, Any], steps: Sequence[Step]) -> list[list[str]]:
     """For each step, those of its entry that differ from their default: "on_failure=rollback".
@@ -18,7 +21,7 @@ def outcome_options(module: str, spec: Mapping[str, Any], params: Mapping[str, A
     The options of an object in Docker have no default, since they are unmanaged unless they are set. So all with a default count.
     """
     options = (spec.get(module) or {}).get("options") or {}
-    defaults = {name: each["default"] for name, each in options.items() if "default" in each and name != "state" and is_switch(each)}
+    defaults = {name: each["default"] for name, each in options.items() if "default" in each and name not in IN_CALL and is_switch(each)}
     entries = {entry.get("name") or entry.get("id"): entry for entry in params.get(module) or ()} if defaults else {}
     found = []
     for step in steps:

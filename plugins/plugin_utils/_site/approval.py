@@ -85,7 +85,8 @@ def compare_plans(approved: Json, plan: SitePlan) -> Comparison:
         elif old[key] != new[key]:
             found.append(f"with other values{', which can be hidden ones' if key in hidden else ''}: {key}")
         if not earlier and old_options[key] != new_options[key]:
-            before, after = (", ".join(sorted(each[key])) or "the default options" for each in (old_options, new_options))
+            differing = (old_options[key] - new_options[key], new_options[key] - old_options[key])
+            before, after = (", ".join(sorted(each)) or "the default options" for each in differing)
             found.append(f"approved with {before}, but planned with {after}: {key}")
     missing = set(approved.get("unplanned", ()))
     found += [f"{host} has a plan only in the new one" for host in sorted(missing.difference(plan.unplanned))]
