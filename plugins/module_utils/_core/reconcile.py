@@ -362,10 +362,10 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
 
 
 def run_reading(module: Any, read: Callable[[Any], Mapping[str, Any]]) -> None:
-    """Run a module without a plan. `read` gives its return values, with `changed` if it has done more than read."""
+    """Run a module that only reads. `read` gives its return values."""
     try:
         values = despite_elections(functools.partial(read, module))
     except SwarmError as error:
         module.fail_json(msg=str(error))
         return
-    module.exit_json(**{"changed": False, **values})
+    module.exit_json(changed=False, **values)
