@@ -16,7 +16,7 @@ description: Private. It can change in any release.
 
 import os
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from pathlib import PurePath
 from typing import Any
 
@@ -26,12 +26,6 @@ DEFAULT_FOLDER = "swarm-backups"
 def controller_path(path: str, current: str) -> str:
     """A path of the user, from the `current` directory. Tasks on localhost run in the directory of the playbook instead."""
     return os.path.normpath(os.path.join(current, os.path.expanduser(path)))
-
-
-def choose_manager(infos: Sequence[Mapping[str, Any]], managers: Sequence[str]) -> str:
-    """The first of the live managers that is not the leader, or else the leader. `infos` has cluster_info of each, the first with nodes."""
-    leaders = {node["id"] for node in infos[0]["nodes"] if node["leader"]}
-    return next((host for host, info in zip(managers, infos) if info["membership"]["node_id"] not in leaders), managers[0])
 
 
 def lost_with_the_job(folder: str, current: str, awx_job: object, awx_folder: str) -> bool:
@@ -61,6 +55,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Filters by name."""
-        return {
-            f"_{each.__name__}": each for each in (controller_path, choose_manager, lost_with_the_job, archive_name, old_address_advice)
-        }
+        return {f"_{each.__name__}": each for each in (controller_path, lost_with_the_job, archive_name, old_address_advice)}
