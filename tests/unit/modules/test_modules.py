@@ -135,6 +135,7 @@ def test_the_options_match_the_option_table(name: str, spec_of: Any) -> None:
             "stack",
             "on_failure",
             "failure_timeout",
+            "_away",
             "container",
             "network",
             "replace",
