@@ -99,7 +99,7 @@ def move_warnings(plans: Mapping[str, Mapping[str, Json]]) -> list[str]:
             hosts.setdefault((service, volume), {})[host] = None
     return [
         f"{service}: its tasks can move between {list_names([*found])}, but the data of the local volume {volume} stays behind. "
-        "Keep the service on one node with placement.constraints, or use a volume on shared storage, such as NFS."
+        "Keep the service on its node with `pinned`, or use a volume on shared storage, such as NFS."
         for (service, volume), found in hosts.items()
         if len(found) > 1
     ]
