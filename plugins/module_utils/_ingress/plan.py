@@ -31,8 +31,10 @@ from .._nodes.model import hostname, ready
 from .._nodes.plan import held_by_paused
 from .._services.impact import tasks_text
 from .._services.model import is_job, stopping_seconds, update_parts
+from .._services.pinning import data_warning
 from .._services.ports import PUBLISH, Port, port_text
 from .._services.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports
+from .._services.traefik import traefik_gap
 from .model import Ingress, RequestedIngress
 
 REMOVED, UNUSED, CREATED = "gone:", "unused", "created"
@@ -329,6 +331,8 @@ def _warnings(current: Ingress) -> list[str]:
         for service in current.services
         if any(port.published == 0 for port in (*service.values["publish"], *service.values["suspended"]))
     ]
+    for spec in (service.document["Spec"] for service in current.services):
+        warnings += filter(None, (data_warning(spec, current.nodes), traefik_gap(spec)))
     down = _nodes_down(current)
     if down:
         warnings.append(f"{down} is down. If published ports do not answer there after its start, restart Docker on it.")

@@ -26,7 +26,7 @@ from .._services.model import stopping_seconds
 from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 from .problems import capacity_problems, lost_request_warnings, option_problems, replacement_problems, subnet_problems
-from .service import ServiceMove, has_saved_settings, names_in_hosts, publishes_host_port, update_settings_for_move
+from .service import ServiceMove, has_saved_settings, names_in_hosts, stops_first, update_settings_for_move
 from .stages import (
     CONNECT,
     CREATE,
@@ -309,7 +309,7 @@ def _with_wait(step: Step, service: NetworkService) -> Step:
 
 
 def _impact(service: NetworkService) -> str:
-    order = "stop-first" if publishes_host_port(service.spec) else "start-first"
+    order = "stop-first" if stops_first(service.spec) else "start-first"
     return f"replaces {_tasks(service)}, {order}" if service.progress.requested else ""
 
 
