@@ -38,7 +38,7 @@ def in_task(machines: Machines, service: str, command: str) -> str:
     tasks = machines.tasks(service)
     assert len(tasks) == 1, f"service {service} runs {len(tasks)} tasks"
     ((task, node),) = tasks.items()
-    return machines.shell(node, f"docker exec {service}.1.{task} {command}", timeout=120)
+    return machines.shell(node, f"docker exec $(docker ps -q --filter label=com.docker.swarm.task.id={task}) {command}", timeout=120)
 
 
 def first_file(machines: Machines) -> str:
