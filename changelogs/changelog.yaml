@@ -169,8 +169,7 @@ releases:
           ``docker service rollback``.
         - The playbook and role ``rebalance`` spread tasks evenly where this costs no request. It is also the last step of ``reboot``,
           ``upgrade`` and a rolling restart (``engine_rebalance``).
-        - The playbooks and roles ``reboot`` and ``upgrade`` reboot the hosts, or upgrade their packages and Docker, in batches and
-          without a lost request.
+        - The playbooks and roles ``reboot`` and ``upgrade`` reboot the hosts, or upgrade their packages and Docker, in batches.
       minor_changes:
         - Four example inventories show overlay networks, standalone containers, service discovery and the routing mesh.
         - Playbooks that restart or remove a node take it out of the edge first. It returns when its routing mesh answers.
@@ -227,7 +226,7 @@ releases:
           nodes.
         - verify, doctor - ``verify_junit_path`` and ``doctor_junit_path`` write the results as JUnit XML.
       release_summary: |-
-        Reboot and upgrade the nodes without a lost request, run standalone containers, prove isolation, adopt an existing swarm, review its plan in CI,
+        Reboot and upgrade the nodes in batches, run standalone containers, prove isolation, adopt an existing swarm, review its plan in CI,
         and see it as one page. ``docs/upgrading.md`` says what changes for an existing inventory.
     modules:
       - description: Manage the standalone containers of a host.
