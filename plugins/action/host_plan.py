@@ -15,6 +15,9 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils.interpreter import 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run
 
+CRASHED = "The module host_plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
+"""Without a log, Ansible hides the error of a module, which could quote a secret."""
+
 
 class ActionModule(ActionBase):
     """Takes the options from the table of phases, and runs the module."""
@@ -32,7 +35,7 @@ class ActionModule(ActionBase):
             result = execute_module(self, "meshwork.swarm.host_plan", options, task_vars or {}) if requested.entries else {"plans": {}}
         self._remove_tmp_path(self._connection._shell.tmpdir)
         if result.get("failed"):
-            return {"failed": True, "msg": result.get("msg", "")}
+            return {"failed": True, "msg": result.get("msg") or CRASHED}
         plans = explained(run, requested, result["plans"])
         # the module site_plan shows the plan
         messages = {"mistakes": requested.problems, "notes": requested.warnings}
