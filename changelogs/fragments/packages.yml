@@ -1,3 +1,4 @@
+---
 minor_changes:
   - engine - Docker waits at boot for the shares that bind sources are on, and for the tunnel that has the address of the node. It does not start
     without these shares. ``engine_wait_for`` turns this off. Docker does not restart for this change.

@@ -163,9 +163,7 @@ def start(engine: FakeEngine, name: str) -> None:
         return
     for other in engine.containers.values():
         for port in _published(container) & _published(other) if other is not container and other["State"]["Running"] else ():
-            raise Refusal(
-                500, f"Bind for 0.0.0.0:{port[1]} failed: port is already allocated"
-            )
+            raise Refusal(500, f"Bind for 0.0.0.0:{port[1]} failed: port is already allocated")
     container["State"].update(Status="running", Running=True, Error="")
     if (container["Config"].get("Healthcheck") or {}).get("Test") == ["CMD-SHELL", "false"]:
         container["State"]["Health"] = {"Status": "unhealthy"}

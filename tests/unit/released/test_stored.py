@@ -29,10 +29,14 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder i
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply import MARKER, DaemonWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply_start import previous_file, remove_previous
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.read_saved_availability import FILE, read_saved_availability
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance import apply_host
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.hold import released_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.move import original_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import SUCCESSOR_LABEL, saved_successor
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.service import SETTINGS_LABEL, ServiceMove, moved_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.digest import same_content
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import is_pinned
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.pinning import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import SUSPENDED_PORTS_LABEL, restore_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress import RECORD, Record, read_record
@@ -143,6 +147,26 @@ def test_an_interrupted_move_and_reboot(stored: Stored) -> None:
     spec = original_spec({"Name": "web", "Labels": stored["move"], "TaskTemplate": {"Placement": {"Constraints": ["node.id!=n1"]}}})
     assert (spec["Labels"], spec["TaskTemplate"], spec["UpdateConfig"]["Parallelism"]) == ({}, {"Placement": {}}, 1)
     assert read_words("reboot", stored["reboot"], "") == ["0b0e4a52-6f6c-4d0b-9d0e-0c6f3c1f7a11"]
+
+
+@pytest.mark.parametrize("stored", [each for each in SAMPLES.values() if "changed_services" in each])
+def test_a_service_in_each_stage_of_a_move_and_in_a_hold(stored: Stored) -> None:
+    for stage, spec in stored["changed_services"].items():
+        original = released_spec(original_spec(spec))
+        assert (original["Labels"], original["TaskTemplate"]["Placement"]) == ({}, {}), stage
+        assert original["UpdateConfig"] == {"Order": "start-first", "Parallelism": 1}, stage
+        assert original["Mode"] == {"Replicated": {"Replicas": 1 if stage == "forced" else 2}}, stage
+
+
+@pytest.mark.parametrize("stored", [each for each in SAMPLES.values() if "note" in each])
+def test_the_note_of_a_node_and_the_labels_of_a_pinned_service(stored: Stored, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "running").write_text(stored["note"])
+    monkeypatch.setattr(apply_host, "NOTE", str(tmp_path / "running"))
+    for node, waits in (("n1", True), ("n2", False)):
+        step = apply_host.HostStep(SimpleNamespace(params={"node_id": node, "expected": {}}, check_mode=True))
+        assert step.mesh() == {"problems": [], "waits": waits}
+    assert is_pinned({"Labels": {stored["pinned"]["service_label"]: "true"}})
+    assert node_label("db") == stored["pinned"]["node_label"]
 
 
 def test_a_new_backup_has_its_version(tmp_path: Path) -> None:
