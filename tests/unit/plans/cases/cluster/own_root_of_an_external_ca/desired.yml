@@ -11,7 +11,7 @@ signing_ca_cert: |
   5/s5YufcatXxMQIhANX//dxPky7H7Qpw/kHhkq5+mtWEqsgj42U0iNb6Q9/p
   -----END CERTIFICATE-----
 external_cas:
-  - url: https://ca.lab:8888/sign
+  - url: https://ca.lab/sign
     ca_cert: |
       -----BEGIN CERTIFICATE-----
       MIIBeTCCAR+gAwIBAgIUGiKS8ndhDY6Tkvz+XHgIJeKTSVMwCgYIKoZIzj0EAwIw

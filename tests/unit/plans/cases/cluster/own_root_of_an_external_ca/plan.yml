@@ -1,7 +1,7 @@
 ---
 steps:
   - action: rotate
-    description: 'update the swarm: external_cas (https://ca.lab:8888/sign (protocol=cfssl ca_cert=''certificate 81:5F:56:86:D2:0F:12:A1:04:7A:79:62:EE:0D:59:42'')
+    description: 'update the swarm: external_cas (https://ca.lab/sign (protocol=cfssl ca_cert=''certificate 81:5F:56:86:D2:0F:12:A1:04:7A:79:62:EE:0D:59:42'')
       added); replace the root certificate 5B:31:F8:62:A1:59:69:8B:EA:57:EF:74:E2:69:35:8D with 81:5F:56:86:D2:0F:12:A1:04:7A:79:62:EE:0D:59:42
       (SHA-256)'
     call: POST /swarm/update
@@ -24,7 +24,7 @@ steps:
         NodeCertExpiry: 7776000000000000
         ExternalCAs:
           - Protocol: cfssl
-            URL: https://ca.lab:8888/sign
+            URL: https://ca.lab/sign
             Options: {}
             CACert: |
               -----BEGIN CERTIFICATE-----
@@ -67,7 +67,7 @@ after:
     dispatcher_heartbeat_period: 5s
     node_cert_expiry: 2160h
     external_cas:
-      - url: https://ca.lab:8888/sign
+      - url: https://ca.lab/sign
         protocol: cfssl
         ca_cert: |
           -----BEGIN CERTIFICATE-----
