@@ -53,13 +53,15 @@
 
 - name: Plan the changes of the other hosts
   meshwork.swarm.host_plan:
-  register: site_host_plan
+  # Python reads the result by this name
+  register: site_host_plan  # noqa: var-naming[no-role-prefix]
   when: __stacks_hosts.all and inventory_hostname != live_manager_host and live_manager_info.membership is defined
 
 - name: Show the plan
   meshwork.swarm.site_plan:
     path: "{{ site_plan_path | default(omit) }}"
-  register: site_plan
+  # Python reads the result by this name
+  register: site_plan  # noqa: var-naming[no-role-prefix]
   run_once: true
 
 - name: Apply the plan

@@ -19,7 +19,8 @@
 
 - name: Store their results and errors
   ansible.builtin.set_fact:
-    live_manager_info: "{{ stacks_result }}"
+    # Python reads the result by this name
+    live_manager_info: "{{ stacks_result }}"  # noqa: var-naming[no-role-prefix]
   loop: "{{ __stacks_managers.results }}"
   loop_control:
     loop_var: stacks_result

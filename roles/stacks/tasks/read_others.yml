@@ -6,7 +6,8 @@
   meshwork.swarm.cluster_info:
     _phase: read
     offline: true
-  register: live_manager_info
+  # Python reads the result by this name
+  register: live_manager_info  # noqa: var-naming[no-role-prefix]
   # the plan warns about a host that does not answer
   ignore_unreachable: true
   failed_when: false

@@ -28,7 +28,8 @@
         engine_packages: "{{ engine_packages | default(omit, true) }}"
         package_timeout: "{{ __upgrade_work.package_timeout | default(omit) }}"
         plan_only: true
-      register: maintenance_work
+      # Python reads the result by this name
+      register: maintenance_work  # noqa: var-naming[no-role-prefix]
 
     - name: Process the hosts in turn
       ansible.builtin.include_role:
