@@ -24,7 +24,8 @@ TIMEOUT = 1800
 _LEADER = "docker node ls --format '{{.ManagerStatus}} {{.Hostname}}' | grep ^Leader"
 # Without configs, since the lock of the swarm is one.
 _EVENTS = "docker events --filter scope=swarm --filter type=service --filter type=node --filter type=network --filter type=secret"
-_STATE = "docker service ps --no-trunc $(docker service ls -q); docker ps --all; journalctl --unit docker --since=-20min"
+# The docker CLI hangs while the swarm has no leader.
+_STATE = "journalctl --unit docker --since=-20min; timeout 20 sh -c 'docker ps --all; docker service ps --no-trunc files shop_db shop_web'"
 
 
 class Soak:
