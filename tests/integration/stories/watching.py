@@ -8,7 +8,7 @@ from __future__ import annotations
 import subprocess
 import threading
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
@@ -45,10 +45,12 @@ class Answers:
 
 
 @contextmanager
-def polled(machines: Machines, ports: Iterable[int], timeout: int = 2, interval: float = INTERVAL) -> Iterator[Answers]:
-    """Until the end of the block, send a request to each port of each node at this `interval`. It and the `timeout` are in seconds."""
+def polled(
+    machines: Machines, ports: Iterable[int], timeout: int = 2, interval: float = INTERVAL, nodes: Sequence[str] = ()
+) -> Iterator[Answers]:
+    """Until the end of the block, send a request to each port of the `nodes` (all) at this `interval`, in seconds as the `timeout`."""
     answers, stopped = Answers(), threading.Event()
-    answers.requests = {f"http://{machines.addresses[node]}:{port}/": [] for port in ports for node in machines.nodes}
+    answers.requests = {f"http://{machines.addresses[node]}:{port}/": [] for port in ports for node in nodes or machines.nodes}
 
     def poll(url: str) -> None:
         # One curl sends all requests, since a process for each takes CPU from the nodes. It does not send the number after the #.
