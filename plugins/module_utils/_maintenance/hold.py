@@ -57,7 +57,7 @@ def held_spec(spec: Document, hold: Hold) -> Document:
     if not hold.tasks:
         return spec
     added, own = [each for each in hold.constraints if each not in constraints(spec)], int(placement(spec).get("MaxReplicas") or 0)
-    saved = {"constraints": added, "tasks": dict(hold.tasks), "has_placement": "Placement" in spec["TaskTemplate"]}
+    saved = {"constraints": added, "tasks": dict(hold.tasks)}
     saved.update({"max_replicas": [own, hold.limit]} if hold.limit else {})
     changed = with_placement(spec, Constraints=[*constraints(spec), *added], MaxReplicas=hold.limit or own)
     return {**changed, "Labels": {**(spec.get("Labels") or {}), LABEL: write_json("hold", saved)}}
@@ -71,5 +71,5 @@ def released_spec(spec: Document) -> Document:
     limit = int(placement(spec).get("MaxReplicas") or 0)
     before, during = saved.get("max_replicas") or (limit, limit)
     own = [each for each in constraints(spec) if each not in saved["constraints"]]
-    restored = with_placement(spec, saved.get("has_placement", True), Constraints=own, MaxReplicas=before if limit == during else limit)
+    restored = with_placement(spec, Constraints=own, MaxReplicas=before if limit == during else limit)
     return {**restored, "Labels": {name: value for name, value in spec["Labels"].items() if name != LABEL}}

@@ -55,11 +55,14 @@ def placement(spec: Document) -> Document:
     return spec["TaskTemplate"].get("Placement") or {}
 
 
-def with_placement(spec: Document, keep_empty: bool = True, **changes: Any) -> dict[str, Any]:
-    """The spec with other values in its placement. For Docker, an empty placement differs from none."""
+def with_placement(spec: Document, **changes: Any) -> dict[str, Any]:
+    """The spec with other values in its placement. A placement that becomes empty stays.
+
+    If a task has a placement and its service has none, Engine 26.1 panics on each manager that becomes the leader (swarmkit: nodeMatches).
+    """
     changed = {key: value for key, value in {**placement(spec), **changes}.items() if value}
-    others = {key: value for key, value in spec["TaskTemplate"].items() if key != "Placement"}
-    return {**spec, "TaskTemplate": {**others, **({"Placement": changed} if changed or keep_empty else {})}}
+    kept = changed or "Placement" in spec["TaskTemplate"]
+    return {**spec, "TaskTemplate": {**spec["TaskTemplate"], **({"Placement": changed} if kept else {})}}
 
 
 def constraints(spec: Document) -> Sequence[str]:
@@ -84,7 +87,7 @@ def moves_by_scaling(spec: Document) -> bool:
 
 def _labeled(spec: Document, changed: Document, **saved: Any) -> Document:
     """The `changed` spec with the label that restores `spec`."""
-    record = {"constraints": [], "update_config": spec["UpdateConfig"], "has_placement": "Placement" in spec["TaskTemplate"], **saved}
+    record = {"constraints": [], "update_config": spec["UpdateConfig"], **saved}
     return {**changed, "Labels": {**(spec.get("Labels") or {}), LABEL: write_json("move", record)}}
 
 
@@ -158,7 +161,7 @@ def original_spec(spec: Document, tasks: Iterable[Document] = ()) -> Document:
         return spec
     changes: dict[str, Any] = {"Constraints": [each for each in constraints(spec) if each not in saved["constraints"]]}
     changes.update({"Platforms": saved.get("platforms")} if NO_PLATFORM in (placement(spec).get("Platforms") or ()) else {})
-    restored = with_placement(spec, saved.get("has_placement", True), **changes)
+    restored = with_placement(spec, **changes)
     restored.update(UpdateConfig=saved["update_config"], Labels={name: value for name, value in spec["Labels"].items() if name != LABEL})
     restored.update({"Mode": {"Replicated": {"Replicas": saved["replicas"][0]}}} if added_replicas(spec) else {})
     counters = [int(task["Spec"].get("ForceUpdate") or 0) for task in tasks if saved.get("forced") and is_running(task)]

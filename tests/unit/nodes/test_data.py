@@ -76,7 +76,8 @@ def test_a_task_with_data_has_no_other_node_while_its_own_is_away(service: Servi
     (step,) = hold_steps(NODES, [service], {"a": kind})
     spec = held_spec(service.spec, step.call)
     assert spec["TaskTemplate"]["Placement"] == placement
-    assert released_spec(spec) == service.spec
+    # without a placement, the service would make Engine 26.1 panic
+    assert released_spec(spec) == {**service.spec, "TaskTemplate": {"Placement": {}, **service.spec["TaskTemplate"]}}
     assert not [*hold_steps(NODES, [running(spec, "".join(task["NodeID"] for task in service.tasks))], {"a": kind})]
 
 
@@ -112,7 +113,8 @@ def test_a_hold_in_its_stored_format_is_released() -> None:
     label = (
         '{"constraints": ["node.id!=c"], "format_version": 1, "has_placement": false, "max_replicas": [0, 1], "tasks": {"a": 1, "b": 1}}'
     )
-    assert db("ab", spec={"Labels": {LABEL: label}}, Placement={"Constraints": ["node.id!=c"], "MaxReplicas": 1}).spec == db("ab").spec
+    stored = db("ab", spec={"Labels": {LABEL: label}}, Placement={"Constraints": ["node.id!=c"], "MaxReplicas": 1})
+    assert stored.spec == db("ab", Placement={}).spec
 
 
 @pytest.mark.parametrize(

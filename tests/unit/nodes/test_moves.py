@@ -124,11 +124,11 @@ def test_without_a_move_a_node_is_drained_at_once() -> None:
 
 @pytest.mark.parametrize("placement", [None, {}, {"Constraints": ["node.id!=a"], "Platforms": [{"OS": "linux"}]}])
 def test_a_move_leaves_the_spec_as_it_was(placement: Json | None) -> None:
-    """Docker would not replace a task for a new port if only one of them had an empty placement."""
+    """An empty placement stays: Engine 26.1 panics if a task has a placement, and its service has none."""
     spec = service("ab", **({} if placement is None else {"Placement": placement})).spec
     for moving in (moving_spec(spec, ["a", "b"], 2, 60), marking_spec(spec, ["a", "b"], 2, 60)):
         assert {"node.id!=a", "node.id!=b"} <= set(moving["TaskTemplate"]["Placement"]["Constraints"])
-        assert original_spec(moving) == spec
+        assert original_spec(moving) == {**spec, "TaskTemplate": {"Placement": {}, **spec["TaskTemplate"]}}
         assert len(interrupted([{"ID": "1", "Spec": moving}, {"ID": "2", "Spec": spec}])) == 1
 
 
