@@ -264,14 +264,14 @@ firewall:
 reboot: |
   0b0e4a52-6f6c-4d0b-9d0e-0c6f3c1f7a11 format_version=1
 move:
-  io.meshwork.swarm.move: '{"constraints": ["node.id!=n1"], "format_version": 2, "has_placement": true, "update_config": {"Order": "start-first",
-    "Parallelism": 1}}'
+  io.meshwork.swarm.move: '{"constraints": ["node.id!=n1"], "format_version": 2, "update_config": {"Order": "start-first", "Parallelism":
+    1}}'
 changed_services:
   forced:
     Name: web
     Labels:
-      io.meshwork.swarm.move: '{"constraints": [], "forced": true, "format_version": 2, "has_placement": true, "update_config": {"Order":
-        "start-first", "Parallelism": 1}}'
+      io.meshwork.swarm.move: '{"constraints": [], "forced": true, "format_version": 2, "update_config": {"Order": "start-first", "Parallelism":
+        1}}'
     Mode:
       Replicated:
         Replicas: 1
@@ -286,8 +286,8 @@ changed_services:
   scaled:
     Name: web
     Labels:
-      io.meshwork.swarm.move: '{"constraints": [], "format_version": 2, "has_placement": true, "replicas": [2, 3], "update_config":
-        {"Order": "start-first", "Parallelism": 1}}'
+      io.meshwork.swarm.move: '{"constraints": [], "format_version": 2, "replicas": [2, 3], "update_config": {"Order": "start-first",
+        "Parallelism": 1}}'
     Mode:
       Replicated:
         Replicas: 3
@@ -299,8 +299,8 @@ changed_services:
   marked:
     Name: web
     Labels:
-      io.meshwork.swarm.move: '{"constraints": ["node.id!=n1"], "format_version": 2, "has_placement": true, "platforms": [], "replicas":
-        [2, 3], "update_config": {"Order": "start-first", "Parallelism": 1}}'
+      io.meshwork.swarm.move: '{"constraints": ["node.id!=n1"], "format_version": 2, "platforms": [], "replicas": [2, 3], "update_config":
+        {"Order": "start-first", "Parallelism": 1}}'
     Mode:
       Replicated:
         Replicas: 3
@@ -318,8 +318,8 @@ changed_services:
   held:
     Name: web
     Labels:
-      io.meshwork.swarm.hold: '{"constraints": ["node.id!=n3"], "format_version": 1, "has_placement": true, "max_replicas": [0, 1],
-        "tasks": {"n1": 1, "n2": 1}}'
+      io.meshwork.swarm.hold: '{"constraints": ["node.id!=n3"], "format_version": 1, "max_replicas": [0, 1], "tasks": {"n1": 1, "n2":
+        1}}'
     Mode:
       Replicated:
         Replicas: 2
