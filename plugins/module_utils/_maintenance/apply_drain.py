@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -17,10 +18,10 @@ from .._nodes.model import Nodes
 from .._nodes.plan import UpdateNode
 from .._nodes.read import list_nodes
 from .._services.local_data import HOLD_LABEL
-from .apply_move import apply_move, restore, update
+from .apply_move import apply_move, update_twice
 from .data import DRAIN, REMOVAL, data_problems, hold_steps, release_steps
 from .drain import newly_drained, with_moves
-from .hold import Hold, held_spec, released_spec
+from .hold import Hold, held_spec
 from .move import Move, interrupted, is_moving
 from .note import missing_services, note_remaining
 from .read_storage import list_services
@@ -103,19 +104,14 @@ class NodesWork(nodes.NodesWork):
             fix = "Correct this, and run again. To accept the downtime, give the service the update order stop-first."
             raise NotReady(" ".join([*self._failures, "No node was drained.", fix]))
         if isinstance(step.call, Hold):
-            self._hold(step.call)
+            # also for a hold: a rollback to a spec without a placement would make the managers panic, see with_placement
+            update_twice(self.engine, step.call.service_id, functools.partial(held_spec, hold=step.call))
             return
         if isinstance(step.call, UpdateNode) and step.call.node_id in self._paused:
             version = next(node.version for node in list_nodes(self.engine) if node.id == step.call.node_id)
             step = replace(step, call=replace(step.call, query={"version": version}))
         super().apply(step)
         self._paused += [step.call.node_id] if step.action == "pause" else []
-
-    def _hold(self, hold: Hold) -> None:
-        if hold.tasks:
-            update(self.engine, hold.service_id, lambda spec: held_spec(spec, hold))
-        else:
-            restore(self.engine, hold.service_id, released_spec)
 
     def _activate(self) -> None:
         for node in list_nodes(self.engine):

@@ -61,15 +61,15 @@ def apply_move(engine: Engine, move: Move, seconds: float) -> None:
         failure = (_move_to_new_slots if moves_by_scaling(original_spec(spec)) else _move_in_slots)(engine, move, seconds, tasks)
     # after a forced update, the counter decides which task stays
     found = tasks() if replicas(spec) == 1 and move.count else look_until(tasks, keeps_running_tasks, SAFE_SECONDS)
-    name = restore(engine, move.service_id, lambda spec: original_spec(spec, found))
+    name = update_twice(engine, move.service_id, lambda spec: original_spec(spec, found))
     if failure:
         raise NotReady(
             f"service {name}: its new tasks did not run on other nodes within {seconds:g} s ({failure}). Its old tasks still run."
         )
 
 
-def restore(engine: Engine, service_id: str, change: Callable[[Document], Document]) -> str:
-    """Remove temporary changes. The second update replaces the previous spec, so that `docker service rollback` cannot bring them back."""
+def update_twice(engine: Engine, service_id: str, change: Callable[[Document], Document]) -> str:
+    """Change the spec. The second update replaces the previous spec, so that `docker service rollback` cannot bring it back."""
     update(engine, service_id, change)
     return update(engine, service_id, change)
 

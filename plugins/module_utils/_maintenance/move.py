@@ -117,9 +117,10 @@ def moving_spec(spec: Document, nodes: Iterable[str], count: int, seconds: int) 
 
 
 def scaled_spec(spec: Document, count: int) -> Document:
-    """The spec that starts `count` more tasks."""
-    more = replicas(spec) + count
-    return _labeled(spec, {**spec, "Mode": {"Replicated": {"Replicas": more}}}, replicas=[replicas(spec), more])
+    """The spec that starts `count` more tasks. They get the placement with which the move ends: an empty one, if there was none."""
+    more, template = replicas(spec) + count, {**spec["TaskTemplate"], "Placement": placement(spec)}
+    changed = {**spec, "TaskTemplate": template, "Mode": {"Replicated": {"Replicas": more}}}
+    return _labeled(spec, changed, replicas=[replicas(spec), more])
 
 
 def marking_spec(spec: Document, nodes: Iterable[str], count: int, seconds: int) -> Document:

@@ -139,6 +139,11 @@ def test_the_new_tasks_of_a_move_have_the_placement_of_their_service() -> None:
     assert not moves_by_scaling(one) and moving_spec(one, ["a"], 1, 60)["TaskTemplate"] == {**one["TaskTemplate"], "ForceUpdate": 1}
 
 
+def test_moved_tasks_of_a_service_without_a_placement_get_the_empty_one_that_stays() -> None:
+    scaled = scaled_spec(service("ab").spec, 1)
+    assert scaled["TaskTemplate"] == original_spec(marking_spec(original_spec(scaled), ["a"], 1, 60))["TaskTemplate"] == {"Placement": {}}
+
+
 def test_tasks_that_use_their_slot_number_keep_it() -> None:
     assert not moves_by_scaling(service("ab", ContainerSpec={"Hostname": "zk-{{.Task.Slot}}"}).spec)
 
