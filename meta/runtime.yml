@@ -87,6 +87,8 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     _drain_impact:
       action_plugin: meshwork.swarm.read
+    _node_addresses:
+      action_plugin: meshwork.swarm.run
     _rebalance:
       action_plugin: meshwork.swarm.run
     _edge_servers:

@@ -335,8 +335,8 @@ def test_services_reads_only_the_lists_that_it_needs(run_module: Runner) -> None
     assert paths == ["/info", "/services", "/networks", "/tasks", "/nodes"], "the tasks of the service, and the names of their nodes"
     paths.clear()
     assert not run_module("services", engine, {**alone, "wait": False})["changed"]
-    assert paths == ["/info", "/services", "/networks"]
+    assert paths == ["/info", "/services", "/networks", "/tasks"], "a task can have missed a change of the ports"
     paths.clear()
     published = {"name": "web", "publish": [{"target_port": 80, "published_port": 8080}]}
     assert run_module("services", engine, {"services": [published], "wait": False}, check=True)["changed"]
-    assert paths == ["/info", "/services", "/networks", "/nodes", "/tasks"], "the addresses on the ingress network"
+    assert paths == ["/info", "/services", "/networks", "/nodes", "/tasks", "/tasks"], "also the addresses on the ingress network"

@@ -213,6 +213,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_ingress_bypass",
         "_maintenance_host",
         "_maintenance_swarm",
+        "_node_addresses",
         "_rebalance",
         "_wait_for_tasks",
         "evidence",

@@ -78,7 +78,7 @@ CASES = {
 
 def entries(run: Run, *names: str) -> list[dict[str, Any]]:
     """The modules that create networks, with their options."""
-    stack = [each for each in load_stacks(services.stacks(run), {}).entries if each["module"] == "networks"]
+    stack = [each for each in load_stacks(services.stacks(run)).entries if each["module"] == "networks"]
     found = {
         "ingress": [{"name": "ingress", "module": "ingress_network", "options": networks.ingress(run)}],
         "networks": [{"name": "networks", "module": "networks", "options": networks.networks(run)}],
