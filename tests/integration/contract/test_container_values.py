@@ -61,7 +61,12 @@ def test_a_value_converges_and_survives_a_recreation(options: dict[str, Any], re
         parsed = parse_variable("swarm_containers", [entry], lambda value: value)
         assert not parsed.problems
         result = run_module("containers", removed.engine, {"containers": parsed.value})
-        assert not result["failed"], result["msg"]
+        if result["failed"]:
+            return [result["msg"]]
         return [step["action"] for step in result["steps"] if step["item"].startswith("container ")]
 
+    if {"memory", "swap"} <= set(options.get("limits", ())) and removed.get("/info").get("SwapLimit") is False:
+        # on such a kernel, Docker discards the limit
+        assert "Docker has ignored an option: limits.swap" in steps()[0]
+        return
     assert [steps(), steps(), steps(tty=True), steps()] == [["create"], [], ["replace"], []]
