@@ -280,7 +280,7 @@ def completed(spec: Json) -> Json:
 
 # keys that Go writes even if their values are empty
 ALWAYS = {
-    *("Labels", "Privileges", "ForceUpdate", "Mode", "EndpointSpec", "Runtime", "Init", "Soft", "Hard", "Disable"),
+    *("Labels", "Privileges", "ForceUpdate", "Mode", "EndpointSpec", "Runtime", "Init", "Soft", "Hard", "Disable", "Placement"),
     *("Replicas", "MaxConcurrent", "TotalCompletions", "Parallelism", "MaxFailureRatio", "Delay", "MaxAttempts", "Window"),
     *("Replicated", "Global", "ReplicatedJob", "GlobalJob", "CredentialSpec", "SELinuxContext", "Config", "File", "Registry"),
     *("User", "Role", "Type", "Level", "StopGracePeriod", "SwapBytes", "MemorySwappiness"),

@@ -28,7 +28,7 @@ from .failures import FAILURE_TIMEOUT
 from .image_references import with_references
 from .impact import tasks_text
 from .logins import Logins
-from .model import SERVICE, forced_updates
+from .model import SERVICE, forced_updates, is_job
 from .mounts import without_defaults
 from .on_failure import (
     ROLLED_BACK,
@@ -43,6 +43,7 @@ from .port_change import PortChange
 from .ports import read_ports, show_ports
 from .read import ServiceList, tasks_held
 from .registry import credentials, host, registry_of, registry_options
+from .spec import has_placement, with_placement
 from .suspended_ports import mesh_ports
 
 
@@ -129,7 +130,7 @@ class ServicesWork(ManagerWork[Services]):
     def apply(self, step: Step) -> None:
         if step.action == "rollback" and step.name not in self.updated:
             self.waiting.note_paused(self._progress([step.name])[0])
-        super().apply(self._with_credentials(self._before_new_ports(step)))
+        super().apply(self._with_credentials(self._before_new_ports(self._keeping_placement(step))))
         self.waiting.restart()
         if step.action == "rollback":
             self.rolled_back.append(step.name)
@@ -139,6 +140,22 @@ class ServicesWork(ManagerWork[Services]):
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
             (self.updated if step.action == "update" else self.created).append(step.name)
+
+    def _keeping_placement(self, step: Step) -> Step:
+        """The step after which neither the service nor a rollback can lose the section Placement. See `with_placement`."""
+        if self.listed is None or step.action not in ("create", "update") or not step.name:
+            return step
+        call = replace(step.call, body=with_placement(step.call.body))
+        service = self.listed.by_id[self._ids[step.name]] if step.action == "update" else None
+        # a change of the ports adds the section on its way
+        if service is None or has_placement(service["Spec"]) or isinstance(call, PortChange):
+            return replace(step, call=call)
+        if not has_placement(step.call.body) or is_job(service):
+            return step
+        # this spec becomes the previous one
+        super().apply(replace(step, call=replace(call, body=with_placement(service["Spec"]))))
+        (updated,) = self.engine.get("/services", {"filters": {"id": [service["ID"]]}})
+        return replace(step, call=replace(call, query={"version": updated["Version"]["Index"]}))
 
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""

@@ -17,6 +17,7 @@ from .._core.table import dig
 from .convergence import Progress
 from .model import JOBS, forced_updates, with_forced
 from .port_change import PortChange, update_call
+from .spec import has_placement, with_placement
 
 ROLLED_BACK = "rolled-back:"
 """What the step of a rollback waits for, with the name of the service after it."""
@@ -86,11 +87,15 @@ def _roll_back(service: Item, found: Progress) -> Step:
     query: dict[str, Any] = {"version": service.version, "rollback": "previous"}
     call = Call("POST", f"/services/{service.id}/update", query, service.document["Spec"])
     description = f"roll back service {service.name} to its previous version"
+    previous = service.document.get("PreviousSpec") or service.document["Spec"]
+    restored = {"Spec": with_placement(previous)}
+    update = update_call(service, dict(with_forced(restored, forced_updates(service.document) + 1)["Spec"]))
+    instead = Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
     # the load balancer of the previous ports has ended with their last task
-    previous = {"Spec": service.document.get("PreviousSpec") or service.document["Spec"]}
-    update = update_call(service, dict(with_forced(previous, forced_updates(service.document) + 1)["Spec"]))
     if isinstance(update, PortChange) and not found.old:
-        return Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
+        return instead
+    if has_placement(service.document["Spec"]) and not has_placement(previous):
+        return replace(instead, call=Call(update.method, update.path, update.query, restored["Spec"]))
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)
 
 

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -33,6 +33,19 @@ def service_spec(item: Item, exact: bool = False) -> Json:
     base.update(TaskTemplate=template, Mode={"Replicated": {}})
     spec: Json = write(SERVICE, item.values, {"Spec": base})["Spec"]
     return spec
+
+
+def has_placement(spec: Mapping[str, Any]) -> bool:
+    return spec["TaskTemplate"].get("Placement") is not None
+
+
+def with_placement(spec: Mapping[str, Any]) -> Json:
+    """The spec with the section Placement, which can be empty. Adding it replaces no task.
+
+    A service must never lose it, not even in a rollback: if a task differs from its service only by having one, dockerd panics on each
+    leader (swarmkit: nodeMatches, Engine 26.1).
+    """
+    return {**spec, "TaskTemplate": {**spec["TaskTemplate"], "Placement": spec["TaskTemplate"].get("Placement") or {}}}
 
 
 def all_options(item: Item) -> dict[str, Any]:

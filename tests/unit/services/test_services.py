@@ -517,3 +517,32 @@ def test_name_for_a_second_service_on_a_network_is_refused(run_module: Runner) -
 
     assert "the name db leads to the services prod_db and test_db on network front" in planned("db")["msg"]
     assert not planned("pool")["failed"] and not planned("db", labels={"traefik.enable": "true"})["failed"]
+
+
+def without_placement(engine: FakeEngine, spec: str = "Spec") -> dict[str, Any]:
+    """The service as version 1.2.1 has created it."""
+    (service,) = engine.managed().services.values()
+    del service[spec]["TaskTemplate"]["Placement"]
+    return service
+
+
+@pytest.mark.parametrize(
+    "option", [{"pinned": True}, {"placement": {"constraints": ["node.role == manager"]}}, {"exact": True, "user": "1"}]
+)
+def test_neither_an_update_nor_its_rollback_removes_the_placement(run_module: Runner, option: dict[str, Any]) -> None:
+    """dockerd panics on each leader if a task differs from its service only by having this section."""
+    engine = running(run_module, WEB)
+    service = without_placement(engine)
+    assert not run_module("services", engine, {"services": [WEB]}, check=True)["changed"]
+    for entry in ({**WEB, **option}, {**WEB, "pinned": False, "placement": {"constraints": []}}):
+        assert not run_module("services", engine, {"services": [entry]})["failed"]
+        assert all(service[spec]["TaskTemplate"]["Placement"] is not None for spec in ("Spec", "PreviousSpec"))
+
+
+def test_rollback_to_a_spec_without_placement_keeps_an_empty_one(run_module: Runner) -> None:
+    engine = running(run_module, WEB)
+    engine.managed().update_outcome = "paused"
+    run_module("services", engine, {"services": [{"name": "web", "image": BROKEN}]})
+    service, engine.managed().update_outcome = without_placement(engine, "PreviousSpec"), ""
+    assert "is rolled back" in run_module("services", engine, ROLLBACK)["msg"]
+    assert (image(engine), service["Spec"]["TaskTemplate"]["Placement"]) == ("nginx:1.27", {})
