@@ -9,7 +9,7 @@ The variables of that role are not visible to a later one. So the registered res
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from ...module_utils._core.table import Json
@@ -59,11 +59,11 @@ def with_planned(run: Run, task: str, options: Json | None) -> Json | None:
     created = {kind: names(each for each in found if each["kind"] == kind) for kind in CREATED}
     if task in ("services", "stacks"):
         key = "planned" if task == "services" else "_planned"
-        return {**options, key: {**options[key], **{kind: [*options[key][kind], *created[kind]] for kind in CREATED}}}
+        return {**options, key: {**options[key], **{kind: _joined(options[key][kind], created[kind]) for kind in CREATED}}}
     if "planned_networks" in options:
         attachable = {each["name"]: each["attachable"] for each in found if "attachable" in each}
         defined = {**attachable, **options.get("_swarm_networks", {})}
-        return {**options, "planned_networks": [*options["planned_networks"], *attachable], "_swarm_networks": defined}
+        return {**options, "planned_networks": _joined(options["planned_networks"], attachable), "_swarm_networks": defined}
     return _with_earlier_services(task.removeprefix("absent_"), options, found)
 
 
@@ -71,4 +71,10 @@ def _with_earlier_services(kind: str, options: Json, found: Sequence[Any]) -> Js
     """An object can be removed after its services have left it."""
     removed = set(names(absent(options.get(kind, ()))))
     left = [each["name"] for each in found if kind in each.get("uses", ()) and removed.isdisjoint(each["uses"][kind])]
-    return {**options, "services_updated_earlier": [*options.get("services_updated_earlier", ()), *left]} if removed and left else options
+    return (
+        {**options, "services_updated_earlier": _joined(options.get("services_updated_earlier", ()), left)} if removed and left else options
+    )
+
+
+def _joined(first: Iterable[str], second: Iterable[str]) -> list[str]:
+    return list(dict.fromkeys((*first, *second)))
