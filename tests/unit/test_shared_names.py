@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils.decisions import BE
 CHECKOUT = Path(__file__).resolve().parents[2]
 ANY = r"\w+"
 OF_ANSIBLE = ("ansible_", "groups", "inventory_")
-WITHOUT_YAML = {"rotate_secrets", "scale_services", "site_drains"}
+WITHOUT_YAML = {"file", "rotate_secrets", "scale_services", "service", "site_drains", "stack", "stack_options"}
 """Variables of playbooks, which have no spec, and the result of a module that an action plugin runs."""
 
 
