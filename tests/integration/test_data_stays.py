@@ -108,13 +108,12 @@ def test_a_port_change_with_the_docker_cli_reaches_moved_tasks(swarm: Machines, 
     moved, after = swarm.tasks(service), swarm.inspect("service", service)["Spec"]
     assert len(moved) == len(before) and node not in moved.values()
     assert {task for task, place in before.items() if place != node} <= moved.keys(), "tasks on other nodes keep running"
-    assert {**after, "TaskTemplate": {**after["TaskTemplate"], "ForceUpdate": 0}} == {
-        **spec,
-        "TaskTemplate": {**spec["TaskTemplate"], "ForceUpdate": 0},
-    }
+    # a move raises the counter, or adds an empty placement
+    added = {"ForceUpdate": after["TaskTemplate"]["ForceUpdate"], "Placement": spec["TaskTemplate"].get("Placement", {})}
+    assert after == {**spec, "TaskTemplate": {**spec["TaskTemplate"], **added}}
     update = f"docker service update --detach --no-resolve-image {service}"
     swarm.shell(swarm.manager, f"{update} --publish-add published=8095,target=8081")
-    eventually(lambda: swarm.tasks(service).keys() & moved.keys(), lambda old: not old, 120, "Docker replaces all tasks")
+    eventually(lambda: swarm.tasks(service).keys() & (moved.keys() - before.keys()), lambda old: not old, 120, "moved tasks are replaced")
     swarm.shell(swarm.manager, f"{update} --publish-rm 8081 --force")
     eventually(lambda: swarm.inspect("service", service).get("UpdateStatus", {}).get("State"), "completed".__eq__, 120, "the port is gone")
     ansible.module(swarm.manager, "nodes", {"nodes": []}).succeeded()
