@@ -134,5 +134,5 @@ def stacks(run: Run) -> Json | None:
     if not run.own.stacks_list:
         return None
     options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run)}
-    options.update({"_planned": planned_objects(run.own)} if run.check_mode else {})
+    options.update({"_planned": planned_objects(run.own)} if run.check_mode or run.planning else {})
     return {**options, **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
