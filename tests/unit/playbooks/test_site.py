@@ -302,8 +302,13 @@ NOT_PLANNED = ("wait_timeout", "confirm_within", "_daemon")
 
 
 def compared(module: str, options: Mapping[str, Any], member: bool) -> tuple[str, dict[str, Any]]:
-    """The options that matter for a plan. The comparison of all hosts covers the addresses of members."""
-    ignored = (*NOT_PLANNED, *(ADDRESSES if member else ()))
+    """The options that matter for a plan. The comparison of all hosts covers the addresses of members.
+
+    Only `site` knows the networks of its earlier phases and the bind sources of all services, in its plan and in its run.
+    """
+    ignored = (*NOT_PLANNED, *(ADDRESSES if member else ()), *(("_site",) if module in ("networks", "ingress_network") else ()))
+    if "_needs" in options:
+        options = {**options, "_needs": {name: value for name, value in options["_needs"].items() if name != "sources"}}
     return module, {name: value for name, value in options.items() if name not in ignored}
 
 
