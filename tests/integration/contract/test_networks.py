@@ -59,7 +59,8 @@ def test_the_ingress_network_lists_the_addresses_of_all_nodes(swarm: Subject, ru
     """The addresses for gossip and for the traffic of containers. Workers list them, too, but no network without a task there."""
 
     def look() -> Any:
-        return run_module("cluster_info", swarm.engine, {"gather": ["overlays"]})["overlays"]
+        found = run_module("cluster_info", swarm.engine, {"gather": ["overlays"]})["overlays"]
+        return {name: value for name, value in found.items() if not name.startswith("_")}
 
     swarm.until(look, lambda found: found == {"peers": [swarm.address], "encrypted": []})
     swarm.post("/networks/create", request("contract-secret", Options={"encrypted": ""}))

@@ -133,7 +133,8 @@ def test_each_option_of_a_service(option: str, runs: OptionRuns, run_module: Run
         assert each.checked[name] == each.before[name], "check mode changed it"
         assert steps(each.dry)[name] == steps(each.real)[name]
         # possible credentials are not shown
-        assert re.search(rf": {re.escape(option)} (from|\()", steps(each.real)[name])
+        renamed = rf"|{option[:-1]} \S+ -> " if option in ("secrets", "configs") else ""
+        assert re.search(rf": ({re.escape(option)} (from|\(){renamed})", steps(each.real)[name])
         assert each.after[name] != each.before[name]
         assert [name in steps(again) for again in each.again] == [False, False]
 
@@ -144,7 +145,8 @@ def test_second_run_changes_nothing(runs: OptionRuns) -> None:
 
 
 def test_every_option_has_two_values() -> None:
-    assert set(FIRST) | set(JOB) == {row.option for row in SERVICE}
+    # `pinned` also changes the constraints; test_deploys.py has its story
+    assert {*FIRST, *JOB, "pinned"} == {row.option for row in SERVICE}
     assert set(SECOND) == set(FIRST) - {"mode"}, "another test changes the mode"
     assert set(BEFORE) <= set(FIRST)
     assert newest(FULL, (1, 52)) == FULL

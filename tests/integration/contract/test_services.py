@@ -135,7 +135,8 @@ def test_change_of_one_option_keeps_all_others(equipped: Subject, run_module: Ru
     """There is one service for each option. All services have all options, and the test changes one option in each."""
     api = equipped.engine.api
     others = {option: value for option, value in flat(newest(OTHER, api)).items() if option != "mode"}
-    assert set(others) == {row.option for row in SERVICE if row.since <= api} - {"mode", *JOB}
+    # `pinned` also changes the constraints
+    assert set(others) == {row.option for row in SERVICE if row.since <= api} - {"mode", "pinned", *JOB}
     names = {option: f"full-{number}" for number, option in enumerate(sorted(others))}
 
     def run(entries: Mapping[str, Mapping[str, Any]]) -> Mapping[str, Any]:
@@ -150,7 +151,7 @@ def test_change_of_one_option_keeps_all_others(equipped: Subject, run_module: Ru
     before = _found(equipped)
     calls = equipped.engine.calls
     assert len(run({option: {option: value} for option, value in others.items()})["steps"]) == len(names)
-    assert equipped.engine.calls - calls <= len(names) + 2 * 7, "one call for each change, and seven lists before and after"
+    assert equipped.engine.calls - calls <= len(names) + 2 * 7 + 1, "one for each change, seven lists before and after, and the tasks"
     after = _found(equipped)
     for option, name in names.items():
         assert {each for each in after[name] if after[name][each] != before[name][each]} == {option}, option
