@@ -195,7 +195,7 @@ def main() -> int:
     command = ["ansible-test", "sanity", "--color", "no", *(each for each in sys.argv[1:] if each != EVERY_PYTHON)]
     if "--test" not in command:
         subprocess.run([*command, "--test", "import", "--prime-venvs"], cwd=COLLECTION, env=environment, check=False)
-    for packages in HOME.glob(".ansible/test/venv/sanity/*/*/lib/*/site-packages"):
+    for packages in HOME.glob(".ansible/test/venv/sanity*/*/*/lib/*/site-packages"):
         (packages / "compile_once.pth").write_text(COMPILE_ONCE)
     return subprocess.run(command, cwd=COLLECTION, env=environment, check=False).returncode
 
