@@ -105,7 +105,7 @@ def _write_programs(folder: Path, log: Path, answer: Mapping[str, Any], failing:
             link.symlink_to(action)
     names = (
         "cluster_info ingress_network membership nodes gwbridge services daemon_config secrets configs probe firewall "
-        "_upgrade _edge_servers evidence diagnosis repair"
+        "_upgrade _edge_servers backup evidence diagnosis repair"
     )
     for name in names.split():
         text = MODULE.format(

@@ -25,6 +25,7 @@ NODE = {
     "reachability": "reachable",
     "availability": "active",
 }
+PLANNED = ["ingress_network", "cluster_info", "daemon_config", "cluster_info swarm nodes overlays", "host read", "swarm note"]
 HERE = {"one": {"live_manager_info": {"membership": MEMBERSHIP, "host": {"routing_mesh": False}}}}
 VARIABLES = {
     "cluster_managers_group": "swarm",
@@ -51,15 +52,11 @@ def answer(mesh: bool | None) -> dict[str, Any]:
 
 def test_docker_is_restarted_on_a_node_without_a_routing_mesh(play: Play) -> None:
     done, output = play(TASKS, answer(False), HERE, **VARIABLES)
-    restarted = ["cluster_info unlock_key", "daemon_config", "membership manager", "cluster_info nodes", "nodes active"]
     assert done == [
-        "ingress_network",
-        "cluster_info",
-        "daemon_config",
-        "cluster_info swarm nodes services overlays",
-        "cluster_info nodes",
-        *restarted,
-        "cluster_info",
+        *PLANNED,
+        *("swarm note", "host save", "nodes", "swarm services", "cluster_info unlock_key", "daemon_config", "membership manager"),
+        *("swarm ready", "host mesh", "nodes active", "host back", "swarm services", "host forget keep_note=false"),
+        *("swarm services", "cluster_info"),
     ], output
     text = " ".join(output.split())
     assert "one (manager, active): restart the Engine for its missing routing mesh" in text
@@ -68,13 +65,13 @@ def test_docker_is_restarted_on_a_node_without_a_routing_mesh(play: Play) -> Non
 
 def test_check_mode_shows_the_restart(play: Play) -> None:
     done, output = play(TASKS, answer(False), HERE, check=True, **VARIABLES)
-    assert done == ["ingress_network", "cluster_info", "daemon_config", "cluster_info swarm nodes services overlays"], output
+    assert done == PLANNED, output
     assert "restart the Engine for its missing routing mesh" in output and "failed=0" in output
 
 
 def test_the_only_manager_is_restarted_only_if_interruptions_are_allowed(play: Play) -> None:
     done, output = play(TASKS, answer(False), HERE, **{**VARIABLES, "engine_allow_interruption": False})
-    assert done == ["ingress_network", "cluster_info", "daemon_config", "cluster_info swarm nodes services overlays"]
+    assert done == PLANNED
     assert "one: its Engine must be restarted for its missing routing mesh" in " ".join(output.split())
 
 
