@@ -14,12 +14,12 @@
   ignore_unreachable: true
   # Ansible would end the play without a word if a host is unreachable. The next task ends it for all other errors.
   any_errors_fatal: false
-  ignore_errors: true
+  failed_when: false
   register: maintenance_edge
 
 - name: Stop if HAProxy was not updated
   ansible.builtin.fail:
     msg: "{{ __maintenance_refused[0]['__maintenance_edge_host'] }}: {{ __maintenance_refused[0].msg }}"
   vars:
-    __maintenance_refused: "{{ maintenance_edge.results | reject('unreachable') | select('failed') }}"
+    __maintenance_refused: "{{ maintenance_edge.results | reject('unreachable') | selectattr('msg', 'defined') }}"
   when: __maintenance_refused | length > 0
