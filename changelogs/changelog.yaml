@@ -4,230 +4,331 @@ releases:
   1.0.0:
     changes:
       bugfixes:
-        - playbook doctor - names ``iptables`` in ``daemon.json`` as the cause of missing rules. The playbook mend no longer restarts
-          Docker for it.
-        - playbook mend - no longer reports a failing service directly after it has replaced a container of this service.
-        - playbook site - a restart of Docker for new settings that would cost the swarm its majority is refused in the plan, before
-          ``daemon.json`` changes.
-        - playbook site - no longer fails after a join if Engine 26.1 closes the connection when it is asked for the endpoints of the
-          ingress network.
+        - playbook doctor - names ``iptables`` in ``daemon.json`` as the cause of
+          missing rules. The playbook mend no longer restarts Docker for it.
+        - playbook mend - no longer reports a failing service directly after it has
+          replaced a container of this service.
+        - playbook site - a restart of Docker for new settings that would cost the
+          swarm its majority is refused in the plan, before ``daemon.json`` changes.
+        - playbook site - no longer fails after a join if Engine 26.1 closes the connection
+          when it is asked for the endpoints of the ingress network.
       major_changes:
-        - playbook doctor - shows why a swarm does not work. It compares the state of all hosts, and shows each cause once, with its
-          impact and its fix.
-        - playbook preflight - checks hosts before they join a swarm, including all ports between each pair of hosts and the path MTU.
-        - playbook site - the plan has the results of preflight if a host will join. A closed port between the hosts stops the run before
-          the first change.
-        - playbook trace - shows the path of a packet through the swarm, hop by hop, and where it ends.
+        - playbook doctor - shows why a swarm does not work. It compares the state
+          of all hosts, and shows each cause once, with its impact and its fix.
+        - playbook preflight - checks hosts before they join a swarm, including all
+          ports between each pair of hosts and the path MTU.
+        - playbook site - the plan has the results of preflight if a host will join.
+          A closed port between the hosts stops the run before the first change.
+        - playbook trace - shows the path of a packet through the swarm, hop by hop,
+          and where it ends.
       minor_changes:
-        - playbook verify - if a test fails, the findings of the doctor explain it in the same output.
-        - services - while tasks start, the module reads only these tasks, so a wait needs less CPU time on the manager.
-      release_summary: |-
-        The first release. An inventory describes a Docker Swarm, from the hosts to the services, and one playbook applies it.
+        - playbook verify - if a test fails, the findings of the doctor explain it
+          in the same output.
+        - services - while tasks start, the module reads only these tasks, so a wait
+          needs less CPU time on the manager.
+      release_summary: 'The first release. An inventory describes a Docker Swarm,
+        from the hosts to the services, and one playbook applies it.
 
-        The playbook ``site`` first reads all hosts and shows one plan with every change, its impact and all problems. Then it runs only the roles
-        that have something to do. It configures Docker, the kernel and the firewall of the hosts, creates the swarm, joins and labels the nodes,
-        and manages overlay networks, secrets, configs and services. Networks can be encrypted, recreated and re-addressed while services use them.
-        It also deploys Compose files as stacks, with the names and labels of ``docker stack deploy``.
+
+        The playbook ``site`` first reads all hosts and shows one plan with every
+        change, its impact and all problems. Then it runs only the roles
+
+        that have something to do. It configures Docker, the kernel and the firewall
+        of the hosts, creates the swarm, joins and labels the nodes,
+
+        and manages overlay networks, secrets, configs and services. Networks can
+        be encrypted, recreated and re-addressed while services use them.
+
+        It also deploys Compose files as stacks, with the names and labels of ``docker
+        stack deploy``.
+
 
         An editor can complete and check the inventory with the JSON Schema in ``docs/``.
 
-        Further playbooks verify the cluster with real traffic, and cover the operation: remove and replace nodes, back up, restore, and recover.
+
+        Further playbooks verify the cluster with real traffic, and cover the operation:
+        remove and replace nodes, back up, restore, and recover.'
     release_date: '2026-12-26'
   1.1.0:
     changes:
       bugfixes:
-        - Modules name the cause if the Docker SDK of a host does not work with its version of requests.
-        - Old names of variables, module options and filter arguments work again, with one warning that has the new name.
-        - Old return values, the role ``drain`` and the filters ``hosts_apart``, ``local_network_faults``, ``proof_report`` and ``surroundings``
-          are back.
-        - doctor - Finds a published port that another program uses also on Engine 29.
-        - doctor - Finds rules that drop or redirect packets in the table security, in the nat chains of nftables, by the original port
-          (``--ctorigdstport``), and for ports in host mode.
-        - doctor, preflight - The disk checks also cover ``/var/lib/containerd``, where the containerd image store keeps images.
-        - doctor, trace - On Engine 28 and 29, a healthy swarm with a published port no longer has a finding. Each table of iptables
-          and each chain of nftables is checked with the address and port that a packet has there, before or after DNAT.
-        - engine role - detect a Docker SDK that cannot connect with the installed ``requests``, and install one that can in a virtual
-          environment.
-        - engine role - install the command ``docker`` on Debian 13, ``ca-certificates`` with apt, and ``kernel-modules-extra`` on RHEL
-          10.
-        - engine role - work on hosts without ``python3-apt`` or ``python3-libdnf5``, and let dnf replace ``moby-engine`` with Docker's
-          packages.
-        - host - check mode, and so the playbook ``site``, no longer refuses a host without iptables if Docker is not installed yet.
-        - images - ``prune`` keeps builds that were never pushed if containerd stores the images, and builds whose tag ends with a commit
-          ID.
-        - images - a copied image for another architecture than the node fails before a service changes. The check of the disk space
-          includes containerd.
-        - images - with ``digests``, a registry that is down gives a warning, and services keep their digest.
-        - ingress_network - completes a replacement that was interrupted with the label ``io.meshwork.swarm.parked``. The service stayed
-          without its ports.
-        - 'inventory - ``mode: 400`` of a secret or a config is the mode 0400, with a warning. It was 0620.'
-        - inventory - misspelled variables of the roles, and variables in another letter case, are problems. They were ignored.
-        - inventory - options that are text get what you typed, not what YAML makes of it (``1.10``, ``NO``, ``yes``, ``0755``, ``22:22``).
-          The next run updates the services, labels and secrets that had got a changed value, and the plan shows it. To keep such a
-          value, write it as it was deployed. Ordinary integers, ``true`` and ``false`` do not change.
+        - Modules name the cause if the Docker SDK of a host does not work with its
+          version of requests.
+        - Old names of variables, module options and filter arguments work again,
+          with one warning that has the new name.
+        - Old return values, the role ``drain`` and the filters ``hosts_apart``, ``local_network_faults``,
+          ``proof_report`` and ``surroundings`` are back.
+        - doctor - Finds a published port that another program uses also on Engine
+          29.
+        - doctor - Finds rules that drop or redirect packets in the table security,
+          in the nat chains of nftables, by the original port (``--ctorigdstport``),
+          and for ports in host mode.
+        - doctor, preflight - The disk checks also cover ``/var/lib/containerd``,
+          where the containerd image store keeps images.
+        - doctor, trace - On Engine 28 and 29, a healthy swarm with a published port
+          no longer has a finding. Each table of iptables and each chain of nftables
+          is checked with the address and port that a packet has there, before or
+          after DNAT.
+        - engine role - detect a Docker SDK that cannot connect with the installed
+          ``requests``, and install one that can in a virtual environment.
+        - engine role - install the command ``docker`` on Debian 13, ``ca-certificates``
+          with apt, and ``kernel-modules-extra`` on RHEL 10.
+        - engine role - work on hosts without ``python3-apt`` or ``python3-libdnf5``,
+          and let dnf replace ``moby-engine`` with Docker's packages.
+        - host - check mode, and so the playbook ``site``, no longer refuses a host
+          without iptables if Docker is not installed yet.
+        - images - ``prune`` keeps builds that were never pushed if containerd stores
+          the images, and builds whose tag ends with a commit ID.
+        - images - a copied image for another architecture than the node fails before
+          a service changes. The check of the disk space includes containerd.
+        - images - with ``digests``, a registry that is down gives a warning, and
+          services keep their digest.
+        - ingress_network - completes a replacement that was interrupted with the
+          label ``io.meshwork.swarm.parked``. The service stayed without its ports.
+        - 'inventory - ``mode: 400`` of a secret or a config is the mode 0400, with
+          a warning. It was 0620.'
+        - inventory - misspelled variables of the roles, and variables in another
+          letter case, are problems. They were ignored.
+        - inventory - options that are text get what you typed, not what YAML makes
+          of it (``1.10``, ``NO``, ``yes``, ``0755``, ``22:22``). The next run updates
+          the services, labels and secrets that had got a changed value, and the plan
+          shows it. To keep such a value, write it as it was deployed. Ordinary integers,
+          ``true`` and ``false`` do not change.
         - inventory - very deep or very large values get a message in place of a traceback.
-        - mend - On Engine 29 and 25.0.13 or newer, missing IPsec states are repaired by a restart of Docker. A new container does not
-          restore them there.
-        - networks, ingress_network - With IPv6 between the nodes, messages state the real MTU of the interface.
-        - playbooks - use the strategy ``linear`` whatever ``ansible.cfg`` sets. Roles work with ``serial`` and the strategy ``free``,
-          or refuse them by name.
-        - recover, readdress - A host with only a name in ``ansible_host`` keeps the address with which it has joined.
-        - restore - reads archives whose manifest has the key ``taken``, or keys that it does not know.
-        - roles engine and host - restore the availability that is saved in ``/var/lib/meshwork-swarm/engine-restart``. The node stayed
-          drained.
-        - secrets, configs - a content above the limit of Docker is refused before it is read or decoded.
-        - services - a file mode without quotes and leading zero, such as ``400``, is refused. It gave the file the mode 0620.
-        - services - options of a tmpfs with which Docker starts no task are refused. ``noexec`` works with every Engine.
-        - services, stacks - a new registry password is a change, which replaces no running task. Existing services get a record of
-          their credentials with their next update, or at once with ``resend`` in the entry of the registry.
-        - site - a variable of the whole swarm that differs between hosts, or that the manager does not see, is a problem. It was ignored.
-        - site - an encrypted ingress network or network of a stack is refused, too, if a separate data-path address would leave it
-          unencrypted.
-        - site, reset, remove_node, membership, cluster - Docker is restarted on a host that has kept containers or networks of an earlier
-          swarm, or an ingress network that is newer than a restored backup. Before, tasks did not start there, and ``site`` timed out.
-        - stacks - a later file replaces the target of a published port, and its ``env_file`` overrides an earlier ``environment``,
-          as with ``docker stack deploy``.
-        - stacks - a value without quotes in ``env``, such as ``1.10`` or ``NO``, stays as it is written.
-        - stacks - accept an anchor that is defined again, a folder named ``.env``, a cycle in ``depends_on`` without conditions, the
-          limit -1, empty values of options, and a missing file of a secret that no active service uses.
-        - stacks - leave out the options of a ``tmpfs`` with which Docker rejects every task, such as ``uid``, with a warning.
-        - stacks - no deprecation warnings with ansible-core 2.22, which also no longer masks the server and user names of ``registries``.
-        - stacks - numbers without quotes in ``environment``, labels and options get the text that Docker gives them, with a warning
-          if it differs from the file.
-        - stacks - read ``.env`` as ``docker compose`` does, so a value can begin with ``#``. An ``env_file`` with ``export A=1`` sets
-          the variable ``A``.
-        - stacks - replace ``~`` with the home folder in all paths, and refuse a misspelled ``restart``.
-        - stacks - report deep nesting and invalid ``generic_resources`` or capabilities with a message instead of a traceback.
-        - stacks - the ``mode`` 400 of a secret, config or tmpfs is 0400 and no longer 0620, with a warning.
-        - stacks - write images as ``docker stack deploy`` does, such as ``nginx:latest``. Existing services keep their spelling and
-          their tasks.
-        - verify, trace - With IPv6 addresses for the nodes, the routing mesh is tested over IPv4. ``verify`` says that it does not
-          serve IPv6 clients.
+        - mend - On Engine 29 and 25.0.13 or newer, missing IPsec states are repaired
+          by a restart of Docker. A new container does not restore them there.
+        - networks, ingress_network - With IPv6 between the nodes, messages state
+          the real MTU of the interface.
+        - playbooks - use the strategy ``linear`` whatever ``ansible.cfg`` sets. Roles
+          work with ``serial`` and the strategy ``free``, or refuse them by name.
+        - recover, readdress - A host with only a name in ``ansible_host`` keeps the
+          address with which it has joined.
+        - restore - reads archives whose manifest has the key ``taken``, or keys that
+          it does not know.
+        - roles engine and host - restore the availability that is saved in ``/var/lib/meshwork-swarm/engine-restart``.
+          The node stayed drained.
+        - secrets, configs - a content above the limit of Docker is refused before
+          it is read or decoded.
+        - services - a file mode without quotes and leading zero, such as ``400``,
+          is refused. It gave the file the mode 0620.
+        - services - options of a tmpfs with which Docker starts no task are refused.
+          ``noexec`` works with every Engine.
+        - services, stacks - a new registry password is a change, which replaces no
+          running task. Existing services get a record of their credentials with their
+          next update, or at once with ``resend`` in the entry of the registry.
+        - site - a variable of the whole swarm that differs between hosts, or that
+          the manager does not see, is a problem. It was ignored.
+        - site - an encrypted ingress network or network of a stack is refused, too,
+          if a separate data-path address would leave it unencrypted.
+        - site, reset, remove_node, membership, cluster - Docker is restarted on a
+          host that has kept containers or networks of an earlier swarm, or an ingress
+          network that is newer than a restored backup. Before, tasks did not start
+          there, and ``site`` timed out.
+        - stacks - a later file replaces the target of a published port, and its ``env_file``
+          overrides an earlier ``environment``, as with ``docker stack deploy``.
+        - stacks - a value without quotes in ``env``, such as ``1.10`` or ``NO``,
+          stays as it is written.
+        - stacks - accept an anchor that is defined again, a folder named ``.env``,
+          a cycle in ``depends_on`` without conditions, the limit -1, empty values
+          of options, and a missing file of a secret that no active service uses.
+        - stacks - leave out the options of a ``tmpfs`` with which Docker rejects
+          every task, such as ``uid``, with a warning.
+        - stacks - no deprecation warnings with ansible-core 2.22, which also no longer
+          masks the server and user names of ``registries``.
+        - stacks - numbers without quotes in ``environment``, labels and options get
+          the text that Docker gives them, with a warning if it differs from the file.
+        - stacks - read ``.env`` as ``docker compose`` does, so a value can begin
+          with ``#``. An ``env_file`` with ``export A=1`` sets the variable ``A``.
+        - stacks - replace ``~`` with the home folder in all paths, and refuse a misspelled
+          ``restart``.
+        - stacks - report deep nesting and invalid ``generic_resources`` or capabilities
+          with a message instead of a traceback.
+        - stacks - the ``mode`` 400 of a secret, config or tmpfs is 0400 and no longer
+          0620, with a warning.
+        - stacks - write images as ``docker stack deploy`` does, such as ``nginx:latest``.
+          Existing services keep their spelling and their tasks.
+        - verify, trace - With IPv6 addresses for the nodes, the routing mesh is tested
+          over IPv4. ``verify`` says that it does not serve IPv6 clients.
       minor_changes:
-        - Backups, labels, reports and files on hosts have a ``format_version``. The collection reads each older version, and refuses
-          a newer one by name.
+        - Backups, labels, reports and files on hosts have a ``format_version``. The
+          collection reads each older version, and refuses a newer one by name.
         - The tarball no longer contains ``tests/`` and ``molecule/``.
-        - doctor - Names a host that still has containers or networks of an earlier swarm (F117). ``mend`` restarts Docker there.
-        - engine role - RHEL, Rocky Linux and AlmaLinux need no variables. ``engine_source`` and ``engine_python`` have the new default
-          ``auto``.
-        - engine role - ``engine_registry_cas`` installs the CA certificates of private registries.
-        - engine role - all modules find the libraries in the virtual environment, so the inventory need not set ``ansible_python_interpreter``.
-        - engine role - the plan names the repository and the packages that the role installs, and the packages that they replace.
-        - inventory - ``ansible_host`` can be a DNS name or an alias of ssh. The plan shows the address that the host gets in the swarm.
-        - inventory - a template of Docker without ``!unsafe`` is reported at its line, with the fix.
-        - inventory - for an option of Compose or community.docker, such as ``ports`` or ``secret_name``, the message names the option
-          to use.
-        - inventory - the groups ``swarm_managers`` and ``swarm_workers`` are enough. ``swarm_managers_group`` and ``swarm_workers_group``
-          name other groups, and ``-e swarm_group=NAME`` chooses one of several swarms.
-        - inventory - the short forms of Compose and the docker CLI work for ``networks``, ``publish``, ``mounts``, ``secrets``, ``configs``,
-          ``env``, labels, ``command``, the ``test`` of a health check, ``subnet`` and ``swarm_labels``. The schema for editors knows
-          them.
-        - mend - After the repairs, the role waits until nodes and tasks are stable, and no longer for a fixed time.
-        - networks, ingress_network - A new overlay network without ``mtu`` gets the largest MTU that fits between the nodes, if Docker's
-          default is too large. That is the case with IPv6 addresses and with many VPNs. Existing networks stay as they are, with a
-          warning.
-        - role backup - refuses a ``backup_folder`` that AWX deletes at the end of the job, such as the default one.
-        - role edge - ``edge_certificates`` takes the directories of certbot. If HAProxy refuses a configuration, the role shows its
-          reason.
-        - services - the options ``limits.swap`` and ``limits.memory_swappiness`` set the swap of tasks on Engine 29. ``limits.pids``
-          accepts ``-1``.
-        - services - the wait ends early if the tasks can never run, and a timeout shows the state and the node of each waiting task.
-        - services - with ``-v``, ``logs`` or the variable ``swarm_task_logs``, the module shows the last log lines of a task that exits.
-        - site - the plan has a sign for each change and is grouped by role. ``-v`` shows each step. The run includes only the phases
-          that have steps.
+        - doctor - Names a host that still has containers or networks of an earlier
+          swarm (F117). ``mend`` restarts Docker there.
+        - engine role - RHEL, Rocky Linux and AlmaLinux need no variables. ``engine_source``
+          and ``engine_python`` have the new default ``auto``.
+        - engine role - ``engine_registry_cas`` installs the CA certificates of private
+          registries.
+        - engine role - all modules find the libraries in the virtual environment,
+          so the inventory need not set ``ansible_python_interpreter``.
+        - engine role - the plan names the repository and the packages that the role
+          installs, and the packages that they replace.
+        - inventory - ``ansible_host`` can be a DNS name or an alias of ssh. The plan
+          shows the address that the host gets in the swarm.
+        - inventory - a template of Docker without ``!unsafe`` is reported at its
+          line, with the fix.
+        - inventory - for an option of Compose or community.docker, such as ``ports``
+          or ``secret_name``, the message names the option to use.
+        - inventory - the groups ``swarm_managers`` and ``swarm_workers`` are enough.
+          ``swarm_managers_group`` and ``swarm_workers_group`` name other groups,
+          and ``-e swarm_group=NAME`` chooses one of several swarms.
+        - inventory - the short forms of Compose and the docker CLI work for ``networks``,
+          ``publish``, ``mounts``, ``secrets``, ``configs``, ``env``, labels, ``command``,
+          the ``test`` of a health check, ``subnet`` and ``swarm_labels``. The schema
+          for editors knows them.
+        - mend - After the repairs, the role waits until nodes and tasks are stable,
+          and no longer for a fixed time.
+        - networks, ingress_network - A new overlay network without ``mtu`` gets the
+          largest MTU that fits between the nodes, if Docker's default is too large.
+          That is the case with IPv6 addresses and with many VPNs. Existing networks
+          stay as they are, with a warning.
+        - role backup - refuses a ``backup_folder`` that AWX deletes at the end of
+          the job, such as the default one.
+        - role edge - ``edge_certificates`` takes the directories of certbot. If HAProxy
+          refuses a configuration, the role shows its reason.
+        - services - the options ``limits.swap`` and ``limits.memory_swappiness``
+          set the swap of tasks on Engine 29. ``limits.pids`` accepts ``-1``.
+        - services - the wait ends early if the tasks can never run, and a timeout
+          shows the state and the node of each waiting task.
+        - services - with ``-v``, ``logs`` or the variable ``swarm_task_logs``, the
+          module shows the last log lines of a task that exits.
+        - site - the plan has a sign for each change and is grouped by role. ``-v``
+          shows each step. The run includes only the phases that have steps.
         - site - the time of the controller grows linearly with the number of hosts.
         - stacks - read Compose files and env files in UTF-16, and the variable ``COMPOSE_PROFILES``.
-        - stacks - refuse files above the limits in ``docs/stacks.md`` with a clear message. Below them, the time is linear.
-        - stacks - warn about ``restart`` with the value ``no``, and about ``encrypted`` with the value ``false``, which encrypts a
-          network in Docker.
-        - stacks - warn if quotes, a comment or spaces in an ``env_file`` become a part of a value.
-      release_summary: Inventories, playbooks, backups and hosts of every earlier release keep working. ``docs/upgrading.md`` lists
-        the old names and the stored formats.
+        - stacks - refuse files above the limits in ``docs/stacks.md`` with a clear
+          message. Below them, the time is linear.
+        - stacks - warn about ``restart`` with the value ``no``, and about ``encrypted``
+          with the value ``false``, which encrypts a network in Docker.
+        - stacks - warn if quotes, a comment or spaces in an ``env_file`` become a
+          part of a value.
+      release_summary: Inventories, playbooks, backups and hosts of every earlier
+        release keep working. ``docs/upgrading.md`` lists the old names and the stored
+        formats.
     release_date: '2026-12-26'
   1.2.0:
     changes:
       bugfixes:
-        - The plan of ``site`` refuses each restart of Docker that would cost the majority of the managers, also for repairs, ``docker_gwbridge``
-          and firewalld.
-        - With ``engine_restart=never``, Docker was restarted on a host outside a swarm that had networks of an earlier swarm. The modules
-          ``cluster`` and ``membership`` have the option ``restart_docker`` for this.
-        - '``site --check`` and ``cluster_info`` read a running Docker also on a host without the Python library ``docker``. The plan
-          took such a host for a new one.'
-        - doctor - a drop policy in nftables or in another table of iptables, and a rule before those of Docker in the table nat, are
-          no longer reported as missing rules of Docker. So ``mend`` does not restart Docker for them.
-        - doctor - no longer blames ``rp_filter``, the routing rules of a VPN or different versions of Docker without evidence.
-        - doctor - the numbers of running and of required tasks are correct for global services and for paused updates.
-        - ingress and host roles - ``ingress_network`` and ``host_gwbridge`` accept the short forms of the inventory, such as ``subnet``,
-          when the role is imported alone.
-        - mend - no longer restarts Docker for kernel parameters, for an interface of the host, or for Engines whose IPsec is not compatible.
-        - services, stacks - a change of only the replicas, the labels or the update settings no longer replaces the tasks of a service
-          with ``exact``.
-        - site - the exit status is no longer 0 if a task has failed on some of the hosts.
+        - The plan of ``site`` refuses each restart of Docker that would cost the
+          majority of the managers, also for repairs, ``docker_gwbridge`` and firewalld.
+        - With ``engine_restart=never``, Docker was restarted on a host outside a
+          swarm that had networks of an earlier swarm. The modules ``cluster`` and
+          ``membership`` have the option ``restart_docker`` for this.
+        - '``site --check`` and ``cluster_info`` read a running Docker also on a host
+          without the Python library ``docker``. The plan took such a host for a new
+          one.'
+        - doctor - a drop policy in nftables or in another table of iptables, and
+          a rule before those of Docker in the table nat, are no longer reported as
+          missing rules of Docker. So ``mend`` does not restart Docker for them.
+        - doctor - no longer blames ``rp_filter``, the routing rules of a VPN or different
+          versions of Docker without evidence.
+        - doctor - the numbers of running and of required tasks are correct for global
+          services and for paused updates.
+        - ingress and host roles - ``ingress_network`` and ``host_gwbridge`` accept
+          the short forms of the inventory, such as ``subnet``, when the role is imported
+          alone.
+        - mend - no longer restarts Docker for kernel parameters, for an interface
+          of the host, or for Engines whose IPsec is not compatible.
+        - services, stacks - a change of only the replicas, the labels or the update
+          settings no longer replaces the tasks of a service with ``exact``.
+        - site - the exit status is no longer 0 if a task has failed on some of the
+          hosts.
       major_changes:
-        - Each drain starts the tasks of services with the update order ``start-first`` on other nodes before it stops the old ones.
-          The plan names the services that cannot move without a gap, with their downtime. Such a move replaces the previous spec for
-          ``docker service rollback``.
-        - The playbook and role ``rebalance`` spread tasks evenly where this costs no request. It is also the last step of ``reboot``,
-          ``upgrade`` and a rolling restart (``engine_rebalance``).
-        - The playbooks and roles ``reboot`` and ``upgrade`` reboot the hosts, or upgrade their packages and Docker, in batches.
+        - Each drain starts the tasks of services with the update order ``start-first``
+          on other nodes before it stops the old ones. The plan names the services
+          that cannot move without a gap, with their downtime. Such a move replaces
+          the previous spec for ``docker service rollback``.
+        - The playbook and role ``rebalance`` spread tasks evenly where this costs
+          no request. It is also the last step of ``reboot``, ``upgrade`` and a rolling
+          restart (``engine_rebalance``).
+        - The playbooks and roles ``reboot`` and ``upgrade`` reboot the hosts, or
+          upgrade their packages and Docker, in batches.
       minor_changes:
-        - Four example inventories show overlay networks, standalone containers, service discovery and the routing mesh.
-        - Playbooks that restart or remove a node take it out of the edge first. It returns when its routing mesh answers.
-        - The inventory plugin ``meshwork.swarm.nodes`` lists the nodes of a live swarm, over a socket, TLS or SSH.
-        - The playbook ``adopt`` writes the inventory of an existing swarm, with a Compose file for each stack. It needs one manager,
-          and changes nothing. See ``docs/adopt.md``.
-        - '``swarm_containers`` runs standalone containers on a host, with the role and the module ``containers``. A changed container
-          is recreated and keeps its volumes. See ``docs/containers.md``.'
-        - '``swarm_volumes`` creates volumes with drivers and options, and the folders of bind mounts, with the role and the module
-          ``volumes``.'
-        - backup - the role drains the manager first (``backup_drain``). The manifest has the earlier ``availability``, which ``restore``
-          applies.
+        - Four example inventories show overlay networks, standalone containers, service
+          discovery and the routing mesh.
+        - Playbooks that restart or remove a node take it out of the edge first. It
+          returns when its routing mesh answers.
+        - The inventory plugin ``meshwork.swarm.nodes`` lists the nodes of a live
+          swarm, over a socket, TLS or SSH.
+        - The playbook ``adopt`` writes the inventory of an existing swarm, with a
+          Compose file for each stack. It needs one manager, and changes nothing.
+          See ``docs/adopt.md``.
+        - '``swarm_containers`` runs standalone containers on a host, with the role
+          and the module ``containers``. A changed container is recreated and keeps
+          its volumes. See ``docs/containers.md``.'
+        - '``swarm_volumes`` creates volumes with drivers and options, and the folders
+          of bind mounts, with the role and the module ``volumes``.'
+        - backup - the role drains the manager first (``backup_drain``). The manifest
+          has the earlier ``availability``, which ``restore`` applies.
         - cluster_info - each node has ``os``.
-        - doctor - connects to each published TCP port of a service on each node, and reports those that do not answer (F118).
-        - doctor - lists what it has not checked, such as Windows nodes, and mentions empty nodes. These ``notes`` do not fail the run.
-        - 'doctor - names why a task does not run: its memory limit, its health check, a missing program, user or mount (F120), a full
-          file system, a constraint that no node meets any more, a restart policy without further attempts, or a paused update (F121).'
-        - doctor - reads the rules of nftables with libnftables on hosts without the program ``nft``.
-        - doctor - reports hosts and containers whose nameservers do not answer (F119), and an interrupted replacement of the ingress
-          network (F123).
-        - doctor - reports services and containers on a network that does not allow their team or stack (F122).
-        - engine - the plan refuses a version that the repositories do not have, and an upgrade between versions that cannot exchange
-          traffic on encrypted networks (``engine_allow_incompatible``).
+        - doctor - connects to each published TCP port of a service on each node,
+          and reports those that do not answer (F118).
+        - doctor - lists what it has not checked, such as Windows nodes, and mentions
+          empty nodes. These ``notes`` do not fail the run.
+        - 'doctor - names why a task does not run: its memory limit, its health check,
+          a missing program, user or mount (F120), a full file system, a constraint
+          that no node meets any more, a restart policy without further attempts,
+          or a paused update (F121).'
+        - doctor - reads the rules of nftables with libnftables on hosts without the
+          program ``nft``.
+        - doctor - reports hosts and containers whose nameservers do not answer (F119),
+          and an interrupted replacement of the ingress network (F123).
+        - doctor - reports services and containers on a network that does not allow
+          their team or stack (F122).
+        - engine - the plan refuses a version that the repositories do not have, and
+          an upgrade between versions that cannot exchange traffic on encrypted networks
+          (``engine_allow_incompatible``).
         - firewall - the role drains a node before it restarts Docker.
-        - host role and module - ``host_prune_days`` (``prune_days``) installs a daily timer that removes unused images and build cache
-          by age. It never removes volumes, or tagged images that were built on the host or copied to it.
-        - ingress role - Published TCP and UDP ports keep answering while the role replaces the ingress network. A temporary container
-          on each node forwards them, and needs no registry. Where this is not possible, the plan gives the reason and the length of
-          the gap. ``ingress_bypass=false`` turns it off.
-        - networks - ``allowed_teams`` and ``allowed_stacks`` list who may use a network. Services, stacks, containers and attachments
-          have the option ``team``, and the plan refuses all others.
-        - networks role - ``replace=rolling`` moves standalone containers to the new network, with their aliases and fixed addresses.
-        - nodes - if the new tasks of a ``start-first`` service do not run on other nodes, the module drains no node and fails.
-        - report - the new playbook and role draw the swarm as one HTML page, with its nodes, tasks, networks, ports, certificates and
-          free addresses, and the results of ``doctor`` and ``verify``. ``make demo`` ends with it.
-        - services - a service on an encrypted network that Docker could schedule on a Windows node is a problem of the plan, with the
-          constraint as its fix.
+        - host role and module - ``host_prune_days`` (``prune_days``) installs a daily
+          timer that removes unused images and build cache by age. It never removes
+          volumes, or tagged images that were built on the host or copied to it.
+        - ingress role - Published TCP and UDP ports keep answering while the role
+          replaces the ingress network. A temporary container on each node forwards
+          them, and needs no registry. Where this is not possible, the plan gives
+          the reason and the length of the gap. ``ingress_bypass=false`` turns it
+          off.
+        - networks - ``allowed_teams`` and ``allowed_stacks`` list who may use a network.
+          Services, stacks, containers and attachments have the option ``team``, and
+          the plan refuses all others.
+        - networks role - ``replace=rolling`` moves standalone containers to the new
+          network, with their aliases and fixed addresses.
+        - nodes - if the new tasks of a ``start-first`` service do not run on other
+          nodes, the module drains no node and fails.
+        - report - the new playbook and role draw the swarm as one HTML page, with
+          its nodes, tasks, networks, ports, certificates and free addresses, and
+          the results of ``doctor`` and ``verify``. ``make demo`` ends with it.
+        - services - a service on an encrypted network that Docker could schedule
+          on a Windows node is a problem of the plan, with the constraint as its fix.
         - site - The plan warns once if container logs have no size limit.
-        - site - ``site_approved_plan=plan.json`` applies the plan only if it equals the reviewed one, also in hidden values. Otherwise
-          the run shows the difference and changes nothing.
-        - site - ``site_fail_on_changes=true`` fails the run if the plan has changes. The new ``status`` in the JSON of the plan separates
-          drift from an error.
-        - site - ``site_plan_markdown_path`` writes the plan as Markdown for a merge request.
-        - site - the plan lists the stacks, services, containers, networks, secrets and configs that are in the swarm, but not in the
-          inventory.
-        - site - the plan stops if a node has a volume with other options than a mount requests, or lacks the source of a bind mount.
-          Before, Docker used the existing volume or rejected the task. The plan also warns if a service with a local volume can move
-          to another node.
-        - verify - if the inventory has a host outside of the swarm, the role connects to it, and tests from there that the ports of
-          the swarm and those in ``swarm_published`` are closed. ``verify_outside_hosts`` chooses the hosts, and ``[]`` turns this off.
-        - verify - proves isolation, each time with a positive control. Tasks without a common network do not reach each other, internal
-          networks have no egress, and ports that are not published are closed. See ``docs/isolation.md``.
-        - verify - tests the names of standalone containers across hosts, and lists the nodes that it did not test, such as Windows
-          nodes.
-        - verify, doctor - ``verify_junit_path`` and ``doctor_junit_path`` write the results as JUnit XML.
-      release_summary: |-
-        Reboot and upgrade the nodes in batches, run standalone containers, prove isolation, adopt an existing swarm, review its plan in CI,
-        and see it as one page. ``docs/upgrading.md`` says what changes for an existing inventory.
+        - site - ``site_approved_plan=plan.json`` applies the plan only if it equals
+          the reviewed one, also in hidden values. Otherwise the run shows the difference
+          and changes nothing.
+        - site - ``site_fail_on_changes=true`` fails the run if the plan has changes.
+          The new ``status`` in the JSON of the plan separates drift from an error.
+        - site - ``site_plan_markdown_path`` writes the plan as Markdown for a merge
+          request.
+        - site - the plan lists the stacks, services, containers, networks, secrets
+          and configs that are in the swarm, but not in the inventory.
+        - site - the plan stops if a node has a volume with other options than a mount
+          requests, or lacks the source of a bind mount. Before, Docker used the existing
+          volume or rejected the task. The plan also warns if a service with a local
+          volume can move to another node.
+        - verify - if the inventory has a host outside of the swarm, the role connects
+          to it, and tests from there that the ports of the swarm and those in ``swarm_published``
+          are closed. ``verify_outside_hosts`` chooses the hosts, and ``[]`` turns
+          this off.
+        - verify - proves isolation, each time with a positive control. Tasks without
+          a common network do not reach each other, internal networks have no egress,
+          and ports that are not published are closed. See ``docs/isolation.md``.
+        - verify - tests the names of standalone containers across hosts, and lists
+          the nodes that it did not test, such as Windows nodes.
+        - verify, doctor - ``verify_junit_path`` and ``doctor_junit_path`` write the
+          results as JUnit XML.
+      release_summary: 'Reboot and upgrade the nodes in batches, run standalone containers,
+        prove isolation, adopt an existing swarm, review its plan in CI,
+
+        and see it as one page. ``docs/upgrading.md`` says what changes for an existing
+        inventory.'
     modules:
       - description: Manage the standalone containers of a host.
         name: containers
@@ -264,15 +365,231 @@ releases:
   1.2.1:
     changes:
       bugfixes:
-        - A drain could lose requests for up to 30 s on a node that had just returned, with Engines before 29.6. It now begins the moves
-          of services one after the other, so that the node does not join two networks at once.
-        - The plan of a drain no longer gives a downtime of several minutes for a service that starts in seconds. This happened after
-          a manager had restarted.
-        - networks - a rolling replacement stopped halfway if a stopped container had the fixed address of another one.
-        - ingress - a service with one task could refuse single connections during the updates behind the bypass. They now succeed a
-          second later.
-        - ingress - the bypass failed with ``attaching to network failed`` if a node needed more than 20 s to join a network. It now
-          tries again until ``ingress_wait_timeout``.
-      release_summary: |
-        Drains and the replacement of the ingress network avoid more races of the Engine that cost requests.
+        - A drain could lose requests for up to 30 s on a node that had just returned,
+          with Engines before 29.6. It now begins the moves of services one after
+          the other, so that the node does not join two networks at once.
+        - The plan of a drain no longer gives a downtime of several minutes for a
+          service that starts in seconds. This happened after a manager had restarted.
+        - ingress - a service with one task could refuse single connections during
+          the updates behind the bypass. They now succeed a second later.
+        - ingress - the bypass failed with ``attaching to network failed`` if a node
+          needed more than 20 s to join a network. It now tries again until ``ingress_wait_timeout``.
+        - networks - a rolling replacement stopped halfway if a stopped container
+          had the fixed address of another one.
+      release_summary: 'Drains and the replacement of the ingress network avoid more
+        races of the Engine that cost requests.
+
+        '
+    release_date: '2026-12-26'
+  1.3.0-beta1:
+    changes:
+      bugfixes:
+        - adopt - keeps a digest from the Compose file of a stack, and the gateway
+          of macvlan, ipvlan and config-only networks.
+        - containers - a failed recreation starts the containers again that were stopped
+          for its port or address.
+        - containers - a recreated container keeps ``:z``, ``:Z``, the options of
+          a tmpfs, all fixed MAC addresses, and a removed entrypoint. One in the network
+          of another container can be recreated.
+        - containers - after an interrupted recreation, the previous container stays
+          until the new one is healthy, and starts again if it is not.
+        - containers - the plan warns if a changed mount leaves the data of an anonymous
+          volume behind.
+        - containers - values that Docker stores in another form converge, such as
+          ``working_dir`` with a trailing slash and an empty ``command``.
+        - daemon_config - a member with an Engine after 29.7 could get ``firewall-backend=nftables``,
+          with which it is not known to start.
+        - doctor - a published port that resets each connection does not count as
+          one that answers.
+        - doctor - it does not blame the image for a program that is missing on the
+          host, or the network for a node whose heartbeats are answered.
+        - doctor - it reports each service that has fewer tasks than it needs, also
+          if the last task has ended with exit code 0.
+        - doctor - it says that packets are lost between the hosts only if they have
+          left one host and not reached the other.
+        - engine - Docker's repository was not added if ``engine_packages`` named
+          its packages.
+        - engine - ``engine_version`` on a host with docker-ce planned docker.io,
+          which removes docker-ce.
+        - engine - a version with an epoch could not be installed with dnf, and the
+          plugins in ``engine_packages`` got the version of the Engine.
+        - engine - needrestart on Ubuntu could restart services on a node that was
+          in service.
+        - engine - the plan reports if the repositories of RHEL 10 lack the modules
+          for the running kernel.
+        - engine, upgrade - the run failed if another program had the lock of the
+          lists or of the downloads of apt.
+        - maintenance - in ``reboot``, ``upgrade``, ``backup``, ``readdress`` and
+          each restart of Docker, a task with local data waits for its node. It does
+          not start on an empty or old volume on another node.
+        - maintenance - refuses to take a node away while a replacement of the ingress
+          network or of another network, or a ``readdress``, is not complete.
+        - maintenance - the tasks and containers of a paused node run again after
+          its restart.
+        - maintenance - waits until standalone containers are healthy again, and starts
+          those that Docker has given up on a drained node.
+        - networks - ``replace=rolling`` keeps the update order ``stop-first`` of
+          a service that writes to a volume or a folder of the host, so that two tasks
+          never write to it at once. The plans of network and ingress replacements
+          name services that can leave their local data behind.
+        - nodes - a drain and a removal stop before any change if a service would
+          lose its local data.
+        - nodes - a moved task has the placement of its service, so a later change
+          of ports reaches it, also with the docker CLI.
+        - nodes inventory plugin - the host of an ``ssh://`` address lost its case,
+          and the user name was not decoded.
+        - preflight role - reports blocked ESP if an encrypted network is in the swarm,
+          but not in the inventory.
+        - readdress role - moves one of three managers that the others do not reach.
+        - rebalance - does not move a service with a writable folder of the host.
+        - reboot, upgrade - an unreachable manager outside of ``--limit``, or an unreachable
+          edge host, does not end the run without a message.
+        - recover role - does not take the old address of a host for another manager,
+          and accepts the addresses in ``recover_remove`` that it asks for. It names
+          ``readdress`` if only the address of the only manager has changed.
+        - roles - check mode knows the networks, secrets and configs that earlier
+          roles of the play would create, and the services that they would change.
+        - secrets - a secret that this collection has not created is rotated if the
+          content of its entry differs.
+        - services, stacks - ``on_failure=rollback`` rolls back an update that Docker
+          has paused before the run.
+        - services, stacks - a failure quotes the newest task, also with a short task
+          history.
+        - services, stacks - published ports stay open when they change, and the run
+          tests them.
+        - services, stacks, ingress_network - a change of ports reaches tasks that
+          a drain has moved. Tasks that have missed one are replaced.
+        - services, stacks, verify - a one-shot service that has ended with 0 counts
+          as completed.
+        - site - an approved plan covers options such as ``on_failure`` and the timeouts
+          of the roles.
+        - site - an approved plan, a key, a password and ``daemon.json`` can begin
+          with a byte order mark.
+        - site - new networks get an MTU that fits the kernel's routes between the
+          hosts, also with ``/32`` addresses on WireGuard. A first run creates the
+          MTU and the subnet of its plan, and does not warn about an MTU that it sets.
+        - site - the ingress network of a new swarm does not get the subnet of the
+          hosts.
+        - site - the plan names each service that the run waits for. One that does
+          not run and does not change stops no other change.
+        - site, doctor - a node that has lost its address is reported as such, and
+          not as a host that has not joined.
+        - stacks - a warning about ``$`` in an env file has no part of the value.
+        - upgrade - a held Engine failed the run with ``upgrade_scope=engine``, and
+          a versionlock of dnf gave no warning.
+        - upgrade - an upgrade of nftables or firewalld removed the firewall rules
+          of Docker. The role restarts Docker after it.
+        - upgrade - containerd moved to its next major version although the Engine
+          was pinned or held.
+        - upgrade - hosts with dnf did not reboot after an upgrade of glibc, systemd,
+          dbus or microcode.
+        - volumes - ``state=absent`` refuses a volume that a service mounts, also
+          if the service has no running task on the node.
+      known_issues:
+        - Engine 26.1 panics on each leader after a ``docker service rollback`` that
+          only removes the first constraint of a service that 1.2.1 or older has created.
+          Remove such a constraint with ``site``, or with ``docker service update
+          --constraint-rm``.
+      minor_changes:
+        - adopt - leaves out and names the networks and volumes of ``docker compose``,
+          ended containers, and CSI volumes. It omits the defaults of ``daemon.json``.
+        - adopt - only values that can be credentials go to the vault. Commands, labels
+          and configs that seem to have a password are listed for review.
+        - backup - prefers a manager that has no local data of a service.
+        - cluster - the plan says to save the unlock key if the swarm gets a new one.
+        - cluster_info - ``addresses.routes`` also has the routing tables that rules
+          look up, such as those of wg-quick and Tailscale.
+        - cluster_info - returns the number of ``completed`` tasks of each service.
+        - doctor - each finding shows its evidence, which are the errors of the tasks,
+          dockerd, containerd and the kernel, and how the node differs from those
+          that work. The findings in JSON have the key ``evidence``.
+        - doctor - for lost packets, it shows the pairs of nodes, the direction and
+          what still passes, and counts the packets at both ends.
+        - doctor - it reports TCP or UDP that fails in an overlay network (F06), ports
+          that have not followed a change (F124), a task on a new volume (F125), a
+          bind source that a later mount covers (F126), one name for two services
+          (F127), and standalone containers that do not run (F128).
+        - edge - takes a certificate ``NAME.crt`` with its key in ``NAME.key``.
+        - engine - Docker waits at boot for the shares that bind sources are on, and
+          for the tunnel that has the address of the node. It does not start without
+          these shares. ``engine_wait_for`` turns this off. Docker does not restart
+          for this change.
+        - engine, upgrade - a version such as ``28.5`` or ``28.5.1`` works with apt
+          and dnf and with each source, also in ``engine_packages``.
+        - engine, upgrade - the plan names each package that is removed, and warns
+          if containerd 2 lowers the limit of open files.
+        - engine, upgrade - the roles know the package ``docker`` of Amazon Linux.
+        - maintenance - every operation that stops Docker on a node notes what runs,
+          and lets the next node go only when all of it is back. What is missing fails
+          the run by name.
+        - maintenance - the plan names standalone containers with their downtime,
+          and services behind Traefik that would lose requests.
+        - mend - it restarts Docker on a node that is connected to a manager, but
+          stays down.
+        - networks, ingress_network - if hosts use a part of the default address pools,
+          the plan chooses and shows a free subnet for each new overlay network without
+          one. If the pools have none, the plan refuses the network.
+        - nodes - the option ``accept_data_loss``, and the variables ``nodes_accept_data_loss``
+          and ``removal_accept_data_loss``, name the services that may lose their
+          local data.
+        - nodes inventory plugin - an ``ssh://`` address can have the path of a socket.
+        - preflight - the option ``encrypted`` requires ESP between the hosts, also
+          without an encrypted network in ``networks``.
+        - readdress role - repairs a worker or the only manager whose address has
+          changed, and a manager that was restored at another address. These nodes
+          keep their IDs. With ``readdress_allow_interruption``, it also moves the
+          only manager while it still has its address.
+        - report - shows all running standalone containers with their ports, completed
+          jobs and one-shot services, and commands as code.
+        - services, containers, networks - the modules take the short forms of the
+          inventory for ports, mounts, networks, secrets, configs and subnets.
+        - services, stacks - a task that fails again and again ends the wait after
+          ``failure_timeout``. The run shows the cause, the tasks that still serve,
+          and the next command.
+        - services, stacks - the option ``pinned`` keeps a service on the node that
+          has its data. The labels ``meshwork.swarm.disposable`` and ``meshwork.swarm.shared``
+          declare that a mount is no local data.
+        - services, stacks - the plan of an update warns about local data that can
+          stay behind, and about requests that Traefik loses.
+        - services, stacks - the plan refuses to give one name to two services on
+          a network.
+        - site - names the short values of encrypted files for which ansible-core
+          2.22 masks parts of the plan.
+        - site - plans show what differs in a mapping or a list, and ``--diff`` shows
+          each object once, with its hosts and its name.
+        - site - the plan as JSON has ``outcome``. Its ``status`` is ``unreachable``
+          if the plan was applied and a host was unreachable.
+        - stack - deploys an entry of ``swarm_stacks`` with the plan and the CI variables
+          of ``site``, on one manager. ``file`` and ``stack_options`` override parts
+          of the entry. The new playbook ``service`` does the same for entries of
+          ``swarm_services``.
+      release_summary: 'A service with local data waits for its node, one stack or
+        service can be deployed alone, and a failed deploy says why.
+
+        ``site`` fits networks to tunnels, and ``readdress`` repairs a node whose
+        address has changed. Read docs/upgrading.md first.'
+    fragments:
+      - containers.yml
+      - doctor.yml
+      - maintenance.yml
+      - network-replacement-data.yml
+      - one-stack.yml
+      - packages.yml
+      - services.yml
+      - summary.yml
+      - tunnels-and-addresses.yml
+    modules:
+      - description: 'Internal: Count the packets between nodes that do not reach
+          each other.'
+        name: _count_packets
+        namespace: ''
+      - description: 'Internal: Note what runs on a host, or wait until it is back.'
+        name: _maintenance_host
+        namespace: ''
+      - description: 'Internal: Note what runs in the swarm, or wait until it is back.'
+        name: _maintenance_swarm
+        namespace: ''
+      - description: 'Internal: Restart a node with other addresses.'
+        name: _node_addresses
+        namespace: ''
     release_date: '2026-12-26'
