@@ -25,7 +25,7 @@ def check_port_changes(cluster: Cluster) -> Iterator[Case]:
         }
         ports = listed(sorted(_published(service, "ingress")))
         if stale:
-            seen = f"a task on {listed(sorted(stale))} {next(iter(stale.values()))}"
+            seen = f"a task on {listed(sorted(stale))} {stale[min(stale)]}"
             cause = "Docker does not replace a task for a change of the ports if its placement constraints differ from those of its service"
             yield _case(service, seen, cause, "old ports stay open, and new ones do not reach this task")
         elif ports and cluster.running(service["name"]) and _lost_everywhere(cluster.active, service["name"]):

@@ -59,7 +59,7 @@ def _plan(cluster: Cluster, host: HostState, others: Sequence[HostState]) -> dic
 def where_lost(cluster: Cluster, name: str, others: Sequence[str], large: bool) -> Where:
     """What the counts of a host and its peers prove. `large` is whether only large packets fail."""
     host = cluster.by_name[name]
-    peers = [other for other in map(cluster.by_name.__getitem__, others) if _counted(host, other) and _counted(other, host)]
+    peers = [peer for peer in map(cluster.by_name.__getitem__, others) if _counted(host, peer) and _counted(peer, host)]
     ways = [way for other in peers for way in ((host, other), (other, host))]
     for sender, receiver in ways:
         for source in _rewritten(sender, receiver):
