@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from .._core.errors import SwarmError
 from .._core.formats import read_json, write_json
@@ -57,7 +58,7 @@ def held_spec(spec: Document, hold: Hold) -> Document:
     if not hold.tasks:
         return spec
     added, own = [each for each in hold.constraints if each not in constraints(spec)], int(placement(spec).get("MaxReplicas") or 0)
-    saved = {"constraints": added, "tasks": dict(hold.tasks)}
+    saved: dict[str, Any] = {"constraints": added, "tasks": dict(hold.tasks)}
     saved.update({"max_replicas": [own, hold.limit]} if hold.limit else {})
     changed = with_placement(spec, Constraints=[*constraints(spec), *added], MaxReplicas=hold.limit or own)
     return {**changed, "Labels": {**(spec.get("Labels") or {}), LABEL: write_json("hold", saved)}}
