@@ -72,7 +72,12 @@ def ports(machines: Machines, definition: Definition) -> list[str]:
 
 
 def swarm(machines: Machines, definition: Definition) -> list[str]:
-    return verdicts.swarm(definition, machines.shell(machines.manager, verdicts.SWARM))
+    """`docker service ls` also counts replaced tasks until they have stopped, which can take their stop_grace_period."""
+
+    def problems() -> list[str]:
+        return verdicts.swarm(definition, machines.shell(machines.manager, verdicts.SWARM))
+
+    return eventually(problems, lambda found: not found, 30, "docker shows the inventory")
 
 
 def site(ansible: Ansible) -> list[str]:
