@@ -19,8 +19,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory import HOSTS, REVIEW, VAULT, adopt
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.model import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import write_files
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.ansible_internals import has_vault_password
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import refusal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import has_vault_password
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import refusal
 
 CONNECTED = "__adopt_connected"
 RESULT = "__adopt_read"

@@ -11,8 +11,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.decisions import BEFORE_PLAN, DECISIONS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run, play_problems, refusal, variable_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._decisions import BEFORE_PLAN, DECISIONS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, play_problems, refusal, variable_warnings
 
 
 class ActionModule(ActionBase):

@@ -25,10 +25,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigati
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import HINT, NOT_CHECKED, Finding, Note, same_problem
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._evidence import all_evidence
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._files import write_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.evidence import all_evidence
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.files import write_file
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run
 
 
 class ActionModule(ActionBase):

@@ -9,11 +9,11 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.host_plans import explained, requested_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import compared_kinds
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.interpreter import execute_module
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import without_log
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run
 
 CRASHED = "The module host_plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a secret."""

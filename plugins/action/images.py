@@ -19,8 +19,8 @@ from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._images.archive import copy_missing
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible, this_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import with_phase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
 
 MODULE = "meshwork.swarm.images"
 COMPRESSION = 1

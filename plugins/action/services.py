@@ -18,9 +18,9 @@ from ansible import constants
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.results import merge_results
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import with_phase
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.this_run import end_with_ansible, this_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import merge_results
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import with_phase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
 
 MODULE = "meshwork.swarm.services"
 ON_TERMINAL = sys.stdout.isatty()

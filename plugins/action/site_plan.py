@@ -18,7 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import A
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import host_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import current_run, planning_run, refusal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, planning_run, refusal
 
 
 class ActionModule(ActionBase):

@@ -15,11 +15,11 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.model import Path as TracedPath
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.probe import plan_probe, with_counters
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.evidence import all_evidence
 
 PROBED = ("trace_before", "trace_answers", "trace_after")
 

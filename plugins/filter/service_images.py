@@ -49,8 +49,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.image_references import requested_images
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plumbing import filter_module, plumbing
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import load_stacks
 
 
 @plumbing()

@@ -47,8 +47,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plumbing import filter_module, plumbing
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.plumbing import filter_module, plumbing
 
 
 @plumbing("cluster_info and probe")

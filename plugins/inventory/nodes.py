@@ -92,8 +92,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.windows import WINDOWS
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import READERS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import GROUPS, Node, named_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._engine_connections import Access, open_engine, parse_address
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.groups import SWARM
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.engine_connections import Access, open_engine, parse_address
 
 LEADER = "swarm_leader"
 WINDOWS_GROUP = "swarm_windows"

@@ -44,7 +44,7 @@ from ansible.plugins.lookup import LookupBase
 from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import groups as names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.task import targeted_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import targeted_hosts
 
 WITHOUT_A_RUN = ("syntax", "listhosts", "listtasks", "listtags")
 """The options of ansible-playbook that run nothing. Many inventories are missing then, as in an editor."""

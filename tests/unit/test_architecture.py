@@ -26,9 +26,19 @@ FLOORS = (
 )
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""
 CONTROLLER_FLOORS = (
-    *("ansible_internals", "text_table", "files", "results", "this_run", "plumbing", "interpreter", "evidence", "engine_connections"),
-    *("_compose", "_inventory", "stacks", "_hosts", "_preflight", "_site", "_operations", "_doctor", "_trace", "_verify", "_edge"),
-    *("_report", "_adopt", "decisions", "task"),
+    *(
+        "_ansible_internals",
+        "_text_table",
+        "_files",
+        "_results",
+        "_this_run",
+        "_plumbing",
+        "_interpreter",
+        "_evidence",
+        "_engine_connections",
+    ),
+    *("_compose", "_inventory", "_stacks", "_hosts", "_preflight", "_site", "_operations", "_doctor", "_trace", "_verify", "_edge"),
+    *("_report", "_adopt", "_decisions", "_task"),
 )
 """The same for the folders and files of plugin_utils."""
 IMPURE_FOLDERS = ("_engine", "_system", "_kernel")
@@ -222,7 +232,7 @@ def test_no_import_of_the_controller_goes_up() -> None:
 
 def test_only_one_file_uses_the_internals_of_ansible() -> None:
     using = [path.name for path in ALL_PLUGINS if re.search(r"ansible(\.\w+)*\._internal", path.read_text(encoding="utf-8"))]
-    assert using == ["ansible_internals.py"]
+    assert using == ["_ansible_internals.py"]
 
 
 def test_the_documentation_lists_every_folder() -> None:

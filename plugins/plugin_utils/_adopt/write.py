@@ -14,7 +14,7 @@ from pathlib import Path
 from ansible.errors import AnsibleError
 
 from ...module_utils._core.errors import SwarmError
-from ..ansible_internals import decrypted, encrypted, has_vault_password
+from .._ansible_internals import decrypted, encrypted, has_vault_password
 
 
 def write_files(folder: Path, files: Mapping[str, bytes], vault: str, checking: bool) -> list[str]:

@@ -11,7 +11,7 @@ from typing import Any
 
 from ...module_utils._evidence.cluster import read_cluster
 from .._preflight.checks import Result
-from ..text_table import Line, text_table, wrapped
+from .._text_table import Line, text_table, wrapped
 from .investigation import FIRST_LINES
 from .model import NOT_CHECKED, Finding, Note
 

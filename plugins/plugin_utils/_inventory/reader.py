@@ -21,7 +21,7 @@ from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.private import hide
 from ...module_utils._secrets.model import Family, check_size
 from ...module_utils._services.file_mode import FILE_MODE
-from ..ansible_internals import origin
+from .._ansible_internals import origin
 from . import short_forms
 from .names import meant_option
 from .source import WORDS, Sources, located, where

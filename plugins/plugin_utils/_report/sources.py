@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
+from .._evidence import VARIABLE as EVIDENCE
 from .._site.run import Run
-from ..evidence import VARIABLE as EVIDENCE
 
 Document = Mapping[str, Any]
 GOOD, WARNING, BAD, UNKNOWN = "good", "warning", "bad", "unknown"

@@ -14,7 +14,7 @@ from ...module_utils._core.item import STACK_LABEL
 from ...module_utils._core.table import Json
 from ...module_utils._networks.access import Rule, User, network_rules, refused
 from .._inventory.variables import locate
-from ..stacks import load_stacks
+from .._stacks import load_stacks
 from .networks import present, requested_local
 from .run import Run
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from ...module_utils._core.table import Json
 from ...module_utils._membership.apply_manager import ASSUMED
 from .._inventory.variables import locate
-from ..stacks import load_stacks, readable
+from .._stacks import load_stacks, readable
 from .networks import absent, names
 from .phases import PHASES, TASKS, Phase, selected
 from .run import Run

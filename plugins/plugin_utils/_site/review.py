@@ -17,8 +17,8 @@ from pathlib import Path
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
 from ...module_utils._site.outcome_options import is_switch, option_text
+from .._files import write_file
 from .._inventory.variables import Spec, parse_variable
-from ..files import write_file
 from .approval import compare_plans, parse_plan
 from .markdown import markdown
 from .plan import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan

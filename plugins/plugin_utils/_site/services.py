@@ -13,7 +13,7 @@ from ...module_utils._core.table import Json
 from ...module_utils._networks.address_plan import list_names
 from ...module_utils._services.image_references import requested_images
 from .._compose.plan import planned_encryption
-from ..stacks import load_stacks
+from .._stacks import load_stacks
 from .networks import absent, host_addresses, names, present, requested_ingress
 from .run import Run
 from .variables import Variables

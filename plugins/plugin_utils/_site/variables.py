@@ -18,7 +18,7 @@ from ...module_utils._core.table import Json
 from .._compose.convert import Stack
 from .._inventory.source import located
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
-from ..stacks import load_stacks
+from .._stacks import load_stacks
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 OF_INVENTORY = {

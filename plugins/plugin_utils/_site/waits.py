@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from ...module_utils._core.table import Json
-from ..stacks import load_stacks
+from .._stacks import load_stacks
 from . import services
 from .run import Run
 

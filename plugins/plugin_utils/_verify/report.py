@@ -28,7 +28,7 @@ from ...module_utils._probe.model import (
     TESTS,
     VIP,
 )
-from ..text_table import text_table
+from .._text_table import text_table
 
 Result = Mapping[str, Any]
 Row = dict[str, Any]

@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.model import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import write_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES, parse_variable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import load_stacks
 from fakes.recorded_swarm import RecordedEngine
 
 

@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import networks, services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils.stacks import load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import load_stacks
 from fakes.engine import FakeEngine
 from fakes.module import INTERFACES, Runner, simulate_host
 from fakes.site import report, run_of

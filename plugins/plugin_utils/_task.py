@@ -16,6 +16,8 @@ from ansible.utils.display import Display
 
 from ..module_utils._core.errors import SwarmError
 from ..module_utils._core.table import Json
+from ._ansible_internals import host_variables, without_origin
+from ._interpreter import execute_module
 from ._inventory.module_options import long_forms
 from ._site.engine import planned_drains
 from ._site.phases import TASKS
@@ -23,8 +25,6 @@ from ._site.run import Run
 from ._site.selection import limited
 from ._site.site import Site
 from ._site.variables import Variables, role_variables
-from .ansible_internals import host_variables, without_origin
-from .interpreter import execute_module
 
 COLLECTION = "meshwork.swarm."
 PHASE = "_phase"
