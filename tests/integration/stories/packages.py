@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from .machines import run
+from .machines import LAB, Machines, run
 
 SIGNER = "story@example.org"
 CONTROL = """\
@@ -28,6 +28,11 @@ Replaces: {instead_of}
 Maintainer: nobody <nobody@example.org>
 Description: package for a test
 """
+
+
+def offer(machines: Machines, *names: str) -> None:
+    """Let apt install these packages of Debian on each running node."""
+    run([str(LAB), "--name", machines.name, "packages", *names], timeout=1800)
 
 
 def unpacked(package: str, folder: Path, path: str, name: str) -> None:

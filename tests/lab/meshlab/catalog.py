@@ -31,7 +31,7 @@ IMAGES = {
         "postgres:17",
         packages=("postgresql-17",),
         files=(
-            *(f"usr/lib/postgresql/17/bin/{name}" for name in ("postgres", "initdb", "psql", "pg_isready")),
+            *(f"usr/lib/postgresql/17/bin/{name}" for name in ("postgres", "initdb", "psql", "pg_dump", "pg_isready")),
             *(f"usr/lib/postgresql/17/lib/{name}.so" for name in ("plpgsql", "dict_snowball")),
             "usr/share/postgresql/17",
             "usr/share/zoneinfo/Etc/UTC",

@@ -12,11 +12,11 @@ import sys
 import time
 from collections.abc import Sequence
 
-from . import access, fault, image, inventory, kernels, layers, lifecycle, registry, state
+from . import access, fault, image, inventory, kernels, layers, lifecycle, packages, registry, state
 from .catalog import IMAGES
 from .errors import LabError
 from .recipe import SUITES
-from .requirements import REGISTRY_PROGRAMS, require, require_root
+from .requirements import PACKAGES_PROGRAMS, REGISTRY_PROGRAMS, require, require_root
 from .state import Lab, Options
 
 DEFAULT_TIMEOUT = 240.0
@@ -66,6 +66,8 @@ def parser() -> argparse.ArgumentParser:
     serve = commands.add_parser("registry", help="build container images, and serve them to the nodes")
     serve.add_argument("images", nargs="+", choices=IMAGES, metavar="IMAGE", help=", ".join(IMAGES))
     serve.add_argument("--programs", metavar="DIR", help="folder with the programs that Debian does not have, such as traefik")
+    offer = commands.add_parser("packages", help="give the nodes an apt source with these packages of Debian")
+    offer.add_argument("packages", nargs="+", metavar="PACKAGE")
     _fault_parsers(commands.add_parser("fault", help="simulate failures of the network or of nodes, and end them"))
     return top
 
@@ -201,6 +203,13 @@ def _registry(args: argparse.Namespace) -> int:
     return 0
 
 
+def _packages(args: argparse.Namespace) -> int:
+    lab = state.need(args.name)
+    require(PACKAGES_PROGRAMS, {})
+    packages.offer(lab, args.packages, _print)
+    return 0
+
+
 def _fault(args: argparse.Namespace) -> int:
     with state.locked(state.STATE_ROOT / f"{state.check_name(args.name)}.lock"):
         lab = state.need(args.name)
@@ -233,6 +242,7 @@ _COMMANDS = {
     "image": _image,
     "kernel": _kernel,
     "registry": _registry,
+    "packages": _packages,
     "fault": _fault,
 }
 

@@ -28,6 +28,7 @@ BUILD_PROGRAMS = {
     "dpkg-deb": "dpkg",
 }
 REGISTRY_PROGRAMS = {"curl": "curl", "dpkg-deb": "dpkg"}
+PACKAGES_PROGRAMS = {"debugfs": "e2fsprogs", "dpkg-deb": "dpkg"}
 FETCH_KERNEL_PROGRAMS = {"patchelf": "patchelf"}
 BUILD_KERNEL_PROGRAMS = {
     "make": "make",
