@@ -53,9 +53,6 @@ def tunnel(bare: None, machines: Machines, tmp_path_factory: pytest.TempPathFact
     machines.leave()
     wait_for_tunnel = "/etc/systemd/system/docker.service.d/91-meshwork-swarm-interfaces.conf"
     machines.everywhere(f"systemctl stop wg0; rm -rf {PROGRAMS} {wait_for_tunnel}; systemctl daemon-reload")
-    # Docker can keep the gossip port after a leave
-    for node in machines.nodes:
-        machines.shell(node, "systemctl restart docker", timeout=240)
 
 
 def play(ansible: Ansible, name: str, *arguments: str, **variables: object) -> Run:

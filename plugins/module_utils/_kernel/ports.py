@@ -11,6 +11,7 @@ import socket
 import struct
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
 CONNECT_SECONDS = 3.0
@@ -24,13 +25,28 @@ def listening() -> dict[str, list[str]]:
     found: dict[tuple[int, str], list[str]] = {}
     for protocol, state in LISTENING.items():
         for name in (protocol, f"{protocol}6"):
-            for address, port in _sockets(name, state):
+            for address, port, _inode in _sockets(name, state):
                 found.setdefault((port, protocol), []).append(address)
     return {f"{port}/{protocol}": sorted(set(addresses)) for (port, protocol), addresses in sorted(found.items())}
 
 
-def _sockets(name: str, state: str) -> Iterator[tuple[str, int]]:
-    """The sockets with a state. The kernel lists listening TCP sockets first, so thousands of connections are not read."""
+def listens(program: str, port: int) -> bool:
+    """Whether a process with this name listens on a TCP port."""
+    own = {f"socket:[{inode}]" for name in ("tcp", "tcp6") for _address, found, inode in _sockets(name, LISTENING["tcp"]) if found == port}
+    return bool(own) and not own.isdisjoint(_open_files(program))
+
+
+def _open_files(program: str) -> Iterator[str]:
+    for process in Path("/proc").glob("[0-9]*"):
+        # a process can end, and close a file, at any time
+        with suppress(OSError):
+            for file in (process / "fd").iterdir() if (process / "comm").read_bytes().strip() == program.encode() else ():
+                with suppress(OSError):
+                    yield str(file.readlink())
+
+
+def _sockets(name: str, state: str) -> Iterator[tuple[str, int, str]]:
+    """Address, port and inode of each socket with a state. The kernel lists listening TCP sockets first, so the others are not read."""
     try:
         with (SOCKETS / name).open(encoding="ascii") as lines:
             next(lines)
@@ -43,7 +59,7 @@ def _sockets(name: str, state: str) -> Iterator[tuple[str, int]]:
                 address, _colon, port = columns[1].partition(":")
                 words = struct.unpack(f">{len(address) // 8}I", bytes.fromhex(address))
                 packed = struct.pack(f"={len(words)}I", *words)
-                yield socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed), int(port, 16)
+                yield socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed), int(port, 16), columns[9]
     except (OSError, StopIteration):
         # the kernel has no IPv6
         return

@@ -6,16 +6,18 @@
 
 from __future__ import annotations
 
+import operator
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._core.errors import EngineError, OutOfSequence
 from .._core.plan import Plan, Step
+from .._core.reconcile import look_until
 from .._core.work import Reconciliation
 from .._daemon.apply_service import control
 from .._engine import client
 from .._kernel.host_network import interfaces
-from .._kernel.ports import tcp_port_free
+from .._kernel.ports import listens, tcp_port_free
 from . import apply_manager as manager
 from .leftovers import RESTART
 from .model import read_addresses, show_membership
@@ -25,6 +27,8 @@ from .read import left_state, own_membership, read_held
 
 CONTINUES = "Timeout was reached before node"
 TIMED_OUT = "context deadline exceeded"
+PORT_CLOSES_WITHIN = 20.0
+"""Seconds after a leave in which Docker still says goodbye to its peers. After that, only its restart closes the gossip port."""
 
 
 class MembershipWork(Reconciliation[HostMembership]):
@@ -54,6 +58,10 @@ class MembershipWork(Reconciliation[HostMembership]):
         own_interfaces = interfaces() if any(vars(self.requested.addresses).values()) else {}
         gossip_port_free = membership.state != "inactive" or tcp_port_free(GOSSIP_PORT)
         held = read_held(self.engine, membership) if membership.state == "inactive" else None
+        if held and not gossip_port_free and self.requested.state == "left":
+            # the port of another program is no part of a leave
+            kept = look_until(lambda: listens("dockerd", GOSSIP_PORT), operator.not_, PORT_CLOSES_WITHIN)
+            gossip_port_free, held = not kept, {**held, "gossip_port": kept}
         return HostMembership(membership, own_interfaces, gossip_port_free, left_state(self.engine, membership), held)
 
     def plan(self, found: HostMembership) -> Plan[HostMembership]:

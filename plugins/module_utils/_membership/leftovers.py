@@ -16,6 +16,7 @@ from typing import Any
 
 from .._core.commands import Command
 from .._core.plan import Problem, Step
+from .ports import GOSSIP_PORT
 
 Document = Mapping[str, Any]
 RESTART = Command(("systemctl", "restart", "docker.service"))
@@ -49,6 +50,7 @@ def leftovers(own: Document | None, manager: Document | None = None) -> str:
     old = [each for each in own["networks"] if not own["member"] or current.get(each["ingress"] or each["name"], each["id"]) != each["id"]]
     names, count = sorted(each["name"] for each in old), len(own["old_tasks"])
     parts = [f"the old network{'s' * (len(names) > 1)} {', '.join(names)}"] if names else []
+    parts += [f"port {GOSSIP_PORT}/tcp open"] if own.get("gossip_port") else []
     return " and ".join(parts + ([f"{count} container{'s' * (count > 1)} of an earlier swarm"] if count else []))
 
 

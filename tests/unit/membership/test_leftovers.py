@@ -5,16 +5,20 @@
 
 from __future__ import annotations
 
+import socket
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan
+from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.ports import listens
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.leftovers import NODE_LABEL, RESTART, TASK_LABEL, held, leftovers
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.plan import HostMembership, RequestedMembership, plan_membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.plan import Cluster, RequestedCluster, plan_cluster
+from fakes.module import Runner
 
 
 def network(identity: str, name: str, ingress: bool = False, scope: str = "swarm") -> dict[str, Any]:
@@ -86,3 +90,32 @@ def test_a_leave_restarts_docker_only_if_it_keeps_something(monkeypatch: pytest.
     work.apply(leave)
     assert ran == commands
     assert [RESTARTS in warning for warning in warnings] == [True] * len(commands)
+
+
+@pytest.mark.parametrize(
+    ("by_docker", "steps"),
+    [([True] * 99, ["restart Docker, which still has port 7946/tcp open"]), ([True, True, False], []), ([False], [])],
+    ids=["kept", "closed soon", "another program"],
+)
+def test_a_leave_restarts_docker_if_it_keeps_the_gossip_port(monkeypatch, by_docker, steps) -> None:
+    Runner(monkeypatch)
+    answers = iter(by_docker)
+    monkeypatch.setattr(apply.client, "connect", lambda _params: None)
+    monkeypatch.setattr(apply, "own_membership", lambda _engine, settled: Membership())
+    monkeypatch.setattr(apply, "left_state", lambda _engine, _membership: "")
+    monkeypatch.setattr(apply, "read_held", lambda _engine, _membership: held("", [], []))
+    monkeypatch.setattr(apply, "tcp_port_free", lambda _port: False)
+    monkeypatch.setattr(apply, "listens", lambda _program, _port: next(answers))
+    params = {**{name: spec.get("default") for name, spec in apply.options().items()}, "state": "left"}
+    work = apply.MembershipWork(SimpleNamespace(params=params, check_mode=False))
+    found = work.read()
+    assert [step.description for step in work.plan(found).steps] == steps
+    assert bool(work.pending(found)) == bool(steps)
+
+
+def test_only_the_program_with_the_socket_listens() -> None:
+    own = Path("/proc/self/comm").read_text().strip()
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        port = server.getsockname()[1]
+        assert (listens(own, port), listens("another", port)) == (True, False)
+    assert not listens(own, port)
