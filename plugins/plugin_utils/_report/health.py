@@ -53,17 +53,19 @@ def certificates(sources: Sources) -> list[Figure]:
         own = (evidence.get("host") or {}).get("certificate")
         if own:
             found.append((own["not_after"], host, own["not_before"], (own["not_after"] - own["not_before"]) * RENEWED_BEFORE))
-    found += [(end, "root CA", begin, ROOT_WARNING_DAYS * DAY) for begin, end in _root_validity(sources)]
+    root = str((sources.info.get("swarm") or {}).get("signing_ca_cert"))
+    found += [(end, "root CA", begin, ROOT_WARNING_DAYS * DAY) for begin, end in root_validity(root)]
     figures = [_certificate(name, begin, end, warning, sources.now) for end, name, begin, warning in sorted(found)]
     return sorted(figures, key=lambda each: each.state == GOOD)
 
 
-def _root_validity(sources: Sources) -> Iterator[tuple[float, float]]:
+def root_validity(pem: str) -> Iterator[tuple[float, float]]:
+    """The begin and the end of a certificate. Nothing if the text is not one."""
     # ansible-core requires it, but ansible-test imports plugins without it
     from cryptography import x509
 
     try:
-        root = x509.load_pem_x509_certificate(str((sources.info.get("swarm") or {}).get("signing_ca_cert")).encode())
+        root = x509.load_pem_x509_certificate(pem.encode())
     except ValueError:
         return
     # cryptography 42 has deprecated the times without a zone
