@@ -8,6 +8,9 @@ tests/faults/faults.yml. ``F28+F49`` injects two faults at once. Without a FAULT
 several labs at the same time share the faults. Each run saves the evidence of its faults. ``--replay`` judges it again with the current
 checks, without a lab.
 
+The diagnosis of a fault also shows that nothing is left of the one before it. If it is not perfect, the swarm must recover first, and a
+second try decides.
+
 Each fault has one line: whether its finding was the first one (``first``), one of several (``named``) or ``missed``, whether `mend`
 repaired it, and the IDs of false findings. The last line is ``injected N named M mended R false K``. The exit status is 1 if a fault was
 missed, if there was a false finding, or if the swarm did not recover.
@@ -21,8 +24,9 @@ import signal
 import subprocess
 import sys
 import time
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -37,7 +41,7 @@ RESULTS = CHECKOUT / ".build" / "faults" / LAB_NAME
 EVIDENCE = RESULTS.parent / "evidence"
 SERVICE = "--name everywhere --mode global --network front --network back --publish 8081:8080 --no-resolve-image --quiet meshwork-lab:1"
 """A service with a task on each node, so that each fault has the same effect on any lab."""
-SETTLE, NAME_WITHIN, RECOVER_WITHIN = 8.0, 75.0, 150.0
+SETTLE, NAME_WITHIN, RECOVER_WITHIN = 5.0, 75.0, 150.0
 """Seconds until the first diagnosis, until a fault must be named, and until the swarm must have recovered."""
 PAUSE = 5.0
 """Seconds between two diagnoses, in which the nodes have the CPU."""
@@ -75,6 +79,10 @@ class Outcome:
     mended: str
     false: tuple[str, ...]
     problem: str = ""
+
+    @property
+    def failed(self) -> bool:
+        return bool(self.named == "missed" or self.false or self.problem)
 
     def __str__(self) -> str:
         false = f"  false: {', '.join(self.false)}" if self.false else ""
@@ -187,6 +195,8 @@ class Swarm:
         self.log = RESULTS / "log.txt"
         # in the folder of the lab, since a new lab has no fault
         self.injected = folder / "injected-fault"
+        self.unconfirmed: Fault | None = None
+        """The last fault, until a diagnosis has shown that nothing is left of it."""
 
     def shell(self, commands: str, *options: str) -> int:
         """Run commands on the controller, with the functions of controller.sh. Returns the exit status."""
@@ -215,22 +225,28 @@ class Swarm:
             )
         return done.returncode
 
-    def diagnose(self, record: str = "") -> list[Finding]:
-        """The findings of `doctor`. Saves the evidence under the name `record`."""
+    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[Finding], str]:
+        """The findings of `doctor`, and the result of `mend`, which runs if they have the IDs in `mend` and a repair.
+
+        Saves the evidence of findings under the name `record`.
+        """
         report = RESULTS / "findings.json"
         report.unlink(missing_ok=True)
         EVIDENCE.mkdir(exist_ok=True)
-        playbook, evidence = str(FAULTS / "record.yml") if record else "doctor", str(EVIDENCE / f"{record}.json")
-        self.playbook(playbook, doctor_fail=False, doctor_report_path=str(report), fault_evidence_path=evidence)
+        evidence = EVIDENCE / f"{record}.json" if record else RESULTS / "evidence.json"
+        evidence.unlink(missing_ok=True)
+        paths = {"fault_report_path": str(report), "fault_evidence_path": str(evidence)}
+        failed = self.playbook(str(FAULTS / "record.yml"), fault_mend=list(mend), **paths)
         if not report.exists():
             raise SystemExit(f"The playbook doctor failed. See {self.log.relative_to(CHECKOUT)}.")
         findings: list[Finding] = json.loads(report.read_text(encoding="utf-8"))
-        return findings
+        repaired = mend and set(mend) <= {finding["id"] for finding in findings} and any(finding["repair"] for finding in findings)
+        return findings, "-" if not repaired else "not mended" if failed else "mended"
 
     def recovers(self) -> bool:
         """Whether `doctor` finds nothing after some time."""
         until = time.monotonic() + RECOVER_WITHIN
-        while self.diagnose():
+        while self.diagnose()[0]:
             if time.monotonic() > until:
                 return False
             time.sleep(PAUSE)
@@ -238,60 +254,82 @@ class Swarm:
 
     def prepare(self) -> None:
         """Create the swarm if it does not run as defined."""
+        if not self.shell("on node1 'docker service inspect web everywhere >/dev/null && settled'") and not self.diagnose()[0]:
+            return
         if self.playbook("site") or self.shell(f"on node1 'docker service inspect everywhere || docker service create {SERVICE}'"):
             raise SystemExit(f"The swarm cannot be created. See {self.log.relative_to(CHECKOUT)}.")
         if not self.recovers():
             raise SystemExit(f"`doctor` reports problems before the first fault. See {self.log.relative_to(CHECKOUT)}.")
 
 
-def undo(swarm: Swarm, fault: Fault) -> str:
-    """Undo a fault, and wait until the swarm has recovered. Returns what was necessary for that."""
-    swarm.shell(fault.undo)
-    if swarm.recovers():
+def recover(swarm: Swarm) -> str:
+    """Wait until `doctor` finds nothing. Returns what was necessary for that."""
+    fault, swarm.unconfirmed = swarm.unconfirmed, None
+    if fault is None or swarm.recovers():
         return ""
     # a restart of Docker in the commands can leave a real fault, such as a stale VXLAN interface
     if swarm.playbook("mend") == 0:
-        return "undone by mend"
+        return f"{fault.name} undone by mend"
     swarm.shell("for node in node1 node2 node3; do on $node systemctl restart docker; done")
-    return "undone by a restart of Docker" if swarm.recovers() else "NOT UNDONE"
+    return f"{fault.name} {'undone by a restart of Docker' if swarm.recovers() else 'NOT UNDONE'}"
 
 
-def watch(swarm: Swarm, fault: Fault) -> list[Finding]:
-    """The first findings of repeated diagnoses. A healthy swarm has none."""
-    until = time.monotonic() + HEALTHY_FOR
+def undo(swarm: Swarm, fault: Fault) -> str:
+    """Undo a fault, and wait until Docker lists all nodes and tasks. Returns what else was necessary."""
+    swarm.shell(fault.undo)
+    swarm.unconfirmed = fault
+    problem = recover(swarm) if swarm.shell("on node1 wait_for settled") else ""
+    swarm.injected.unlink()
+    return problem
+
+
+def search(swarm: Swarm, fault: Fault, mend: bool, began: float) -> tuple[list[Finding], str]:
+    """The first diagnosis that names the fault, or that has a finding on a healthy swarm. Otherwise the last one."""
+    healthy = fault.name.startswith(HEALTHY)
+    until = time.monotonic() + HEALTHY_FOR if healthy else began + NAME_WITHIN
     while True:
-        findings = swarm.diagnose(fault.name)
-        if findings or time.monotonic() > until:
-            return findings
-
-
-def search(swarm: Swarm, fault: Fault, until: float) -> list[Finding]:
-    """The findings of the first diagnosis that names the fault, or of the last one."""
-    while True:
-        findings = swarm.diagnose(fault.name)
-        if judge(fault, findings)[0] != "missed" or time.monotonic() > until:
-            return findings
+        late = time.monotonic() > until
+        findings, mended = swarm.diagnose(fault.name, fault.ids if mend else ())
+        if late or mended != "-" or (findings if healthy else judge(fault, findings)[0] != "missed"):
+            return findings, mended
         time.sleep(PAUSE)
 
 
-def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
+def attempt(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
     """Inject a fault, diagnose and repair it, and undo it."""
     swarm.injected.write_text(fault.name, encoding="utf-8")
-    named, mended, problem = "missed", "-", ""
-    false: tuple[str, ...] = ()
+    problems = []
     try:
         began = time.monotonic()
-        if swarm.shell(fault.inject, "-e"):
-            problem = "not injected"
+        problems.append("not injected" if swarm.shell(fault.inject, "-e") else "")
         time.sleep(SETTLE)
-        findings = watch(swarm, fault) if fault.name.startswith(HEALTHY) else search(swarm, fault, began + NAME_WITHIN)
-        named, false = judge(fault, findings)
-        if mend and any(finding["repair"] for finding in findings):
-            mended = "mended" if swarm.playbook("mend") == 0 else "not mended"
+        findings, mended = search(swarm, fault, mend, began)
     finally:
-        problem = ", ".join(filter(None, (problem, undo(swarm, fault))))
-        swarm.injected.unlink()
-    return Outcome(fault.name, named, mended, false, problem)
+        problems.append(undo(swarm, fault))
+    named, false = judge(fault, findings)
+    return Outcome(fault.name, named, mended, false, ", ".join(filter(None, problems)))
+
+
+def examine(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
+    """The outcome of a fault, which the one before it has made neither better nor worse."""
+    # what is left of a fault with the same ID would pass for this one
+    before = recover(swarm) if swarm.unconfirmed and not set(swarm.unconfirmed.ids).isdisjoint(fault.ids) else ""
+    clean = swarm.unconfirmed is None
+    outcome = attempt(swarm, fault, mend)
+    if not clean and (outcome.failed or outcome.mended == "not mended"):
+        before = recover(swarm)
+        outcome = attempt(swarm, fault, mend)
+    return replace(outcome, problem=", ".join(filter(None, (before, outcome.problem))))
+
+
+def in_turns(faults: Sequence[Fault]) -> list[Fault]:
+    """The faults in an order in which those with the same ID are spread evenly."""
+    sizes, seen = Counter(fault.ids for fault in faults), Counter[tuple[str, ...]]()
+    places = {}
+    for number, fault in enumerate(faults):
+        places[fault.name] = (seen[fault.ids] + 0.5) / sizes[fault.ids] if sizes[fault.ids] > 1 else number / len(faults)
+        seen[fault.ids] += 1
+    return sorted(faults, key=lambda fault: places[fault.name])
 
 
 def replayed(file: Path) -> list[Finding]:
@@ -313,7 +351,7 @@ def replay(faults: Sequence[Fault]) -> int:
     judged = [(fault.name, *judge(fault, replayed(file))) for fault, file in files if file.exists()]
     outcomes = [Outcome(name, named, "-", false) for name, named, false in judged]
     print(*outcomes, totals(outcomes), sep="\n")
-    return int(not outcomes or any(each.named == "missed" or each.false for each in outcomes))
+    return int(not outcomes or any(each.failed for each in outcomes))
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -329,9 +367,8 @@ def main(arguments: Sequence[str]) -> int:
         return max(swarm.shell(getattr(fault, words[0]), "-e") for fault in select(faults, words[1:]))
     if swarm.injected.exists():
         for fault in select(faults, [swarm.injected.read_text(encoding="utf-8")]):
-            print(f"Undoing {fault.name} of an interrupted run: {undo(swarm, fault) or 'done'}", flush=True)
-        swarm.injected.unlink()
-    selected = select(faults, words or [*faults, *PAIRS])
+            print(f"Undoing {fault.name} of an interrupted run: {undo(swarm, fault) or recover(swarm) or 'done'}", flush=True)
+    selected = select(faults, words) if words else in_turns(select(faults, [*faults, *PAIRS]))
     record = Record(RESULTS.parent / version([f"tests/faults/{path.name}" for path in FAULTS.iterdir()]))
     outcomes = [] if words else record.outcomes()
     for outcome in outcomes:
@@ -345,9 +382,10 @@ def main(arguments: Sequence[str]) -> int:
             outcomes.append(outcome)
             if not words:
                 record.add(outcome)
+    left = recover(swarm)
     outcomes = outcomes if words else record.outcomes()
-    print(totals(outcomes))
-    return int(any(each.named == "missed" or each.false or each.problem for each in outcomes))
+    print(*filter(None, (left, totals(outcomes))), sep="\n")
+    return int(bool(left) or any(each.failed for each in outcomes))
 
 
 if __name__ == "__main__":

@@ -435,6 +435,8 @@ F13-containers-rejected-by-a-rule:
   undo: on node2 'ip rule del from $(docker network inspect -f "{{(index .IPAM.Config 0).Subnet}}" docker_gwbridge) blackhole'
 
 F13-other-routing-table:
+  finding: F01
+  says: [to 10.97.0.13 lookup 100]
   inject: |
     on node2 ip route add default via 10.97.0.99 table 100
     on node2 ip rule add to 10.97.0.13 lookup 100
@@ -443,6 +445,8 @@ F13-other-routing-table:
     on node2 ip route flush table 100
 
 F13-wrong-route-to-a-node:
+  finding: F01
+  says: [10.97.0.13/32 via 10.97.0.99]
   inject: on node2 ip route add 10.97.0.13/32 via 10.97.0.99
   undo: on node2 ip route delete 10.97.0.13/32 via 10.97.0.99
 
@@ -922,6 +926,16 @@ F126-share-mounted-late:
   inject: |
     on node3 "mkdir -p /srv/nas /mnt/share"
     on node1 "start files --constraint node.hostname==node3 --mount type=bind,src=/mnt/share,dst=/data meshwork-lab:1"
+    on node3 "wait_for runs files; mount --bind /srv/nas /mnt/share"
+  undo: |
+    on node1 docker service rm files
+    on node3 umount /mnt/share
+
+F126-share-mounted-below-the-source:
+  says: [/mnt/share was mounted after]
+  inject: |
+    on node3 "mkdir -p /srv/nas /mnt/share"
+    on node1 "start files --constraint node.hostname==node3 --mount type=bind,src=/mnt,dst=/data meshwork-lab:1"
     on node3 "wait_for runs files; mount --bind /srv/nas /mnt/share"
   undo: |
     on node1 docker service rm files

@@ -159,6 +159,13 @@ all_tasks_run() {
     docker service ls --format '{{.Replicas}}' | awk -F '[/ ]' '$1 != $2 { differs = 1 } END { exit differs || !NR }'
 }
 
+# settled: whether this manager has all nodes as ready and as peers, and each service runs its tasks
+settled() {
+    local nodes
+    nodes=$(docker node ls --format '{{.Status}}') && ! grep -qv Ready <<<"$nodes" &&
+        [ "$(docker network inspect ingress -f '{{len .Peers}}')" = "$(wc -l <<<"$nodes")" ] && all_tasks_run
+}
+
 # rotate_keys_every SECONDS: restart this manager with a copy of dockerd that rotates the keys for gossip and IPsec more often.
 # Docker has no option for it: the 12 hours are a constant (swarmkit, manager/keymanager/keymanager.go).
 rotate_keys_every() {

@@ -2,14 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Run the doctor
-  ansible.builtin.import_playbook: ../../playbooks/doctor.yml
-
-- name: Save the evidence for `fault_matrix.py --replay`
-  hosts: localhost
+# The playbooks doctor and mend in one run, with one diagnosis for both.
+- name: Diagnose a fault, and repair it
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
   gather_facts: false
+  become: true
   tasks:
-    - name: Write what the hosts have read
+    - name: Run the doctor
+      ansible.builtin.include_role:
+        name: meshwork.swarm.doctor
+      vars:
+        doctor_fail: false
+        doctor_report_path: "{{ fault_report_path }}"
+
+    - name: Save what the hosts have read, for `fault_matrix.py --replay`
       ansible.builtin.copy:
         content: "{{ dict(groups.swarm | zip(evidence | zip(counted))) | to_json }}"
         dest: "{{ fault_evidence_path }}"
@@ -17,3 +23,16 @@
       vars:
         evidence: "{{ groups.swarm | map('extract', hostvars, 'doctor_evidence') }}"
         counted: "{{ groups.swarm | map('extract', hostvars) | map(attribute='__doctor_counted', default={}) }}"
+      delegate_to: localhost
+      become: false
+      run_once: true
+      when: doctor_diagnosis.findings | length > 0
+
+    - name: Run the repairs if the doctor has found the fault
+      ansible.builtin.include_role:
+        name: meshwork.swarm.mend
+        tasks_from: apply
+      when:
+        - fault_mend | length > 0
+        - fault_mend is subset(doctor_diagnosis.findings | map(attribute='id'))
+        - doctor_diagnosis.findings | selectattr('repair') | length > 0

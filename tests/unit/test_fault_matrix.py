@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import subprocess
+from collections.abc import Sequence
+from itertools import pairwise
 from pathlib import Path
 
 import fault_matrix
@@ -86,16 +88,51 @@ class Failing(fault_matrix.Swarm):
 
     def __init__(self, folder: Path) -> None:
         self.done: list[str] = []
+        self.unconfirmed = None
         self.injected = folder / "injected-fault"
 
     def shell(self, commands: str, *options: str) -> int:
         self.done.append(commands)
         return 0
 
-    def diagnose(self, record: str = "") -> list[fault_matrix.Finding]:
-        if self.done[-1].startswith("inject"):
-            raise KeyboardInterrupt
-        return []
+    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[fault_matrix.Finding], str]:
+        raise KeyboardInterrupt
+
+
+class Answering(Failing):
+    """A swarm with one list of IDs for each diagnosis."""
+
+    def __init__(self, folder: Path, *answers: tuple[str, ...]) -> None:
+        super().__init__(folder)
+        self.answers = list(answers)
+
+    def diagnose(self, record: str = "", mend: Sequence[str] = ()) -> tuple[list[fault_matrix.Finding], str]:
+        return [*findings(*self.answers.pop(0))], "-"
+
+
+@pytest.mark.parametrize(
+    ("second", "answers", "false"),
+    [
+        (TWO, [("F28",)], ()),
+        (ONE, [(), ("F01",)], ()),
+        (TWO, [("F28", "F01"), (), ("F28",)], ()),
+        (TWO, [("F28", "F45"), (), ("F28", "F45")], ("F45",)),
+    ],
+    ids=["one diagnosis", "the same ID needs a healthy swarm", "left of the first", "false on a healthy swarm, too"],
+)
+def test_a_fault_is_judged_without_what_is_left_of_the_last_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, second: Fault, answers: list[tuple[str, ...]], false: tuple[str, ...]
+) -> None:
+    monkeypatch.setattr(fault_matrix, "SETTLE", 0.0)
+    swarm = Answering(tmp_path, ("F01",), *answers)
+    assert [fault_matrix.examine(swarm, each, mend=False).false for each in (ONE, second)] == [(), false]
+    assert not swarm.answers
+
+
+def test_few_faults_follow_one_with_their_id() -> None:
+    ordered = fault_matrix.in_turns(list(ALL.values()))
+    assert sorted(each.name for each in ordered) == sorted(ALL)
+    assert sum(one.ids == two.ids for one, two in pairwise(ordered)) < 5
 
 
 def test_an_interrupted_run_undoes_its_fault(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -103,7 +140,7 @@ def test_an_interrupted_run_undoes_its_fault(tmp_path: Path, monkeypatch: pytest
     swarm = Failing(tmp_path)
     with pytest.raises(KeyboardInterrupt):
         fault_matrix.examine(swarm, ONE, mend=False)
-    assert swarm.done == ["inject one", "undo one"]
+    assert swarm.done == ["inject one", "undo one", "on node1 wait_for settled"]
     assert not swarm.injected.exists()
 
 

@@ -8,30 +8,5 @@
   vars:
     doctor_fail: false
 
-- name: Plan the repairs
-  ansible.builtin.set_fact:
-    mend_state: "{{ doctor_diagnosis.findings | meshwork.swarm._mend_state }}"
-    mend_plan: "{{ doctor_diagnosis.findings | meshwork.swarm.repair_plan }}"
-  run_once: true
-
-- name: Show the plan
-  ansible.builtin.debug:
-    msg: "{{ mend_plan.summary }}"
-  run_once: true
-  when: mend_plan.summary | length > 0
-
-- name: Run the repairs, and test whether they help
-  ansible.builtin.include_tasks: repair.yml
-  when: mend_plan.repairs | length > 0 and not ansible_check_mode
-
-- name: Restart Docker where nothing else helps
-  ansible.builtin.include_tasks: restart.yml
-  when: mend_plan.restarts | length > 0 and mend_restart != 'never' and not ansible_check_mode
-
-- name: Check that no problem remains
-  ansible.builtin.assert:
-    that: mend_state.remaining | length == 0
-    fail_msg: "{{ mend_state.remaining }}"
-    quiet: true
-  run_once: true
-  when: not ansible_check_mode
+- name: Repair them
+  ansible.builtin.import_tasks: apply.yml
