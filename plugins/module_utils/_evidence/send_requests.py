@@ -30,7 +30,6 @@ CONNECTIONS = 3
 """For each port, if it has as many tasks. The load balancer sends them to different tasks."""
 ANSWER_SECONDS, QUERY_SECONDS = 5.0, 3.0
 DNS_PORT = 53
-RESET, IDLE_SECONDS = "reset", 1.0
 
 
 def ring(networks: Mapping[str, Document], own: str) -> list[str]:
@@ -58,52 +57,17 @@ def targets(evidence: Document, namespaces: Mapping[str, Document], own: str) ->
             yield from ((addresses[task["node"]], port) for port in task["ports"])
 
 
-class IdleConnection(Request):
-    """A connection that stays open and sends nothing. Some programs reset one that the client closes, but no working one resets this."""
-
-    def __init__(self, address: str, port: int) -> None:
-        super().__init__()
-        self.reset = False
-        self._target = (address, port)
-
-    def start(self, now: float) -> None:
-        self.socket = socket.socket(socket.AF_INET, socket.SOCK_STREAM)
-        self.socket.setblocking(False)
-        self.socket.connect_ex(self._target)
-        self.timeout_at = now + IDLE_SECONDS
-
-    def on_event(self, now: float) -> None:
-        if self.socket is not None:
-            self.socket.recv(64)
-        self.done = True
-
-    def on_timeout(self, now: float) -> None:
-        self.done = True
-
-    def on_error(self, error: OSError) -> None:
-        self.reset = isinstance(error, ConnectionResetError)
-
-    def on_deadline(self) -> None:
-        """It was not reset."""
-
-
 def request_ports(wanted: Iterable[tuple[str, int]], unread: dict[str, str]) -> list[Shown]:
     """How many connections each address and port got, and the number of those that `failed`, by their outcome."""
     with closing(Namespace()) as own:
         connections = [(target, TcpConnection(own, *target, CONNECT_SECONDS, ANSWER_SECONDS)) for target in wanted]
         run_requests(connection for _target, connection in connections)
-    suspects = {target for target, connection in connections if connection.answer.detail == RESET}
-    idle = [(target, IdleConnection(*target)) for target, _connection in connections if target in suspects]
-    run_requests(connection for _target, connection in idle)
-    resetting = {target for target, connection in idle if connection.reset}
     outcomes: dict[tuple[str, int], Counter[str]] = {}
     for target, connection in connections:
         if connection.answer.detail == DEADLINE:
             unread["some published ports"] = "the time for the connections has ended"
-        elif connection.answer.detail == RESET and target in resetting:
-            outcomes.setdefault(target, Counter())[RESET] += 1
         else:
-            outcomes.setdefault(target, Counter())[ANSWERED if connection.answer.outcome == ANSWERED else str(connection.answer)] += 1
+            outcomes.setdefault(target, Counter())[str(connection.answer)] += 1
     return [
         {"address": address, "port": port, "sent": sum(found.values()), "failed": {key: found[key] for key in found if key != ANSWERED}}
         for (address, port), found in outcomes.items()

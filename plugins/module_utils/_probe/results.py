@@ -13,11 +13,12 @@ from dataclasses import dataclass
 from .model import CLOSED, DNS, OPEN, PING, ROUTING_MESH, VIP, Result
 from .plan import DnsProbe, PingProbe, PortProbe, VipProbe
 
-# The outcomes of a TCP connection. CONNECTED: only the handshake was tested. ANSWERED and NO_ANSWER: what followed it.
+# The outcomes of a TCP connection. CONNECTED: only the handshake was tested. ANSWERED, NO_ANSWER and RESET: what followed it.
 ANSWERED = "answered"
 CONNECTED = "connected"
 NO_ANSWER = "no answer"
 REFUSED = "connection refused"
+RESET = "reset"
 TIMED_OUT = "timed out"
 
 
@@ -98,7 +99,9 @@ def _vip_fix(probe: VipProbe, failed: Sequence[ConnectAnswer]) -> str:
 def port_result(probe: PortProbe, hostname: str, answer: ConnectAnswer) -> Result:
     """The service must answer on an open port. A closed port must not accept connections."""
     problem = ""
-    if probe.open and not answer.is_open:
+    if probe.open and answer.outcome == RESET:
+        problem = "the connection was accepted, and then reset by the program or by a rule. Read the logs of the service."
+    elif probe.open and not answer.is_open:
         mode = "through the routing mesh" if probe.test == ROUTING_MESH else "in host mode"
         problem = (
             f"the port does not answer {mode} ({answer}). Open {probe.port}/tcp in the firewall of {probe.to}. If it is open, "

@@ -15,11 +15,11 @@ from collections.abc import Mapping
 
 from .._kernel.namespaces import Namespace
 from . import dns
-from .results import ANSWERED, CONNECTED, NO_ANSWER, REFUSED, TIMED_OUT, ConnectAnswer, PingAnswer
+from .results import ANSWERED, CONNECTED, NO_ANSWER, REFUSED, RESET, TIMED_OUT, ConnectAnswer, PingAnswer
 from .send_loop import Request
 
 EMBEDDED_DNS = ("127.0.0.11", 53)
-RESEND_SECONDS = 1.0
+RESEND_SECONDS, IDLE_SECONDS = 1.0, 0.5
 DEADLINE = "not finished before the deadline"
 # linux/in.h: the socket module has them only since Python 3.14
 IP_MTU_DISCOVER = 10
@@ -45,6 +45,8 @@ class TcpConnection(Request):
     On a published port, the handshake does not show that the service works: dockerd itself listens on the port and never accepts the
     connections (moby, libnetwork/service_linux.go, plumbProxy). So with `answer_seconds`, the client closes its side of the connection and
     waits for an answer: data, or the end of the connection. Only a program that has accepted the connection can send these.
+
+    Before that, the connection is idle for a moment. Some programs reset one that the client closes, but no working one resets an idle one.
     """
 
     def __init__(
@@ -58,7 +60,7 @@ class TcpConnection(Request):
         self._connect_seconds = connect_seconds
         self._answer_seconds = answer_seconds
         self._local: tuple[str, int] = ("", 0)
-        self._connected = False
+        self._connected = self._idle = False
 
     def start(self, now: float) -> None:
         family = socket.AF_INET6 if ":" in self._target[0] else socket.AF_INET
@@ -85,16 +87,18 @@ class TcpConnection(Request):
         if not self._answer_seconds:
             self._end(CONNECTED)
             return
-        self.socket.shutdown(socket.SHUT_WR)
-        self.event = selectors.EVENT_READ
-        self.timeout_at = now + self._answer_seconds
+        self._idle, self.event, self.timeout_at = True, selectors.EVENT_READ, now + min(IDLE_SECONDS, self._answer_seconds)
 
     def on_timeout(self, now: float) -> None:
-        self._end(NO_ANSWER if self._connected else TIMED_OUT)
+        if self._idle and self.socket is not None:
+            self.socket.shutdown(socket.SHUT_WR)
+            self._idle, self.timeout_at = False, now + self._answer_seconds
+        else:
+            self._end(NO_ANSWER if self._connected else TIMED_OUT)
 
     def on_error(self, error: OSError) -> None:
         if self._connected:
-            self._end(ANSWERED, "reset")
+            self._end(RESET if self._idle else ANSWERED)
         else:
             refused = error.errno in (errno.ECONNREFUSED, errno.ECONNRESET)
             self._end(REFUSED, "" if refused else os.strerror(error.errno or 0))

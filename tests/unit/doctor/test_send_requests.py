@@ -9,9 +9,12 @@ import socket
 import struct
 import threading
 from contextlib import suppress
+from types import SimpleNamespace
+from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.send_requests import request_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._probe.results import RESET, ConnectAnswer, port_result
 
 
 def serve(listener: socket.socket, reads: bool, resets: bool) -> None:
@@ -33,3 +36,10 @@ def test_a_port_that_resets_an_idle_connection_does_not_answer(reads: bool, rese
         threading.Thread(target=serve, args=(listener, reads, resets), daemon=True).start()
         (found,) = request_ports([listener.getsockname()], {})
     assert (not found["failed"]) is answers
+
+
+def test_verify_fails_for_a_port_that_resets() -> None:
+    probe: Any = SimpleNamespace(open=True, test="routing mesh", subject="web", to="node2", address="10.0.0.2", port=80)
+    result = port_result(probe, "node1", ConnectAnswer(RESET))
+    assert not result.ok
+    assert "accepted, and then reset" in result.detail
