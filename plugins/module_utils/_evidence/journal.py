@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Classifies the messages of dockerd and of the kernel. Only counts, times and short values leave the host, never whole messages."""
+"""Counts the few messages from which a check concludes something. `errors` has all others, as evidence."""
 
 from __future__ import annotations
 
@@ -16,24 +16,12 @@ PATTERNS: Mapping[str, str] = {
     "gossip_key": rf"(?i:no installed keys could decrypt the message)(?:.* from={_VALUE})?",
     "gossip_udp": rf"Was able to (?:connect to|reach) {_VALUE} .*(?:UDP|other) probes failed",
     "gossip_lost": rf"memberlist: Suspect {_VALUE} has failed",
-    "gossip_slow": r"NetworkDB stats .* healthscore:(\d+) ",
-    "neighbors_full": r"neighbou?r(?:: \w+:)? .*table overflow|could not add neighbor entry: no buffer space",
-    "connections_full": r"nf_conntrack: .*table full",
-    "no_address": r"could not find an available IP",
-    "not_allocated": rf"Failed allocation for {_VALUE}",
-    "vxlan_exists": r"error creating vxlan interface: file exists",
-    "vxlan_unsupported": r"error creating vxlan interface: operation not supported",
-    "ipsec_failed": r"Failed (?:adding|Adding) ([fr]SA|fSP)",
     # up to 28, from 29.0, and from 29.8
     "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)|Failed to add ingress: .*host port \S*:(\d+)/",
     "external_names": r"\[resolver\] (?:failed to query (?:external )?DNS server|(?:read from|connect).* failed)(?!.*no secrets)",
     "no_space": r"no space left on device",
-    "certificate": r"x509: certificate has expired or is not yet valid",
-    "out_of_memory": r"Out of memory: Killed process \d+ \((dockerd|containerd)",
     "live_restore": r"live-restore daemon configuration is incompatible with swarm mode",
     "configuration": r"unable to configure the Docker daemon with file|invalid character .* looking for|flag.*specified both",
-    "containerd": r"failed to start containerd|containerd.* (?:connection refused|no such file or directory|timeout waiting)",
-    "address_in_use": r"bind: address already in use",
     "start_failed": r"failed to start daemon|failed to start cluster component",
 }
 """What the doctor knows of the messages (moby 20.10 to 29, hashicorp/memberlist, Linux). A group is a value to keep."""

@@ -23,19 +23,17 @@ from .._networks.read_host_addresses import host_addresses
 from .._nodes.windows import WINDOWS
 from .._swarm.read import read_cluster
 from .._system.host import Host
-from .cluster import GWBRIDGE, addresses_of
+from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
 from .read_engine import Answers, read_containers, read_engine, read_networks, read_swarm
 from .read_firewall import Swarm, published_ports, read_firewall
-from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_tables, read_units, uptime
+from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
 from .read_mounts import FileSystems
 from .read_namespaces import CONTAINER, kind_of, namespace_names, read_denied, read_namespaces
 from .read_tasks import read_ended, read_troubled, read_volumes
-from .send_packets import esp_seen, next_peers, ping_networks, reach, resolve_tasks, send_esp
+from .send_packets import esp_seen, gateway_answers, next_peers, ping_networks, reach, resolve_tasks, send_esp
 from .send_requests import CLIENTS, ask_nameservers, request_ports, ring, targets
 
 Shown = dict[str, Any]
-ROUTES = 8
-"""For how many nodes that do not answer the route is read."""
 
 
 def read_evidence(params: Mapping[str, Any]) -> Shown:
@@ -47,7 +45,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     if os.geteuid() != 0:
         raise SwarmError("Only root can read network namespaces. Run the task with `become: true`.")
     host = Host(timeout=30.0)
-    clock, began = time.time(), time.monotonic()
+    clock, began, dropped = time.time(), time.monotonic(), reverse_path_drops()
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
     evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
     names, systems = namespace_names(), FileSystems()
@@ -64,6 +62,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["listening"] = [*listening()]
     evidence.update(_from_kernel(host, evidence, names, params["peers"]))
     evidence.update(_from_requests(evidence))
+    evidence["kernel"]["reverse_path_drops"] = reverse_path_drops() - dropped
     if params.get("_details"):
         from .read_details import read_details
 
@@ -117,7 +116,7 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
     overlay_addresses = {address for network in networks.values() if network["driver"] == "overlay" for address in network["endpoints"]}
     uses_iptables = not str(evidence["engine"].get("firewall") or "").startswith("nftables") and host.has("iptables-save")
     namespaces = read_namespaces(host, names, overlay_addresses, uses_iptables)
-    kernel = {**read_kernel(peers), "rules": read_rules(host, evidence["unread"])}
+    kernel = {**read_kernel(peers), "rules": read_rules(evidence["unread"])}
     overlays = {name: each for name, each in networks.items() if each["driver"] == "overlay"}
     records = resolve_tasks(overlays, namespaces)
     pings = ping_networks(overlays, namespaces)
@@ -128,7 +127,6 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
                 if name.endswith(f"-{network['id'][:10]}") and name in namespaces:
                     namespaces[name]["denied"] = read_denied(host, name)
     reached = reach(peers, managers) if own else {}
-    kernel["tables"] = read_tables(host, _lost(reached, pings)[:ROUTES]) if kernel["rules"] else []
     return {
         "namespaces": namespaces,
         "unread_namespaces": [name for name in names if name not in namespaces and kind_of(name) != CONTAINER and has_namespace(name)],
@@ -141,14 +139,8 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
     }
 
 
-def _lost(reached: Mapping[str, Shown], pings: Sequence[Shown]) -> list[str]:
-    """The addresses of the nodes that have not answered a connection or a ping."""
-    closed = {peer for peer, found in reached.items() if found["7946/tcp"] or found.get("2377/tcp")}
-    return sorted(closed | {ping["vtep"] for ping in pings if not ping["full"]})
-
-
 def _from_requests(evidence: Shown) -> Shown:
-    """The answers of the published ports and of the nameservers."""
+    """The answers of the published ports, of the gateway and of the nameservers."""
     own = str(evidence["membership"].get("node_addr") or "")
     if ":" in own:
         evidence["unread"]["published ports"] = "the routing mesh needs IPv4, and this node has an IPv6 address"
@@ -156,6 +148,7 @@ def _from_requests(evidence: Shown) -> Shown:
     inherited = [address for container in evidence["containers"] for address in container["inherited"]]
     return {
         "requests": request_ports(wanted, evidence["unread"]),
+        "gateway_answers": gateway_answers(evidence["kernel"]["routes"].get(DEFAULT_ROUTE, "")),
         "nameservers": ask_nameservers([*host_network.nameservers(), *evidence["settings"].get("dns", ()), *inherited]),
     }
 

@@ -116,7 +116,9 @@ def _limits(host: Host, _evidence: Shown) -> Facts:
 
 
 def _settings(host: Host, _evidence: Shown) -> Facts:
-    """daemon.json, the options of dockerd, the configuration of containerd, and kernel modules that must not load."""
+    """daemon.json, the options of dockerd, the configuration of containerd, files for sysctl, and kernel modules that must not load."""
+    for file in (Path("/etc/sysctl.conf"), *sorted(Path("/etc/sysctl.d").glob("*.conf"))):
+        yield from ((f"{file}: {line}", "") for line in text_of(file).splitlines() if re.match(r"net\.(?!.*(?:_key|secret))", line))
     for file in sorted(Path("/etc/modprobe.d").glob("*.conf")):
         yield from ((f"{file}: {line}", "") for line in text_of(file).splitlines() if line.startswith(("install ", "blacklist ")))
     for line in text_of("/etc/containerd/config.toml").splitlines():

@@ -7,18 +7,17 @@
 from __future__ import annotations
 
 import os
-import re
 import time
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
 from .._core.commands import Command
-from .._core.errors import CommandFailed, SwarmError
+from .._core.errors import CommandFailed, MissingLibrary, SwarmError
 from .._daemon.model import read_settings as daemon_settings
 from .._daemon.plan import DEFAULT_FILE
 from .._host.read import read_parameter
-from .._kernel import host_network, netlink
+from .._kernel import host_network, netlink, routing
 from .._system.host import Host
 from .journal import classify
 from .read_namespaces import read_shaped
@@ -161,31 +160,22 @@ def read_kernel(addresses: Iterable[str]) -> Shown:
         "parameters": _parameters(links),
         "neighbors": {address: mac for address, mac in netlink.neighbors(permanent=False).items() if address in known},
         "ipsec": _ipsec(),
-        "reverse_path_drops": _reverse_path_drops(),
     }
 
 
-def _reverse_path_drops() -> int:
+def reverse_path_drops() -> int:
     """How many packets rp_filter has dropped since the boot."""
     names, values = (line.split() for line in Path("/proc/net/netstat").read_text(encoding="ascii").splitlines()[:2])
     return int(dict(zip(names, values)).get("IPReversePathFilter", 0))
 
 
-def read_tables(host: Host, peers: Iterable[str]) -> list[str]:
-    """The routing tables other than main that have the routes to these addresses."""
-    answers = (host.run(Command(("ip", "route", "get", peer))).output for peer in peers)
-    return sorted({table for answer in answers for table in re.findall(r" table (\S+)", answer)})
-
-
-def read_rules(host: Host, unread: dict[str, str]) -> list[str]:
+def read_rules(unread: dict[str, str]) -> list[str]:
     """The rules for routing (`ip rule`) that the kernel does not create itself."""
     try:
-        lines = host.output(Command(("ip", "rule", "show"))).splitlines()
-    except CommandFailed as error:
+        return [rule.text for rule in routing.rules() if rule.text not in DEFAULT_RULES]
+    except (MissingLibrary, OSError) as error:
         unread["rules for routing"] = str(error)
         return []
-    rules = [" ".join(line.partition(":")[2].split()) for line in lines]
-    return [rule for rule in rules if rule not in DEFAULT_RULES]
 
 
 def _parameters(links: Mapping[str, Any]) -> dict[str, str]:

@@ -2,18 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the file systems of the host that are full."""
+"""Finds the file systems of the host that are full, and those that a container does not see."""
 
 from __future__ import annotations
 
 import os
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
 LOCAL = ("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "vfat", "tmpfs")
 """Other file systems are not read: one on a server that is down would block the module."""
+WITH_DATA = re.compile(r"ext\d|xfs|btrfs|zfs|f2fs|nfs4?|cifs|smb3|ceph|lustre|ocfs2|gfs2|virtiofs|9p|fuse(?:blk|\..+)?")
 FULL_SHARE, FULL_BYTES = 0.01, 16 << 20
 MAX_LINKS = 40
 
@@ -52,6 +53,15 @@ def covering(host: Sequence[Mount], source: str, seen: Mount) -> str:
     # the kernel does not always list the root before the other mounts
     top = max(reversed(above), key=lambda each: len(each.point))
     return "" if top.place(source) == own else top.point
+
+
+def unseen_below(host: Sequence[Mount], source: str, target: str, seen: Collection[str]) -> dict[str, str]:
+    """The file systems with data below the `source` of a mount that a container does not have, by their path below its `target`."""
+    below = [each.point for each in host if each.point.startswith(f"{source}/") and WITH_DATA.fullmatch(each.kind)]
+    found = {target.rstrip("/") + point[len(source) :]: point for point in below}
+    own = [point for point in seen if point.startswith(f"{target.rstrip('/')}/")]
+    # another mount of the container can hide the path on purpose
+    return {path: point for path, point in found.items() if not any(PurePosixPath(path).is_relative_to(each) for each in own)}
 
 
 class FileSystems:

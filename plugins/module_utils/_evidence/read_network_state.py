@@ -13,6 +13,7 @@ from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import CommandFailed
+from .._kernel import routing
 from .._system.host import Host
 from .cluster import GWBRIDGE, addresses_of
 from .read_nftables import HANDLES, list_ruleset
@@ -101,9 +102,7 @@ def routes(host: Host, evidence: Shown) -> Facts:
     """The routes of all tables, the rules that select a table, and permanent neighbors."""
     for rule in evidence["kernel"]["rules"]:
         yield f"routing rule `{_general(rule, evidence)}`", ""
-    for route in host.output(Command(("ip", "-o", "-4", "route", "show", "table", "all"))).splitlines():
-        if not OF_CONTAINERS.search(route) and not ("table local" in route and "proto kernel" in route):
-            yield f"route `{_general(' '.join(route.split()), evidence)}`", ""
+    yield from ((f"route `{_general(route, evidence)}`", "") for route in routing.described_routes() if not OF_CONTAINERS.search(route))
     yield from ((f"neighbor `{line.strip()}`", "") for line in lines(host, "ip", "neighbor", "show", "nud", "permanent"))
 
 

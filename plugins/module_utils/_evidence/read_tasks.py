@@ -11,13 +11,14 @@ import re
 from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
+from pathlib import PurePosixPath
 from typing import Any
 
 from .._core.errors import EngineError, SwarmError
 from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
 from .errors import shortened, without_credentials
-from .read_mounts import FileSystems, covering, read_mounts
+from .read_mounts import FileSystems, covering, read_mounts, unseen_below
 from .read_namespaces import program_ports
 
 Document = Mapping[str, Any]
@@ -71,18 +72,34 @@ def full_mounts(engine: Any, container: Document, systems: FileSystems) -> dict[
 
 
 def covered_mounts(engine: Any, container: Document, systems: FileSystems) -> list[Shown]:
-    """The mounts of a running container whose `source` was hidden by a later mount at `point`."""
+    """The folders of a running container (`target`) whose `source` was hidden by a later mount at `point`, on or below its mounts."""
     sources = {str(each["Destination"]): _source(engine, each) for each in container.get("Mounts") or ()}
     sources = {target: source for target, source in sources.items() if source.startswith("/")}
     try:
-        process = engine.get(f"/containers/{container['Id']}/json")["State"]["Pid"] if sources else 0
+        details = engine.get(f"/containers/{container['Id']}/json") if sources else {"State": {"Pid": 0}}
         # with the propagation rslave, the later mount is in the container, too
-        seen = {mount.point: mount for mount in read_mounts(process)} if process else {}
-        points = {each: covering(systems.mounts, systems.resolved(sources[each]), seen[each]) for each in sources if each in seen}
+        seen = {mount.point: mount for mount in read_mounts(details["State"]["Pid"])} if details["State"]["Pid"] else {}
+        resolved = {target: systems.resolved(source) for target, source in sources.items() if target in seen}
     except (EngineError, OSError):
         # it has stopped in the meantime
         return []
-    return [{"target": target, "source": sources[target], "point": point} for target, point in points.items() if point]
+    found = []
+    for target, source in resolved.items():
+        point = covering(systems.mounts, source, seen[target])
+        if point:
+            found.append({"target": target, "source": sources[target], "point": point})
+        elif _wants_mounts_below(engine, details, source, target):
+            below = unseen_below(systems.mounts, source, target, seen)
+            found += [{"target": path, "source": each, "point": each} for path, each in below.items()]
+    return found
+
+
+def _wants_mounts_below(engine: Any, container: Document, source: str, target: str) -> bool:
+    """Programs that watch the host mount /, /run or the folder of Docker, where file systems come and go."""
+    watched = (str(engine.get("/info").get("DockerRootDir") or ""), "/run")
+    mounts = (container.get("HostConfig") or {}).get("Mounts") or ()
+    single = any(each.get("Target") == target and (each.get("BindOptions") or {}).get("NonRecursive") for each in mounts)
+    return not single and not any(PurePosixPath(folder).is_relative_to(source) for folder in watched)
 
 
 def read_volumes(engine: Any) -> dict[str, Shown]:

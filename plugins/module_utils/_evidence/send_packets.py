@@ -95,6 +95,16 @@ def _route(peer: str) -> Shown:
             return {"source": "", "mtu": 0, "error": os.strerror(error.errno or 0)}
 
 
+def gateway_answers(gateway: str) -> bool | None:
+    """Whether the kernel finds the MAC address of a gateway. None without a gateway, and on interfaces without ARP."""
+    if not gateway or netlink.neighbors(permanent=False).get(gateway):
+        return bool(gateway) or None
+    with closing(Namespace()) as own:
+        run_requests([Ping(own, gateway, PING_SECONDS)])
+    found = netlink.neighbors(permanent=False).get(gateway)
+    return None if found is None else bool(found)
+
+
 def ping_networks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping[str, Mapping[str, Any]]) -> list[Shown]:
     """Ping one address on each other node over each overlay network, from the load balancer of the network.
 

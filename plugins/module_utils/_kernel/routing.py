@@ -10,7 +10,7 @@ Each function raises MissingLibrary without pyroute2, and OSError if the kernel 
 from __future__ import annotations
 
 import socket
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, NamedTuple
 
@@ -26,6 +26,10 @@ LOOKUP_TABLE = 0x1000
 INVERTED = 0x2
 ACTIONS = {2: "goto", 3: "nop", 6: "blackhole", 7: "unreachable", 8: "prohibit"}
 """The flag `not` of a rule, and its actions other than a lookup (linux/fib_rules.h)."""
+KINDS = {2: "local", 3: "broadcast", 6: "blackhole", 7: "unreachable", 8: "prohibit", 9: "throw"}
+BY_KERNEL = 2
+"""The types of routes other than UNICAST, and RTPROT_KERNEL."""
+RANGES = {"uidrange": "FRA_UID_RANGE", "sport": "FRA_SPORT_RANGE", "dport": "FRA_DPORT_RANGE"}
 UNSET = (None, 0xFFFFFFFF, -1)
 
 
@@ -39,7 +43,7 @@ class Route(NamedTuple):
 
 
 class Rule(NamedTuple):
-    """`table` is empty if the rule looks up none. `text` has its addresses, mark, interfaces and action as `ip rule` shows them."""
+    """`table` is empty if the rule looks up none. `text` has its selectors and its action as `ip rule` shows them."""
 
     priority: int
     table: str
@@ -84,6 +88,29 @@ def routes() -> list[Route]:
     return sorted(found, key=lambda route: route.table != MAIN)
 
 
+def described_routes() -> list[str]:
+    """The IPv4 routes of all tables in the words of `ip route`, without those that the kernel keeps for the addresses of the host."""
+    names = dict(socket.if_nameindex())
+    with _kernel() as kernel:
+        found = [route for route in kernel.route("dump", family=socket.AF_INET) if route["family"] == socket.AF_INET]
+    return [_described(route, names) for route in found if (route["proto"], _table(route, "RTA_TABLE")) != (BY_KERNEL, "local")]
+
+
+def _described(route: Any, names: Mapping[int, str]) -> str:
+    hops, table = route.get_attr("RTA_MULTIPATH") or (route,), _table(route, "RTA_TABLE")
+    parts = {
+        "via": " and ".join(filter(None, (hop.get_attr("RTA_GATEWAY") for hop in hops))),
+        "dev": names.get(route.get_attr("RTA_OIF")),
+        "table": "" if table == MAIN else table,
+        "src": route.get_attr("RTA_PREFSRC"),
+        "metric": route.get_attr("RTA_PRIORITY"),
+        "mtu": route.get_nested("RTA_METRICS", "RTAX_MTU"),
+        "advmss": route.get_nested("RTA_METRICS", "RTAX_ADVMSS"),
+    }
+    subnet = f"{route.get_attr('RTA_DST')}/{route['dst_len']}" if route["dst_len"] else "default"
+    return " ".join((KINDS.get(route["type"], ""), subnet, *(f"{name} {value}" for name, value in parts.items() if value))).strip()
+
+
 def rules() -> list[Rule]:
     """The rules for IPv4, in their order."""
     with _kernel() as kernel:
@@ -113,11 +140,18 @@ def _rule(rule: Any) -> Rule:
         "fwmark": mark and hex(mark) + ("" if mask in UNSET else f"/{mask:#x}"),
         "iif": rule.get_attr("FRA_IIFNAME"),
         "oif": rule.get_attr("FRA_OIFNAME"),
+        "ipproto": rule.get_attr("FRA_IP_PROTO"),
+        **{name: _range(rule.get_attr(attribute)) for name, attribute in RANGES.items()},
         "lookup": table,
         "suppress_prefixlength": "" if suppressed in UNSET else str(suppressed),
     }
     words = [*(f"{name} {value}" for name, value in parts.items() if value), ACTIONS.get(rule["action"], "")]
     return Rule(rule.get_attr("FRA_PRIORITY") or 0, table, " ".join(words).strip())
+
+
+def _range(numbers: str | None) -> str:
+    """pyroute2 returns FIRST:LAST."""
+    return "-".join(dict.fromkeys(str(numbers or "").split(":")))
 
 
 def paths(addresses: Iterable[str]) -> dict[str, Path]:

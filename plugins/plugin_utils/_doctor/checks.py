@@ -15,6 +15,7 @@ from . import (
     checks_containers,
     checks_data,
     checks_encryption,
+    checks_engines,
     checks_gwbridge,
     checks_hosts,
     checks_nameservers,
@@ -33,8 +34,8 @@ from .model import Finding
 
 Check = Callable[[Cluster], Iterator[Case]]
 CAUSES: tuple[Check, ...] = (
-    checks_nodes.check_quorum,
-    checks_nodes.check_engines,
+    checks_engines.check_quorum,
+    checks_engines.check_engines,
     checks_routes.check_host_interfaces,
     checks_nodes.check_members,
     checks_nodes.check_membership,

@@ -14,7 +14,7 @@ from ...module_utils._membership.addresses import overlap
 from ...module_utils._secrets.use import IN_PROGRESS
 from .cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
 from .checks_containers import link_to, missing_routes
-from .model import Arguments, Finding, Repair
+from .model import Arguments, Finding, Repair, observed
 from .repairs import RESTART, RESTART_FIX, link_up, parameter, repair, rule_removal, text
 
 PARAMETERS: Mapping[str, tuple[str, str, str]] = {
@@ -94,7 +94,7 @@ def check_dns(cluster: Cluster) -> Iterator[Case]:
                 subject="DNS server of the Engine",
                 seen=f"{'; '.join(stale)}, where no task runs",
                 expected="it returns only the addresses of running tasks",
-                cause="the Engine missed the end of a task",
+                cause=observed("the Engine has kept the record of a task that has ended"),
                 impact="containers on this node that connect to tasks directly, such as proxies, fail for a part of their connections",
                 fix=RESTART_FIX,
                 repair=RESTART,
@@ -110,7 +110,7 @@ def _has_unbound_service(network: Document, state: Document) -> bool:
 
 def _unbound(host: HostState, network: str) -> Iterator[Case]:
     if (host.evidence["units"].get("docker", {}).get("uptime") or STARTING_SECONDS) >= STARTING_SECONDS:
-        seen, cause = "the Engine knows a service, but has not added it", "it missed a message of another node"
+        seen, cause = "the Engine knows a service, but has not added it", observed("the Engine has no firewall mark for the service")
         yield _case(host, network, "F49", seen, "it has each service on the network", RESTART, cause=cause)
 
 
@@ -127,7 +127,7 @@ def _case(host: HostState, network: str, identity: str, seen: str, expected: str
         subject=f"load balancer of network {network}",
         seen=seen,
         expected=expected,
-        cause=texts.get("cause", "another program changed it, or the Engine lost it"),
+        cause=texts.get("cause", observed("the load balancer is not as Docker creates it")),
         impact=texts.get("impact", f"services on network {network} do not answer at their virtual IPs for containers on this node"),
         fix=text(found, RESTART_FIX),
         repair=found or RESTART,
@@ -158,7 +158,7 @@ def _parameters(host: HostState, network: str, namespace: str, state: Document) 
         if found.get(name, value) != value and not unused:
             key = f"net/ipv4/{name}"
             change = parameter(key, value, found[name], namespace)
-            cause = "namespaces inherit it from the host, or another program changed it" if name == "ip_forward" else "it was changed"
+            cause = observed("the parameter has another value than Docker needs")
             yield _case(
                 host,
                 network,
@@ -175,7 +175,15 @@ def _denied(host: HostState, network: str, namespace: str, state: Document) -> I
     """Rules that drop packets. Docker creates none in this namespace."""
     for rule in state.get("denied") or ():
         change = rule_removal(rule, namespace)
-        yield _case(host, network, "F63", f"a rule in {namespace} drops packets: {rule}", "no such rule", change, cause="it was added")
+        yield _case(
+            host,
+            network,
+            "F63",
+            f"a rule in {namespace} drops packets: {rule}",
+            "no such rule",
+            change,
+            cause=observed("the rule is none of Docker's"),
+        )
 
 
 def _interfaces(host: HostState, network: str, settings: Document, namespace: str, state: Document) -> Iterator[Case]:
@@ -237,7 +245,7 @@ def _services(host: HostState, network: str, settings: Document, namespace: str,
     commands = tuple(dict.fromkeys(command for _seen, each in deviations for command in each))
     change = None if settings["direct_routing"] else repair(*commands, namespace=namespace)
     seen = "; ".join(dict.fromkeys(what for what, _commands in deviations))
-    cause = "the rules or IPVS services were deleted, or the Engine missed an update of the service"
+    cause = observed("the kernel does not have what the Engine knows of the service")
     yield _case(host, network, "F49", seen, "IPVS sends connections to the running tasks only", change, cause=cause)
 
 

@@ -13,11 +13,12 @@ from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_S
 from ...module_utils._membership.addresses import overlap
 from .cases import INTERFACE, PATH, PORT, SIZE, TASKS, Case
 from .checks_overlay import short_name
-from .model import UNKNOWN, Finding, Repair
+from .model import Finding, Repair, observed
 from .repairs import link_mtu, link_up, repair, text
 
 EMBEDDED_DNS = "127.0.0.11"
 NO_LINK: Document = {}
+FILTERS = ("ingress", "clsact")
 
 
 def check_containers(cluster: Cluster) -> Iterator[Case]:
@@ -139,7 +140,7 @@ def _case(host: HostState, container: Document, identity: str, seen: str, expect
         subject=f"container {short_name(container['name'])}",
         seen=seen,
         expected=expected,
-        cause="a program in or outside of the container changed it",
+        cause=observed("the container is not as Docker has started it"),
         impact=impact,
         fix=text(change, replace),
         repair=change,
@@ -218,24 +219,23 @@ def _rules(host: HostState, container: Document, namespace: str, state: Document
 
 
 def check_shaping(cluster: Cluster) -> Iterator[Case]:
-    """Interfaces on which a queue delays or drops packets. Filters of tc are reported only if packets are lost."""
+    """Interfaces on which a queue delays or drops packets. The comparison of nodes shows the filters of tc."""
     for host in cluster.active:
         for namespace, state in (("", host.kernel), *host.namespaces.items()):
             for name, kind in state["shaped"].items():
-                filters = kind in ("ingress", "clsact")
-                change = repair(("tc", "qdisc", "del", "dev", name, kind if filters else "root"), namespace=namespace)
+                if kind in FILTERS:
+                    continue
+                change = repair(("tc", "qdisc", "del", "dev", name, "root"), namespace=namespace)
                 finding = Finding(
                     id="F108",
                     host=host.name,
                     subject=f"interface {name}" + (f" in {namespace}" if namespace else ""),
-                    seen="filters of tc can drop its packets" if filters else f"its queue ({kind}) delays or drops packets",
+                    seen=f"its queue ({kind}) delays or drops packets",
                     expected="a usual queue, such as fq_codel or noqueue",
-                    cause=f"{UNKNOWN}. Packets are lost, and the doctor does not read filters"
-                    if filters
-                    else "a program or user added the queue",
+                    cause=observed(f"the interface has the queue {kind}"),
                     impact="connections through this interface are slow, or fail",
-                    fix=text(change, f"Run `tc qdisc del dev {name} {kind if filters else 'root'}`"),
-                    repair=None if filters else change,
+                    fix=text(change, f"Run `tc qdisc del dev {name} root`"),
+                    repair=change,
                 )
                 causes = frozenset((PATH, SIZE, TASKS, "connect", "gossip", "node", "esp"))
-                yield Case(finding, INTERFACE, frozenset((host.name,)), causes=causes, minor=filters)
+                yield Case(finding, INTERFACE, frozenset((host.name,)), causes=causes)

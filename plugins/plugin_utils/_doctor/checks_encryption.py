@@ -12,7 +12,7 @@ from dataclasses import replace
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from .._hosts.engine_versions import has_other_spi
 from .cases import PATH, SIZE, TUNNEL, Case
-from .model import Finding, Repair
+from .model import Finding, Repair, observed
 from .repairs import REMOVE, RESTART, RESTART_FIX, repair, text
 
 
@@ -80,7 +80,7 @@ def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everythi
         subject=f"IPsec for network {', '.join(sorted(names))}",
         seen=f"the kernel has no IPsec state or policy for packets to {', '.join(others)}",
         expected="one policy and one outgoing state for each node on the network",
-        cause="another program removed them, such as `ip xfrm state flush` or an IPsec service" if everything else "dockerd lost them",
+        cause=observed("the kernel has no IPsec states or no policies at all" if everything else "the kernel cannot encrypt these packets"),
         impact="packets leave this node unencrypted, and the other nodes drop them",
         fix=text(change, RESTART_FIX),
         repair=change,
@@ -97,7 +97,7 @@ def _not_accepted(host: HostState, other: HostState, names: frozenset[str], has_
         subject=f"IPsec for network {', '.join(sorted(names))}",
         seen=f"the kernel has no IPsec state for packets from {host.name}" + (" with its current key" if has_states else ""),
         expected="three incoming states for each node on the network: the previous, the current and the next key",
-        cause="another program removed them, or this node missed the rotation of the keys",
+        cause=observed("the kernel cannot decrypt these packets"),
         impact=f"this node drops all packets of the network from {host.name}",
         fix=text(change, RESTART_FIX),
         repair=change,

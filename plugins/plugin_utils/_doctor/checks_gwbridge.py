@@ -12,12 +12,13 @@ from collections.abc import Iterator, Sequence
 from ...module_utils._evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .cases import BALANCER, INTERFACE, PORT, SIZE, TASKS, Case
-from .model import Finding, Repair
+from .model import Finding, Repair, observed
 from .repairs import RESTART, RESTART_FIX, link_up, repair, text
 
 MAX_PORTS = 1000
 """A Linux bridge has 1024 ports (BR_PORT_BITS in net/bridge/br_private.h)."""
 DEFAULT_ROUTES = ("0.0.0.0/0", "::/0", "0.0.0.0/1", "128.0.0.0/1")
+BROKEN = observed("the host cannot forward packets through the bridge")
 RECREATE = "Set `swarm_gwbridge` with another subnet or MTU, and run the playbook site with `--tags host -e host_gwbridge_replace=drained`"
 
 
@@ -34,15 +35,14 @@ def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         link, settings = host.links.get(GWBRIDGE), host.networks.get(GWBRIDGE)
         if link is None:
-            cause = "another program or user deleted it"
-            yield _case(host, "F21", "the bridge is missing", "each node has it", cause, impact, RESTART, RESTART_FIX)
+            yield _case(host, "F21", "the bridge is missing", "each node has it", BROKEN, impact, RESTART, RESTART_FIX)
             continue
         if not link["up"]:
-            yield _case(host, "F21", "the bridge is down", "it is up", "it was set down", impact, link_up(GWBRIDGE))
+            yield _case(host, "F21", "the bridge is down", "it is up", BROKEN, impact, link_up(GWBRIDGE))
         elif settings and any(settings["gateways"][:1]) and settings["gateways"][0] not in addresses_of(link):
             address = f"{settings['gateways'][0]}/{settings['subnets'][0].rpartition('/')[2]}"
             change = repair(("ip", "address", "add", address, "dev", GWBRIDGE))
-            yield _case(host, "F21", f"it does not have the address {address}", address, "it was deleted", impact, change)
+            yield _case(host, "F21", f"it does not have the address {address}", address, BROKEN, impact, change)
         elif settings:
             yield from _routes(host, settings["subnets"], impact)
         yield from _surroundings(host, link["mtu"], settings["subnets"] if settings else ())
@@ -53,7 +53,7 @@ def _routes(host: HostState, subnets: Sequence[str], impact: str) -> Iterator[Ca
     listed = host.kernel["routes"]
     for subnet in (each for each in subnets if ":" not in each and each not in listed):
         change = repair(("ip", "route", "add", subnet, "dev", GWBRIDGE))
-        yield _case(host, "F21", f"the host has no route to its subnet {subnet}", "a route", "it was deleted", impact, change)
+        yield _case(host, "F21", f"the host has no route to its subnet {subnet}", "a route", BROKEN, impact, change)
 
 
 def _surroundings(host: HostState, mtu: int, subnets: Sequence[str]) -> Iterator[Case]:

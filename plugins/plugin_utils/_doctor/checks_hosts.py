@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from ...module_utils._evidence.cluster import GWBRIDGE, Cluster, Document, HostState, addresses_of
 from .cases import BALANCER, CONNECT, ESP, GOSSIP, NODE, PATH, PORT, RULES, SIZE, TASKS, TUNNEL, UNDERLAY, Case
-from .model import Finding, Repair
+from .model import Finding, Repair, observed
 from .repairs import RESTART, RESTART_FIX, encryption_rules, parameter, repair, text
 
 MINIMUM_NEIGHBORS = 4096
@@ -61,7 +61,7 @@ def _parameter(
     host: HostState, found: Mapping[str, str], key: str, identity: str, impact: str, causes: Iterable[str] = ()
 ) -> Iterator[Case]:
     if found.get(key) == "0":
-        cause = "a program or a file in /etc/sysctl.d changed it after Docker started"
+        cause = observed("the parameter is off")
         yield _case(host, identity, key.replace("/", "."), "0", "1", cause, impact, parameter(key, "1", "0"), causes=causes)
 
 
@@ -76,7 +76,7 @@ def _tables(host: HostState, found: Mapping[str, str]) -> Iterator[Case]:
     key = "net/ipv4/neigh/default/gc_thresh3"
     neighbors = sum(len(state.get("neighbors") or ()) for state in host.namespaces.values())
     if key in found and int(found[key]) < max(MINIMUM_NEIGHBORS, 2 * neighbors):
-        cause = "a program or a file in /etc/sysctl.d lowered it after Docker started"
+        cause = observed("the limit of the neighbor table is too low")
         impact = "packets between nodes are lost at random when the neighbor table is full"
         yield _case(
             host, "F33", key.replace("/", "."), found[key], "65536, as Docker sets it", cause, impact, parameter(key, "65536", found[key])
@@ -284,7 +284,7 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
         subject="rules of Docker in iptables",
         seen=f"{len(missing)} rule{' is' if len(missing) == 1 else 's are'} missing: {'; '.join(missing)}",
         expected="dockerd creates them when it starts",
-        cause="they were deleted, or dockerd could not create them" + (", or other rules come before them" if encryption else ""),
+        cause=observed("these packets reach no such rule in iptables"),
         impact=impact,
         fix=text(change, RESTART_FIX),
         repair=change,
@@ -308,7 +308,7 @@ def _blocking(host: HostState, rules: Sequence[tuple[str, str]]) -> Iterator[Cas
     for rule, ports in by_rule.items():
         subject = ", ".join(dict.fromkeys(ports))
         impact = f"{subject}: the packets do not arrive"
-        seen, cause = f"a rule drops or redirects them: {rule}", "another program or user added the rule"
+        seen, cause = f"a rule drops or redirects them: {rule}", "this rule decides on the packets, and it is none of Docker's"
         if "the policy" in rule:
             seen, cause = f"no rule accepts them: {rule}", "packets must pass each chain, and Docker has no rules in this one"
         elif rule.endswith(("-j ACCEPT", "-j RETURN")):

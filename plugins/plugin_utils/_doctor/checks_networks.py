@@ -19,7 +19,7 @@ from ...module_utils._networks.model import container_mtu, underlay_mtu
 from ...module_utils._networks.pools import DefaultPools
 from ...module_utils._services.names import shared_names
 from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NAMES, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
-from .model import UNKNOWN, Finding
+from .model import UNKNOWN, Finding, observed
 from .repairs import RESTART, RESTART_FIX
 
 SWARM = "swarm"
@@ -139,7 +139,7 @@ def _ingress(cluster: Cluster) -> Iterator[Case]:
             subject="ingress network",
             seen=f"the swarm has {len(ingress) or 'no'} ingress network{'s' if ingress else ''}",
             expected="one",
-            cause="another ingress network was created" if ingress else "it was removed, and no new one was created",
+            cause="another ingress network was created" if ingress else observed("the routing mesh needs an ingress network"),
             impact=f"the published ports of {', '.join(publishing)} do not answer" if publishing else "services cannot publish ports",
             fix="Run the playbook site with `--tags ingress`",
         )

@@ -12,7 +12,7 @@ from typing import Any
 from ...module_utils._evidence.cluster import Cluster, Document, Endpoint, HostState
 from ...module_utils._membership.addresses import overlap
 from .cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
-from .model import Finding
+from .model import Finding, observed
 from .repairs import RESTART, RESTART_FIX, link_mtu, link_up, repair, rule_removal, text
 
 BRIDGE, VXLAN = "br0", "vxlan0"
@@ -34,7 +34,7 @@ def check_stale_interfaces(cluster: Cluster) -> Iterator[Case]:
                 subject=f"interface {name}",
                 seen=f"a VXLAN interface with VNI {link['vni']} is on the host itself",
                 expected="VXLAN interfaces are in the namespaces of their networks",
-                cause="dockerd was interrupted while it created the interface",
+                cause=observed("the interface was not moved to its network, and holds the VNI"),
                 impact=f"tasks on network {network or 'with this VNI'} cannot start here: error creating vxlan interface: file exists",
                 fix=text(found, f"Delete the interface {name}"),
                 repair=found,
@@ -92,7 +92,7 @@ def _missing(host: HostState, network: str, seen: str) -> Case:
         subject=f"network {network}",
         seen=seen,
         expected="dockerd keeps it as long as the host has a container on the network",
-        cause="another program or user removed it",
+        cause=observed("the network is not as Docker creates it"),
         impact=f"containers on this host reach no other node over network {network}",
         fix=RESTART_FIX,
         repair=RESTART,
@@ -120,7 +120,7 @@ def _states(host: HostState, network: str, namespace: str, links: Mapping[str, A
             subject=f"network {network}",
             seen=f"interface {name} in namespace {namespace} is {state}",
             expected=f"it is up and in the bridge {BRIDGE}",
-            cause="another program or user changed the interface",
+            cause=observed("the interface forwards no packets"),
             impact=_link_impact(network, link),
             fix=text(found, RESTART_FIX),
             repair=found,
@@ -139,7 +139,7 @@ def _denied(host: HostState, network: str, namespace: str, state: Document) -> I
             subject=f"network {network}",
             seen=f"a rule in namespace {namespace} drops packets: {rule}",
             expected="no such rule",
-            cause="another program or user added it",
+            cause=observed("the rule is none of Docker's"),
             impact=f"containers on this host do not reach all others over network {network}",
             fix=text(found, f"Remove the rule: {rule}"),
             repair=found,
@@ -163,7 +163,7 @@ def _sizes(host: HostState, network: str, settings: Document, namespace: str, li
                 subject=f"network {network}",
                 seen=f"the MTU of {name} in namespace {namespace} is {link['mtu']}",
                 expected=str(settings["mtu"]),
-                cause="another program changed the MTU",
+                cause=observed("the interface has a smaller MTU than its network"),
                 impact=f"large packets on network {network} are lost",
                 fix=text(found, RESTART_FIX),
                 repair=found,
@@ -203,7 +203,7 @@ def _forwarding(host: HostState, network: str, namespace: str, state: Document, 
         subject=f"network {network}, {names} on {other}",
         seen=seen,
         expected=f"packets go to VTEP {vtep}",
-        cause="the Engine lost them, or another program deleted or changed them",
+        cause=observed("the kernel does not know on which node these addresses are"),
         impact=f"containers on this host do not reach {names} over network {network}",
         fix=text(found, RESTART_FIX),
         repair=found or RESTART,

@@ -9,18 +9,18 @@ from __future__ import annotations
 import ipaddress
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .cases import BALANCER, NAMES, NETWORK, TUNNEL, UNDERLAY, Case
-from .model import Finding, Repair
+from .model import Finding, Repair, observed
 from .repairs import link_up, parameter, repair, text
 
 CAUSES = UNDERLAY | {TUNNEL}
-OTHER = "the network configuration of this host differs from that of the others"
 IPV4 = re.compile(r"(\d+\.){3}\d+(/\d+)?")
-REJECTED = ("blackhole", "unreachable", "prohibit")
+REJECTS = re.compile(r"from \S+(?: to \S+)? (?:blackhole|unreachable|prohibit)")
+"""A rule that selects packets by their addresses alone."""
 STRICT, LOOSE = "1", "2"
 """Values of rp_filter. The strict one drops packets whose replies would leave through another interface."""
 
@@ -49,7 +49,7 @@ def check_host_interfaces(cluster: Cluster) -> Iterator[Case]:
         if _interface_is_up(host):
             continue
         change, impact = link_up(host.interface), "this host and the other nodes do not reach each other"
-        subject, cause = f"interface {host.interface}", "another program or user set it down"
+        subject, cause = f"interface {host.interface}", observed("the interface with the address of the node is down")
         finding = Finding(
             "F105", host.name, subject, "it is down", "it is up", cause, impact, text(change, "Set it up"), change, outside_docker=True
         )
@@ -76,7 +76,7 @@ def check_duplicate_addresses(cluster: Cluster) -> Iterator[Case]:
                 single = not any(overlap(each.partition("/")[0], subnet) for each in link["addresses"][index + 1 :])
                 delete, add = (("ip", "address", action, address, "dev", name) for action in ("del", "add"))
                 change = repair(delete, undo=(add,)) if single else None
-                seen, cause = f"{name} also has the address {plain} of {other.name}", "it was added by hand, or by a wrong configuration"
+                seen, cause = f"{name} also has the address {plain} of {other.name}", observed("two hosts answer for one address")
                 impact, fix = f"packets for {other.name} reach this host", text(change, f"Delete {address} from {name}")
                 finding = Finding("F115", host.name, f"interface {name}", seen, "each address is on one host", cause, impact, fix, change)
                 scopes = (frozenset((host.name,)), frozenset((other.name,)))
@@ -97,7 +97,7 @@ def check_duplicate_macs(cluster: Cluster) -> Iterator[Case]:
             subject=f"interface {host.interface}",
             seen=f"its MAC address {mac} is also the one of {other.name}",
             expected="each interface has its own MAC address",
-            cause="the machine was cloned, or the address was changed",
+            cause=observed("a switch cannot tell the two hosts apart"),
             impact=f"packets for this host and for {other.name} reach one of them at random",
             fix="Give this machine its own MAC address, in its configuration or in that of its hypervisor",
         )
@@ -106,27 +106,17 @@ def check_duplicate_macs(cluster: Cluster) -> Iterator[Case]:
 
 
 def check_rules(cluster: Cluster) -> Iterator[Case]:
-    """Rules for routing that the kernel does not create. One that rejects packets of containers or nodes is always reported."""
+    """Rules for routing that reject the packets of containers or nodes. The comparison of nodes shows all others."""
     addresses = [f"{address}/32" for address in cluster.by_address if ":" not in address]
     for host in cluster.active:
-        bridge = (host.networks.get(GWBRIDGE) or {"subnets": ()})["subnets"]
-        for rule in host.kernel.get("rules") or ():
-            words = [word if "/" in word else f"{word}/32" for word in rule.split() if IPV4.fullmatch(word)]
-            affects = any(overlap(word, each) for word in words for each in (*bridge, *addresses) if ":" not in each)
-            finding = Finding(
-                id="F13",
-                host=host.name,
-                subject="rules for routing",
-                seen=f"the host has the rule `{rule}`",
-                expected="no rule for the packets of the swarm",
-                cause="another program or user added it",
-                impact="packets of this host or of its containers are lost, or take another way",
-                fix=f"If this is not intended, run `ip rule del {rule}`",
-            )
-            rejects = rule.endswith(REJECTED) and "fwmark" not in rule
-            # the rules of a VPN select other packets
-            if affects or rejects or rule.rpartition(" lookup ")[2] in (host.kernel.get("tables") or ()) or " dport " in rule:
-                yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES, minor=not (affects and rejects))
+        own = [each for each in (*(host.networks.get(GWBRIDGE) or {"subnets": ()})["subnets"], *addresses) if ":" not in each]
+        for rule in filter(REJECTS.fullmatch, host.kernel.get("rules") or ()):
+            subnets = [word if "/" in word else f"{word}/32" for word in rule.split() if IPV4.fullmatch(word)]
+            if subnets and all(any(overlap(subnet, each) for each in own) for subnet in subnets):
+                seen, expected = f"the host has the rule `{rule}`", "no rule for the packets of the swarm"
+                impact, fix = "packets of this host or of its containers are lost", f"If this is not intended, run `ip rule del {rule}`"
+                finding = Finding("F13", host.name, "rules for routing", seen, expected, "the rule rejects these packets", impact, fix)
+                yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES)
 
 
 def check_default_routes(cluster: Cluster) -> Iterator[Case]:
@@ -134,36 +124,28 @@ def check_default_routes(cluster: Cluster) -> Iterator[Case]:
     known = [host for host in cluster.active if host.evidence.get("addresses") and _interface_is_up(host)]
     without = [host for host in known if all(route["subnet"] != "0.0.0.0/0" for route in host.evidence["addresses"]["routes"])]
     subnets = {host.name: _subnet(host, host.vtep) for host in known}
-    yield from _other_gateways(known, subnets)
+    yield from _silent_gateways(known)
     hosts, missing = Counter(subnets.values()), Counter(subnets[host.name] for host in without)
     for host in without:
         # hosts of an internal subnet can have none on purpose
         if 2 * missing[subnets[host.name]] >= hosts[subnets[host.name]]:
             continue
         seen, impact = "the host has none", "its containers and published ports do not reach other networks"
+        cause = observed("no route leads to other networks")
         fix = "Run `ip route add default via GATEWAY`, and correct the network configuration of the host"
-        finding = Finding("F13", host.name, "default route", seen, "one, as on the other hosts", OTHER, impact, fix)
+        finding = Finding("F13", host.name, "default route", seen, "one, as on the other hosts", cause, impact, fix)
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
 
 
-def _other_gateways(hosts: Sequence[HostState], subnets: Mapping[str, str]) -> Iterator[Case]:
-    """Hosts whose default route leads to another gateway than that of all other hosts in their subnet."""
-    gateways = {host.name: host.kernel["routes"].get(DEFAULT_ROUTE, "") for host in hosts}
-    used: dict[str, Counter[str]] = {}
-    for host in hosts:
-        used.setdefault(subnets[host.name], Counter())[gateways[host.name]] += 1
-    for host in hosts:
-        own, others = gateways[host.name], used[subnets[host.name]]
-        usual, count = others.most_common(1)[0]
-        if own in ("", usual) or len(others) > 2 or others[own] > 1 or count < 2 or not usual:
-            continue
-        if not overlap(f"{own}/32", subnets[host.name]):
-            # a host can have its default route on another interface
-            continue
-        seen, expected = f"it leads to {own}", f"{usual}, as on the other hosts"
-        impact = "its containers and published ports can fail to reach other networks"
-        fix = f"Run `ip route replace default via {usual}`, and correct the network configuration of the host"
-        finding = Finding("F13", host.name, "default route", seen, expected, OTHER, impact, fix)
+def _silent_gateways(hosts: Sequence[HostState]) -> Iterator[Case]:
+    """Default routes to a gateway that is not there. If no host has one that answers, the network is isolated on purpose."""
+    if not any(host.evidence.get("gateway_answers") for host in hosts):
+        return
+    for host in (each for each in hosts if each.evidence.get("gateway_answers") is False):
+        seen, cause = f"it leads to {host.kernel['routes'].get(DEFAULT_ROUTE)}", "this gateway does not answer ARP requests"
+        impact = "its containers and published ports do not reach other networks"
+        fix = "Start the gateway, or correct the default route in the network configuration of the host"
+        finding = Finding("F13", host.name, "default route", seen, "a gateway that answers", cause, impact, fix)
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
 
 
@@ -172,9 +154,6 @@ def check_routes(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         if not _interface_is_up(host):
             continue
-        own = _subnet(host, host.vtep)
-        listed = (host.evidence.get("addresses") or {"routes": ()})["routes"]
-        routes = [str(route["subnet"]) for route in listed if own and overlap(route["subnet"], own)]
         for address, found in (host.evidence.get("reach") or {}).items():
             other = cluster.by_address.get(address)
             if other is None or other is host:
@@ -182,39 +161,28 @@ def check_routes(cluster: Cluster) -> Iterator[Case]:
             if found["error"]:
                 seen, cause = (
                     f"the kernel has no route to {address}: {found['error']}",
-                    "a route is missing, or a blackhole route rejects the packets",
+                    "the routes and rules of this host lead nowhere for this address",
                 )
                 fix = f"Run `ip route get {address}` and `ip route`, and correct the routes of this host"
                 yield _case(host, other, "F13", seen, "a route through the network between the hosts", cause, fix, None, minor=False)
-            yield from _neighbor(host, other, address)
+            # with a wrong MAC address, nothing passes
+            yield from _neighbor(host, other, address) if found.get("7946/tcp") else ()
             if address == other.vtep and found["source"] not in ("", host.vtep):
                 seen, cause = f"packets to {address} leave with the source address {found['source']}", "the routes prefer another interface"
                 fix = f"Add a route to {address} with the source address {host.vtep}, and set `rp_filter` to 2 in host_rp_filter"
                 yield _case(host, other, "F13", seen, f"{host.vtep}, the data-path address of this node", cause, fix, None, minor=True)
-            route = _other_route(own, routes, address)
-            if route:
-                seen, cause = f"packets to {address} use the route {route}", "a route was added or deleted"
-                fix = f"Run `ip route get {address}`, and delete the wrong route"
-                yield _case(host, other, "F13", seen, own, cause, fix, None, minor=True)
-
-
-def _other_route(own: str, routes: Sequence[str], address: str) -> str:
-    """The route to an address in the `own` subnet, if it is not the one of this subnet. `routes` are those that overlap the subnet."""
-    if not own or ":" in own or ":" in address or not overlap(address, own):
-        return ""
-    used = [subnet for subnet in routes if overlap(address, subnet)]
-    best = max(used, key=lambda subnet: int(subnet.rpartition("/")[2]), default=own)
-    return "" if best == own else best
 
 
 def _neighbor(host: HostState, other: HostState, address: str) -> Iterator[Case]:
     """The MAC address that the host uses for another one. Behind a router, it is the one of the router."""
-    used = (host.kernel.get("neighbors") or {}).get(address)
+    neighbors = host.kernel.get("neighbors") or {}
+    used = neighbors.get(address)
     own = {link["mac"] for link in other.links.values()}
-    if not used or used in own:
+    # in some clouds, one router answers for all addresses (proxy ARP)
+    if not used or used in own or list(neighbors.values()).count(used) == len(neighbors) > 1:
         return
     change = repair(("ip", "neighbor", "del", address, "dev", host.interface)) if host.interface else None
-    cause = "another machine uses the same address, or the entry was set permanently"
+    cause = observed("the packets go to a MAC address that the other host does not have")
     expected = next((link["mac"] for link in other.links.values() if any(each.startswith(f"{address}/") for each in link["addresses"])), "")
     yield _case(
         host, other, "F115", f"{address} has the MAC address {used}", expected, cause, f"Delete the neighbor {address}", change, minor=True
@@ -222,7 +190,10 @@ def _neighbor(host: HostState, other: HostState, address: str) -> Iterator[Case]
 
 
 def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
-    """Nodes that advertise an address in another subnet than the other nodes, although they have one in the same subnet."""
+    """Nodes that advertise an address in another subnet than the other nodes, although they have one in the same subnet.
+
+    That can work, so it counts only if packets are lost.
+    """
     subnets = {host.name: _subnet(host, host.vtep) for host in cluster.active}
     usual, count = Counter(subnets.values()).most_common(1)[0] if subnets else ("", 0)
     if not usual or 2 * count <= len(subnets):
@@ -242,7 +213,7 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
             fix=f"Set `swarm_address: {own}` for this host, and run the playbook readdress",
         )
         # such a node can lack its ingress sandbox, also after a restart of Docker (seen with Engine 26.1)
-        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {BALANCER})
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {BALANCER}, minor=True)
 
 
 def _subnet(host: HostState, address: str) -> str:
@@ -265,7 +236,7 @@ def check_filters(cluster: Cluster) -> Iterator[Case]:
                 id="F13",
                 host=host.name,
                 subject=strict[0].replace("/", "."),
-                seen=f"{STRICT}, and it has dropped {drops} packets",
+                seen=f"{STRICT}, and it has dropped {drops} packets during the diagnosis",
                 expected=f"{LOOSE} on hosts with several interfaces",
                 cause="packets arrive on another interface than the replies would take, so the kernel drops them",
                 impact="other nodes do not reach this host",

@@ -11,20 +11,30 @@ from collections.abc import Iterator
 from ...module_utils._evidence.cluster import Cluster, Document, HostState
 from .._site.run import Run
 from .cases import TASKS, Case
-from .model import UNKNOWN, Finding, duration
+from .model import UNKNOWN, Finding, duration, observed
 
 ONCE = ("no", "on-failure")
 """With these restart policies, a program that ends with exit code 0 has done its work."""
 
 
 def check_standalone(cluster: Cluster, run: Run) -> Iterator[Case]:
-    """Containers that exist and must run. Raises SwarmError if the inventory is not valid."""
-    for host in cluster.hosts:
-        troubled = host.evidence.get("troubled") or {}
-        for entry in run.site[host.name].containers_list if troubled else ():
-            found = troubled.get(entry["name"])
-            if found and entry.get("state") not in ("absent", "stopped") and not _completed(found):
-                yield _case(host, entry["name"], found)
+    """Containers that must run. Raises SwarmError if the inventory is not valid."""
+    for host in (each for each in cluster.hosts if "troubled" in each.evidence):
+        running = {container["name"] for container in host.evidence["containers"]}
+        for entry in run.site[host.name].containers_list:
+            name, found = entry["name"], host.evidence["troubled"].get(entry["name"])
+            if entry.get("state") in ("absent", "stopped"):
+                continue
+            if found and not _completed(found):
+                yield _case(host, name, found)
+            elif not found and name not in running:
+                yield _missing(host, name)
+
+
+def _missing(host: HostState, name: str) -> Case:
+    cause, fix = observed("the Engine has no container with this name"), "Run the playbook site, which creates it"
+    finding = Finding("F128", host.name, f"container {name}", "it does not exist", "it runs", cause, f"container {name} does not work", fix)
+    return Case(finding, TASKS, frozenset((host.name,)), proven=True)
 
 
 def _completed(found: Document) -> bool:

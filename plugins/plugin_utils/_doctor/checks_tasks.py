@@ -12,8 +12,8 @@ from dataclasses import dataclass, replace
 from ...module_utils._evidence.cluster import CURRENT, ENDED, WAITING_SECONDS, Cluster, Document, HostState
 from ...module_utils._evidence.errors import pattern_of, shortened
 from .cases import TASKS, Case
+from .checks_engines import has_full_disk
 from .checks_errors import KILLED, MOVED, TERMINATED, Cause, find_cause, free, lacking, placement
-from .checks_nodes import has_full_disk
 from .model import UNKNOWN, Finding, duration
 
 STARTING_SECONDS = 90.0

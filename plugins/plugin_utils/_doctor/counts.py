@@ -13,6 +13,7 @@ from typing import Any
 from ...module_utils._evidence.cluster import Cluster, Document, HostState
 from ...module_utils._evidence.counted import INSIDE
 from .cases import Case
+from .differences import state_of
 from .model import UNKNOWN, listed
 
 MAX_HOSTS = 4
@@ -105,7 +106,9 @@ def _lost(sender: HostState, receiver: HostState, large: bool) -> Iterator[str]:
     counting = receiver.evidence["packets"]
     window = (counting["began"] - receiver.skew + MARGIN_SECONDS, counting["ended"] - receiver.skew - 2 * MARGIN_SECONDS)
     sent, arrived = _kinds(sender, "sent", receiver, window), _kinds(receiver, "received", sender)
-    if not counting["complete"] or sum(sent.values()) < ENOUGH:
+    # a program for XDP gets the packets before a capture does
+    xdp = any(name.startswith("xdp") for name in state_of(receiver).get("interfaces") or ())
+    if xdp or not counting["complete"] or sum(sent.values()) < ENOUGH:
         return
     gone = {kind: count for kind, count in sent.items() if count >= ENOUGH and not arrived.get(kind)}
     if any(kind.endswith("/udp") and not kind.startswith("7946") for kind in gone):

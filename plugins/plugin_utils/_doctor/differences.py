@@ -17,6 +17,8 @@ from .model import listed
 OF_NETWORK = ("rules", "routes", "interfaces", "listeners", "network parameters", "settings", "programs", "limits", "services", "modules")
 OF_RUNTIME = ("programs", "limits", "mounts", "settings", "parameters", "listeners", "services", "rules", "routes", "modules")
 """The parts of the state that bear on a symptom, from the most likely one."""
+OF_ORIGIN = ("settings", "services")
+"""What can have made a wrong state that is known."""
 SIZED = ("limits", "parameters", "network parameters")
 """The kernel derives many of these from the size of the memory."""
 LARGE, SIMILAR = 1000, 1.25

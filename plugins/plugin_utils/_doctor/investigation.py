@@ -12,7 +12,7 @@ from dataclasses import replace
 from ...module_utils._evidence.cluster import Cluster, Document, HostState
 from ...module_utils._evidence.errors import pattern_of
 from .cases import NODE, TASKS, Case
-from .differences import OF_NETWORK, OF_RUNTIME, differences, ranked, state_of
+from .differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of
 from .model import Finding, duration
 
 FIRST_LINES, ALL_LINES = 10, 40
@@ -45,10 +45,13 @@ def _evidence(cluster: Cluster, case: Case, affected: set[str]) -> tuple[str, ..
     compared = [(host, healthy or [each for each in read if each is not host]) for host in suspects[:MAX_SUSPECTS]]
     errors = [line for _time, line in sorted(each for host, _others in compared for each in _errors(host, healthy, case))]
     runtime = case.kind in (TASKS, NODE)
-    parts = (*OF_RUNTIME, "interfaces", "network parameters") if runtime else OF_NETWORK
-    # the cause of a proven finding, and of one with commands that repair it, is exact. But a node can be why a program fails
-    exact = (case.proven and case.finding.id != "F110") or bool(case.finding.repair and case.finding.repair.commands and case.kind != NODE)
-    found = [] if exact else [each for host, references in compared for each in differences(host, references, parts)]
+    parts: Sequence[str] = (*OF_RUNTIME, "interfaces", "network parameters") if runtime else OF_NETWORK
+    if case.proven and case.finding.id != "F110":
+        # its cause is exact. But a node can be why a program fails
+        parts = ()
+    elif case.kind != NODE and case.finding.repair and case.finding.repair.commands:
+        parts = OF_ORIGIN
+    found = [each for host, references in compared for each in differences(host, references, parts)]
     differing = [str(each) for each in ranked(found, parts, " ".join((case.finding.seen, case.finding.cause, *errors)))]
     return _mixed(case.finding.evidence, *((errors, differing) if runtime else (differing, errors)))
 

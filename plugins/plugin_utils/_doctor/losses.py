@@ -149,6 +149,6 @@ def _interruption(finding: Finding, others: str) -> Finding:
         subject="peers of overlay networks",
         seen=f"{finding.host} and {others} reach each other, but do not know all networks of each other",
         expected="each node knows the others on its networks",
-        cause="the journals show that a node did not answer for some seconds, so the others removed it",
+        cause=f"{UNKNOWN}. The journals show that a node did not answer in the last hour, after which the others remove it",
         fix="The nodes compare their state every 30 seconds. If the problem remains after two minutes, restart Docker on this node",
     )

@@ -15,6 +15,7 @@ Arguments = tuple[str, ...]
 """A program and its arguments, without a shell."""
 UNKNOWN = "not known"
 """The beginning of a cause for which there is no evidence."""
+ORIGIN_UNKNOWN = f"How this came about is {UNKNOWN}"
 NOT_CHECKED, HINT = "not_checked", "hint"
 LISTED = 5
 
@@ -86,6 +87,11 @@ class Note:
     def shown(self) -> dict[str, str]:
         """The note as JSON."""
         return dict(vars(self))
+
+
+def observed(state: str) -> str:
+    """The cause for a wrong state that was read. A state does not show which program has made it."""
+    return f"{state}. {ORIGIN_UNKNOWN}"
 
 
 def listed(names: Sequence[str]) -> str:

@@ -236,9 +236,22 @@ def test_usual_settings_are_not_blamed_for_lost_packets(hosts: Hosts) -> None:
     hosts["node2"]["kernel"]["rules"] += ["from all fwmark 0x80000/0xff0000 unreachable", "from all lookup 52"]
     lose_esp(hosts)
     assert only(hosts).id == "F04"
-    hosts["node2"]["kernel"]["tables"] = ["52"]
-    close(hosts, "node2")
-    assert "from all lookup 52" in only(hosts).seen
+    hosts["node2"]["kernel"]["rules"].append("from 172.18.0.0/16 ipproto 6 dport 25 prohibit")
+    assert only(hosts).id == "F04"
+
+
+def test_a_router_that_answers_for_all_nodes_is_not_blamed(hosts: Hosts) -> None:
+    hosts["node2"]["kernel"]["neighbors"] = dict.fromkeys((ADDRESSES["node1"], ADDRESSES["node3"]), "12:34:56:78:9a:bc")
+    hosts["node2"]["reach"][ADDRESSES["node3"]]["7946/tcp"] = "timed out"
+    assert (only(hosts).id, only(hosts).cause[:9]) == ("F01", "not known")
+
+
+def test_another_gateway_is_a_finding_only_if_it_is_the_one_that_does_not_answer(hosts: Hosts) -> None:
+    hosts["node2"]["kernel"]["routes"]["0.0.0.0/0"] = "10.97.0.99"
+    for answers, found in (((True, True, True), []), ((False, False, False), []), ((True, False, True), [("F13", "node2")])):
+        for evidence, answer in zip(hosts.values(), answers, strict=True):
+            evidence["gateway_answers"] = answer
+        assert [(each.id, each.host) for each in diagnose(hosts)] == found
 
 
 def test_failed_requests_alone_do_not_blame_a_filter(hosts: Hosts) -> None:

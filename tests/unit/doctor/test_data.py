@@ -116,6 +116,8 @@ ENDED = {"state": "exited", "exit_code": 0, "age": 5.0, "restart": "always"}
         ("present", {**ENDED, "state": "created", "error": "port is already allocated"}, "port is already allocated"),
         ("present", {"state": "running", "failed_check": 1}, "health check"),
         ("present", {**ENDED, "restart": "no"}, None),
+        ("present", {}, "no container with this name"),
+        ("absent", {}, None),
         ("stopped", {**ENDED, "exit_code": 137}, None),
     ],
 )

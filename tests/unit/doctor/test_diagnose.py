@@ -335,9 +335,8 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
     "no default route": (lose_default_route, "F13", "node2", "default route"),
     "a card that is down": (set_card_down, "F105", "node2", "ip link set dev eth0 up"),
     "the address of another node": (add_address_of_node3, "F115", "node2", "ip address del"),
-    "a wrong route": (add_route, "F13", "node2", "ip route get"),
     "a closed way to the manager": (close_way_to_manager, "F01", "node3", "iptables -D OUTPUT"),
-    "dockerd does not start": (fail_to_start, "F102", "node3", "Read the last lines"),
+    "dockerd does not start": (fail_to_start, "F102", "node3", "not known. dockerd does not start"),
     "a backend without weight": (set_weight, "F49", "node1", "weight is 0"),
     "a load balancer without its address": (lose_own_address, "F49", "node2", "ip address add"),
     "no route from the routing mesh": (
@@ -443,18 +442,11 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
     ),
     "a rule in the namespace of a network": (drop_in_network, "F63", "node2", "iptables -t filter -D FORWARD -j DROP"),
     "a slow queue": (lambda hosts: hosts["node2"]["kernel"]["shaped"].update(eth0="tbf"), "F108", "node2", "tc qdisc del dev eth0 root"),
-    "a filter of tc": (filter_packets, "F108", "node2", "tc qdisc del dev eth0 clsact"),
     "no route to docker_gwbridge": (
         lambda hosts: hosts["node2"]["kernel"]["routes"].pop("172.18.0.0/16"),
         "F21",
         "node2",
         "ip route add 172.18.0.0/16 dev docker_gwbridge",
-    ),
-    "another default gateway": (
-        lambda hosts: hosts["node2"]["kernel"]["routes"].update({"0.0.0.0/0": "10.97.0.99"}),
-        "F13",
-        "node2",
-        "ip route replace default via 10.97.0.1",
     ),
     "a rule that rejects the packets of containers": (
         lambda hosts: hosts["node2"]["kernel"]["rules"].append("from 172.18.0.0/16 blackhole"),
@@ -462,7 +454,6 @@ FAULTS: dict[str, tuple[Callable[[Hosts], object], str, str, str]] = {
         "node2",
         "ip rule del from 172.18.0.0/16 blackhole",
     ),
-    "another routing table": (use_other_table, "F13", "node2", "ip rule del to 10.97.0.12 lookup 100"),
     "the MAC address of another node": (copy_mac, "F115", "node3", "also the one of node2"),
     "the hostname of another node": (copy_hostname, "F43", "node2", "hostnamectl"),
     "a redirected port": (redirect_port, "F63", "node2", "iptables -t nat -D PREROUTING"),
@@ -511,6 +502,20 @@ def test_one_fault_is_one_finding(hosts: Hosts, fault: str) -> None:
     found = diagnose(hosts)
     assert {(finding.id, finding.host) for finding in found} == {(identity, host)}
     assert words in " ".join(map(text, found))
+
+
+@pytest.mark.parametrize("inject", [add_route, filter_packets, use_other_table])
+def test_a_setting_that_can_be_right_is_not_named_as_the_cause(hosts: Hosts, inject: Any) -> None:
+    """The comparison of the nodes shows it."""
+    inject(hosts)
+    (found,) = diagnose(hosts)
+    assert (found.id, found.cause[:9], found.repair) == ("F01", "not known", None)
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_no_cause_blames_somebody_whom_nobody_has_seen(hosts: Hosts, fault: str) -> None:
+    FAULTS[fault][0](hosts)
+    assert not re.search(r"another program|by hand|was (deleted|added|changed)|missed", " ".join(each.cause for each in diagnose(hosts)))
 
 
 def test_two_faults_are_two_findings(hosts: Hosts) -> None:

@@ -26,7 +26,6 @@ def test_errors_are_counted() -> None:
             "values": [name],
             "recent": [[1797512400.5, name], [1797512401.0, name]],
         },
-        "neighbors_full": {"count": 1, "last": 1797512403.0, "values": [], "recent": [[1797512403.0, ""]]},
     }
 
 

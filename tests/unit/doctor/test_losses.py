@@ -75,6 +75,13 @@ def test_packets_that_leave_and_do_not_arrive_are_lost_between_the_hosts(hosts: 
     assert found.fix.startswith("Open 7946/tcp")
 
 
+def test_a_program_for_xdp_can_drop_packets_before_the_capture(hosts: Hosts) -> None:
+    close(hosts)
+    count(hosts, tcp(40000, 7946, SYN), arrives=False)
+    hosts["node1"]["details"] = {"state": {"interfaces": {"xdpgeneric on eth0": ""}}}
+    assert diagnose(hosts)[0].cause.startswith("not known")
+
+
 @pytest.mark.parametrize(
     ("arrives", "receiver"),
     [(True, {}), (False, {"began": 120.0, "ended": 130.0}), (False, {"complete": False})],

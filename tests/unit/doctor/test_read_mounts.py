@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_mounts import FileSystems, Mount, covering
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_mounts import FileSystems, Mount, covering, unseen_below
 
 ROOT, SHARE = Mount("8:1", "/", "/", "ext4"), Mount("0:50", "/", "/mnt/share", "nfs4")
 
@@ -31,6 +31,21 @@ def test_a_source_is_covered_if_the_container_sees_what_is_below(
     host: tuple[Mount, ...], source: str, seen: tuple[str, str], point: str
 ) -> None:
     assert covering(host, source, Mount(*seen, "/data", "")) == point
+
+
+@pytest.mark.parametrize(
+    ("mount", "seen", "unseen"),
+    [
+        (SHARE, ("/", "/data"), {"/data/share": "/mnt/share"}),
+        (SHARE, ("/", "/data", "/data/share"), {}),
+        (Mount("0:50", "/", "/mnt/a/b", "cifs"), ("/data", "/data/a"), {}),
+        (Mount("0:50", "/", "/mnt/run", "tmpfs"), ("/data",), {}),
+        (Mount("0:50", "/", "/mnt2/share", "nfs4"), ("/data",), {}),
+    ],
+    ids=["late", "in time", "hidden by a mount of the container", "no data", "similar name"],
+)
+def test_a_later_mount_below_a_source(mount: Mount, seen: tuple[str, ...], unseen: dict[str, str]) -> None:
+    assert unseen_below((ROOT, mount), "/mnt", "/data", seen) == unseen
 
 
 def test_links_are_followed_on_local_file_systems_only(tmp_path: Path) -> None:
