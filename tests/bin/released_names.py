@@ -10,8 +10,10 @@ Usage: python tests/bin/released_names.py
 from __future__ import annotations
 
 import ast
+import importlib
 import json
 import re
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -21,10 +23,8 @@ import yaml
 CHECKOUT = Path(__file__).resolve().parents[2]
 LIST = CHECKOUT / "tests" / "unit" / "released" / "names.txt"
 COLLECTION = "meshwork.swarm."
-PLAYBOOK_VARIABLES = re.compile(
-    r"\b(?:adopt_path|rotate_secrets|scale_services|site_plan_path|site_plan_markdown_path|site_fail_on_changes|site_approved_plan)\b"
-)
-"""Variables that no role and no schema describes. They count while a playbook or an action plugin names them."""
+COMMON_STEPS = "RV(meshwork.swarm.services#module:steps)"
+"""A description of `steps` refers to this one for the keys."""
 PARSED_AS = {"host_gwbridge": "swarm_gwbridge", "ingress_network": "swarm_ingress"}
 """Variables of roles whose keys are those of a variable of the inventory. Their argument specs do not repeat them."""
 
@@ -62,17 +62,21 @@ def plugins(root: Path, kind: str, folder: str) -> Iterator[str]:
         for fragment in parts[0].get("extends_documentation_fragment", ()):
             if fragment.startswith(COLLECTION):
                 file, _dot, part = fragment.removeprefix(COLLECTION).partition(".")
-                parts.append(load(blocks(root / f"plugins/doc_fragments/{file}.py")[part.upper() or "DOCUMENTATION"]))
+                texts = importlib.import_module(f"ansible_collections.{COLLECTION}plugins.doc_fragments.{file}").ModuleDocFragment
+                parts.append(load(getattr(texts, part.upper() or "DOCUMENTATION")))
         yield f"{kind} {path.stem}"
         for each in parts:
             yield from nested(f"option {path.stem}.", each.get("options"), "suboptions")
-        yield from nested(f"return {path.stem}.", load(found.get("RETURN", "")), "contains")
+        returned = load(found.get("RETURN", ""))
+        if COMMON_STEPS in str(returned.get("steps")):
+            returned["steps"] = load(blocks(root / "plugins/modules/services.py")["RETURN"])["steps"]
+        yield from nested(f"return {path.stem}.", returned, "contains")
 
 
 def roles(root: Path) -> Iterator[str]:
     """Roles with their entry points and variables."""
     for role in public(root, "roles/*"):
-        documented = {entry: {} for entry in re.findall(r"tasks_from: (\w+)", (role / "README.md").read_text())}
+        documented = {entry: {} for entry in re.findall(r"tasks_from(?:: |=)(\w+)", (role / "README.md").read_text())}
         for entry, spec in {**documented, **load((role / "meta" / "argument_specs.yml").read_text())["argument_specs"]}.items():
             if not entry.startswith("_") and (role / "tasks" / f"{entry}.yml").exists():
                 yield f"role {role.name}.{entry}"
@@ -98,8 +102,8 @@ def names(root: Path = CHECKOUT) -> set[str]:
         found.update(f"variable {name}" for name in variables)
         for name, source in PARSED_AS.items():
             found.update(f"variable {name}.{key}" for form in variables[source].get("anyOf", ()) for key in form.get("properties", ()))
-    for path in (*root.glob("playbooks/*.yml"), *root.glob("plugins/action/*.py"), *root.glob("plugins/plugin_utils/_site/review.py")):
-        found.update(f"variable {name}" for name in PLAYBOOK_VARIABLES.findall(path.read_text()))
+    for path in root.glob("playbooks/meta/*.yml"):
+        found.update(f"variable {name}" for name in load(path.read_text())["options"])
     for path in public(root, "playbooks/*.yml"):
         found.add(f"playbook {path.stem}")
         found.update(f"tag {path.stem}.{tag}" for tag in tags(load(path.read_text())) if tag != "always")
@@ -111,6 +115,7 @@ def released() -> set[str]:
 
 
 if __name__ == "__main__":
+    sys.path.insert(0, str(CHECKOUT / ".build" / "collections"))
     new = names() - released()
     LIST.write_text("".join(f"{name}\n" for name in sorted(released() | new)))
     print("\n".join(sorted(new)) or "no new names")

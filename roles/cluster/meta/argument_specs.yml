@@ -12,7 +12,7 @@ argument_specs:
       - Unlocks managers that are locked after a restart. The key comes from a live manager.
     options:
       cluster_managers_group:
-        description: The inventory group of the managers. All other hosts of the play become workers.
+        description: The inventory group of the managers. All other hosts of the play become workers. By default C(swarm_managers_group).
         type: str
         default: swarm_managers
       cluster_advertise_addr:

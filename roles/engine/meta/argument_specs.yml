@@ -32,11 +32,11 @@ argument_specs:
         type: str
         default: ""
       engine_repository_url:
-        description: Docker's repository for the distribution, or a mirror of it.
+        description: Docker's repository for the distribution, or a mirror of it. By default that of C(download.docker.com).
         type: str
         default: ""
       engine_repository_key:
-        description: The URL of the signing key. By default C(gpg) below O(engine_repository_url).
+        description: The URL of the signing key, or C(file:///PATH) on the host. By default C(gpg) below O(engine_repository_url).
         type: str
         default: ""
       engine_repository_key_checksum:
@@ -64,7 +64,7 @@ argument_specs:
       engine_python_packages:
         description:
           - The packages of the libraries. With O(engine_python=venv), the packages that create the virtual environment.
-          - By default those of the distribution.
+          - By default C(python3-docker) and C(python3-pyroute2).
         type: list
         elements: str
         default: []
@@ -82,7 +82,7 @@ argument_specs:
         type: str
         default: /usr/bin/python3
       engine_pip_arguments:
-        description: More arguments for pip.
+        description: More arguments for pip, such as C(--index-url) for a mirror.
         type: str
         default: ""
       engine_daemon:
@@ -106,7 +106,7 @@ argument_specs:
         choices: [mounts, interfaces]
         default: [mounts, interfaces]
       engine_swarm:
-        description: Refuse settings that do not work in a swarm.
+        description: Refuse settings that do not work in a swarm, such as C(live-restore).
         type: bool
         default: true
       engine_restart:

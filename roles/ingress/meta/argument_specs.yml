@@ -9,7 +9,7 @@ argument_specs:
       - If O(ingress_network) is empty, the role only completes an interrupted replacement.
     options:
       ingress_network:
-        description: The ingress network, with the options and short forms of C(swarm_ingress), which is the default.
+        description: The ingress network, with the options and short forms of C(swarm_ingress). If empty, the network stays as it is.
         type: dict
         default: {}
       ingress_replace:

@@ -10,11 +10,11 @@ argument_specs:
       - Run the playbook C(site) afterwards, which joins the other hosts.
     options:
       restore_host:
-        description: The host that gets the state. If empty, the role fails.
+        description: The host that gets the state. Required.
         type: str
         default: ""
       restore_archive:
-        description: The archive on the controller. If empty, the role fails.
+        description: The archive on the controller. Required.
         type: str
         default: ""
       restore_checksum:

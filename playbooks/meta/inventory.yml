@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The descriptions of the variables that all playbooks share. Their types and options are in VARIABLES of _inventory/variables.py.
+options:
+  swarm_group:
+    description: The group with the hosts of the swarm. By default C(swarm).
+  swarm_managers_group:
+    description: The group of the managers. By default C(swarm_managers).
+  swarm_workers_group:
+    description: The group of the workers. By default C(swarm_workers).
+  swarm_address:
+    description: The address or interface at which the other nodes reach the host. By default C(ansible_host), else the name of the host.
+  swarm_listen_addr:
+    description: The address and port, or the interface, on which a manager listens. The port must be 2377. By default all addresses.
+  swarm_data_path_addr:
+    description: The address or interface for container traffic. By default C(swarm_address).
+  swarm_availability:
+    description: If unset, the host joins as V(active), and later changes with C(docker node update) stay.
+  swarm_labels:
+    description: The labels of the node. Other labels stay, unless C(nodes_merge_labels) is V(false).
+  swarm_settings:
+    description: The settings of the swarm.
+  swarm_signing_ca_key:
+    description: The key of C(signing_ca_cert), in PEM, without a passphrase. If unset, an external CA must sign for that certificate.
+  swarm_unlock_key:
+    description: The unlock key of a swarm with autolock. If unset, C(site) reads it from another live manager.
+  swarm_ingress:
+    description: The ingress network, which carries the routing mesh.
+  swarm_networks:
+    description: The networks of the swarm.
+  swarm_local_networks:
+    description: The networks that each host of a group has for itself.
+  swarm_host_local_networks:
+    description: More local networks of one host.
+  swarm_gwbridge:
+    description: C(docker_gwbridge), which connects containers to networks outside of the swarm.
+  swarm_secrets:
+    description: The secrets.
+  swarm_configs:
+    description: The configs.
+  swarm_registries:
+    description: The credentials of private registries.
+  swarm_images:
+    description: How images reach the nodes. If it is set, also to C({}), the nodes pull them before an update.
+    options:
+      digests:
+        description: Resolve tags to the digests in their registries, on every run. A tag with a new image updates its services.
+      copy:
+        description: Images that are in no registry, as names or as patterns such as V(shop-*). C(site) copies them to the nodes.
+      copy_from:
+        description: The host with these images. By default the controller.
+      prune:
+        description: Remove old versions of the images that no container uses.
+  swarm_services:
+    description: The services.
+  swarm_stacks:
+    description: Stacks from Compose files on the controller.
+  swarm_containers:
+    description: The standalone containers of the host.
+  swarm_volumes:
+    description: The volumes of the host, and the folders of its bind mounts.
+  swarm_attachments:
+    description: The networks of containers that another tool has created on the host.
+  swarm_published:
+    description: Which clients can reach published ports.
+  swarm_progress:
+    description: Show the progress of services. By default V(true).
+  swarm_task_logs:
+    description: Show the last log lines of tasks that exit. By default only with C(-v), because logs can contain secrets.

@@ -1,0 +1,10 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+options:
+  service:
+    description: The names of the entries of C(swarm_services) to deploy, separated by commas.
+    type: list
+    elements: str
+    required: true

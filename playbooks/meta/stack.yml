@@ -1,0 +1,16 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+options:
+  stack:
+    description: The names of the stacks to deploy, separated by commas.
+    type: list
+    elements: str
+    required: true
+  file:
+    description: Compose files in place of those of the entry, separated by commas. The stack then needs no entry in C(swarm_stacks).
+    type: str
+  stack_options:
+    description: Options that override those of the entry. The variables of C(env) that it does not name stay.
+    type: dict

@@ -1,0 +1,134 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Writes the tables of variables in the documentation from the argument specs.
+
+Usage: python tests/bin/variable_tables.py [ROLE...]
+
+The README of a role has its table below the heading "Variables". A page has one after the line `<!-- variables: NAME... -->`, with the
+names of roles, or of files in playbooks/meta/.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import sys
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+if __name__ == "__main__":
+    sys.path.insert(0, str(CHECKOUT / ".build" / "collections"))
+
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import SPECS, playbook_variables  # noqa: E402
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES  # noqa: E402
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import OF_INVENTORY  # noqa: E402
+
+Specs = Mapping[str, Mapping[str, Any]]
+INVENTORY = CHECKOUT / "docs" / "inventory.md"
+ROWS = r"(?:\|.*\n)"
+IN_README = re.compile(rf"(^## Variables\n(?:[^|#\n].*\n|\n)*){ROWS}+", re.MULTILINE)
+IN_PAGE = re.compile(rf"(^<!-- variables: (.+) -->\n\n){ROWS}*", re.MULTILINE)
+MARKUP = re.compile(r"\b(?:RV|[CEMOPV])\(([^()]*)\)")
+DEFAULT = re.compile(r"(?<=\.) (?:From|By default,?|Default is|The default is|The default are) (.+?)\.(?= |$)")
+"""The sentence of a description that belongs in the column "Default". A spec cannot have a default that depends on other values."""
+
+
+def playbooks_variables() -> Specs:
+    """The variables of all playbooks."""
+    return {name: spec for path in sorted(SPECS.glob("*.yml")) if path.stem != "inventory" for name, spec in specs_of(path.stem).items()}
+
+
+def role_specs(role: str) -> Specs:
+    """The variables of all entry points. The first one that has a variable describes it."""
+    entries = yaml.load((CHECKOUT / "roles" / role / "meta" / "argument_specs.yml").read_bytes(), yaml.CSafeLoader)["argument_specs"]
+    found: dict[str, Any] = {}
+    for entry, spec in entries.items():
+        for name, option in (spec.get("options") or {}).items():
+            required = option.get("required") and (entry == "main" or f"required by `{entry}`")
+            found.setdefault(name, {**option, "required": required})
+    return {name: option for name, option in found.items() if not name.startswith("_")}
+
+
+def specs_of(name: str) -> Specs:
+    return playbook_variables(name) if (SPECS / f"{name}.yml").exists() else role_specs(name)
+
+
+def markdown(description: str | list[str]) -> str:
+    """A description with Markdown in place of the markup of Ansible, for a cell of a table."""
+    text = description if isinstance(description, str) else " ".join(description)
+    return MARKUP.sub(lambda found: f"`{found[1].partition('#')[0].removeprefix('ignore:')}`", text).replace("|", r"\|")
+
+
+def linked(name: str, page: Path, target: Path) -> str:
+    """The name of a variable, as a link if the target has a heading with this name."""
+    if f"# {name}\n" not in target.read_text():
+        return f"`{name}`"
+    return f"[`{name}`]({'' if target == page else os.path.relpath(target, page.parent)}#{name})"
+
+
+def described(spec: Mapping[str, Any]) -> str:
+    text = markdown(spec["description"])
+    choices = [f"`{choice}`" for choice in spec.get("choices", ()) if choice != ""]
+    return text if all(choice in text for choice in choices) else f"{text} Values: {', '.join(choices)}."
+
+
+def default(spec: Mapping[str, Any], other: str) -> str:
+    """`other` is where the value comes from before the default of the spec applies."""
+    value = spec.get("default")
+    shown = f"`{value if isinstance(value, str) else json.dumps(value)}`"
+    if spec.get("required"):
+        return spec["required"] if isinstance(spec["required"], str) else "required"
+    if other:
+        return other if value in (None, "", [], {}) or "," in other else f"{other}, else {shown}"
+    return "none" if value in (None, "") else shown
+
+
+def row(name: str, spec: Mapping[str, Any], page: Path) -> str:
+    source, text = OF_INVENTORY.get(name), described(spec)
+    sentence = DEFAULT.search(text)
+    other = sentence[1] if sentence else f"`{source}`" if source else ""
+    other = other.replace(f"`{source}`", linked(source, page, INVENTORY)) if source else other
+    return f"| {linked(name, page, page)} | {default(spec, other)} | {DEFAULT.sub('', text, count=1)} |\n"
+
+
+def table(specs: Specs, page: Path) -> str:
+    return "| Variable | Default | Description |\n| --- | --- | --- |\n" + "".join(row(name, spec, page) for name, spec in specs.items())
+
+
+def inventory_table(page: Path) -> str:
+    """These variables have no defaults: what is not set is not managed."""
+    specs = {name: {**VARIABLES[name], **spec} for name, spec in playbook_variables("inventory").items()}
+    rows = (f"| {linked(name, page, page)} | {described(spec)} |\n" for name, spec in specs.items())
+    return "| Variable | Description |\n| --- | --- |\n" + "".join(rows)
+
+
+def current(page: Path) -> str:
+    """The text of a file with the tables of today."""
+
+    def of_page(found: re.Match[str]) -> str:
+        specs = {name: spec for source in found[2].split() for name, spec in specs_of(source).items()}
+        return found[1] + (inventory_table(page) if found[2] == "inventory" else table(specs, page))
+
+    if page.parent.parent.name == "roles":
+        return IN_README.sub(lambda found: found[1] + table(role_specs(page.parent.name), page), page.read_text(), count=1)
+    return IN_PAGE.sub(of_page, page.read_text())
+
+
+def pages() -> Iterator[Path]:
+    yield from sorted(CHECKOUT.glob("roles/*/README.md"))
+    yield from sorted(CHECKOUT.glob("docs/*.md"))
+
+
+if __name__ == "__main__":
+    for path in [CHECKOUT / "roles" / role / "README.md" for role in sys.argv[1:]] or pages():
+        text = current(path)
+        if text != path.read_text():
+            path.write_text(text)
+            print(path.relative_to(CHECKOUT))
