@@ -6,43 +6,7 @@
 
 from __future__ import annotations
 
-
-class ModuleDocFragment:
-    """The option `containers`, and the options of all modules that connect containers to networks."""
-
-    DOCUMENTATION = r"""
-options:
-  containers:
-    description:
-      - The containers of this host. They start in the order of the list.
-      - Options that are not set stay unchanged, also if the container is recreated. Lists and dictionaries replace the existing ones.
-      - Durations need a unit, such as V(10s). Sizes are bytes, or have a unit, such as V(512M).
-    type: list
-    elements: dict
-    required: true
-    suboptions:
-      name:
-        description:
-          - The name of the container.
-        type: str
-        required: true
-      state:
-        description:
-          - V(present) is a running container, and V(stopped) one that exists but does not run.
-          - V(absent) removes the container. Its volumes stay.
-        type: str
-        choices: [present, stopped, absent]
-        default: present
-      recreate:
-        description:
-          - Allow the module to recreate the container if it differs, although this collection has not created it.
-        type: bool
-        default: false
-      image:
-        description:
-          - The image. Required for a new container. The module pulls it if the host does not have it. It compares only the name, so use a
-            new tag or digest for a new version.
-        type: str
+CONTAINER_OPTIONS = r"""
       command:
         description:
           - Replaces the entrypoint of the image.
@@ -58,17 +22,9 @@ options:
           - The environment variables. They replace all existing ones. Their values are never shown.
           - A variable without a value removes the variable of the image.
         type: dict
-      labels:
-        description:
-          - The labels of the container. They replace all existing ones, except for those of the image.
-        type: dict
-      team:
-        description:
-          - The team of the container, for networks with C(allowed_teams). It is stored as the label C(io.meshwork.swarm.team).
-        type: str
       hostname:
         description:
-          - The hostname of the container.
+          - The hostname of the container. For a service, it can be a template such as V({{.Node.Hostname}}).
         type: str
       user:
         description:
@@ -93,7 +49,7 @@ options:
         type: bool
       init:
         description:
-          - Run an init process in the container. If unset, the C(init) setting in C(daemon.json) decides.
+          - Run an init process in the container. If unset, the C(init) setting in C(daemon.json) of the host decides.
         type: bool
       read_only:
         description:
@@ -107,64 +63,6 @@ options:
         description:
           - How long Docker waits for a container to stop before it kills it, such as V(10s).
         type: str
-      restart:
-        description:
-          - When Docker starts the container again. A new container gets V(unless-stopped), so that it starts at boot.
-        type: str
-        choices: ["no", always, unless-stopped, on-failure]
-      networks:
-        description:
-          - The networks of the container. They replace all existing ones. A new container without this option is on V(bridge).
-        type: list
-        elements: dict
-        suboptions:
-          name:
-            description:
-              - A local network, an attachable network of the swarm, or one of V(bridge), V(host) and V(none).
-            type: str
-            required: true
-          aliases:
-            description:
-              - More DNS names of the container on this network.
-            type: list
-            elements: str
-          ipv4_address:
-            description:
-              - The fixed address on this network. With an empty value, Docker chooses it.
-            type: str
-          ipv6_address:
-            description:
-              - The fixed IPv6 address on this network.
-            type: str
-          driver_opts:
-            description:
-              - Driver options for this endpoint.
-            type: dict
-      publish:
-        description:
-          - The published ports. They replace all existing ones.
-        type: list
-        elements: dict
-        suboptions:
-          target_port:
-            description:
-              - The port in the container, or a range such as V(8000-8005).
-            type: str
-            required: true
-          published_port:
-            description:
-              - The port on the host, or a range. If unset, Docker chooses one at each start.
-            type: str
-          protocol:
-            description:
-              - The protocol.
-            type: str
-            choices: [tcp, udp, sctp]
-            default: tcp
-          host_ip:
-            description:
-              - The only address of the host on which the port answers, such as V(127.0.0.1).
-            type: str
       mounts:
         description:
           - The mounts of the container. They replace all existing ones. An existing mount with the same target keeps the options that are
@@ -184,7 +82,7 @@ options:
             choices: [bind, volume, tmpfs, npipe, cluster]
           source:
             description:
-              - A directory on the host, or the name of a volume. If unset, the container gets an anonymous volume.
+              - A directory on the host, or the name of a volume. If unset, each container gets an anonymous volume.
             type: str
           read_only:
             description:
@@ -247,32 +145,9 @@ options:
                   - V(exec) or V(noexec), the only supported mount options. Needs Docker 27.0.
                 type: list
                 elements: str
-      devices:
-        description:
-          - The devices of the host that the container gets. They replace all existing ones.
-        type: list
-        elements: dict
-        suboptions:
-          source:
-            description:
-              - The path on the host.
-            type: str
-            required: true
-          target:
-            description:
-              - The path in the container. The default is the same path.
-            type: str
-          permissions:
-            description:
-              - Whether the container can read (V(r)), write (V(w)) and create (V(m)) the device. The default is V(rwm).
-            type: str
-      privileged:
-        description:
-          - Give the container all capabilities and all devices. It can then do all that root can do on the host.
-        type: bool
       healthcheck:
         description:
-          - The health check of the container. The module waits until it is healthy.
+          - The health check of the container. The module waits until it is healthy. A task gets no traffic before that.
         type: dict
         suboptions:
           disable:
@@ -366,6 +241,7 @@ options:
       oom_score_adj:
         description:
           - The OOM score adjustment, from -1000 to 1000. The kernel kills processes with a high score first.
+          - A service needs Docker 27.0 for it.
         type: int
       selinux:
         description:
@@ -394,7 +270,7 @@ options:
             type: str
       seccomp:
         description:
-          - The seccomp profile, which limits the system calls of the container.
+          - The seccomp profile, which limits the system calls of the container. A service needs Docker 25.0 for it.
         type: dict
         suboptions:
           mode:
@@ -408,12 +284,154 @@ options:
             type: json
       apparmor:
         description:
-          - Whether to use the default AppArmor profile of Docker.
+          - Whether to use the default AppArmor profile of Docker. A service needs Docker 25.0 for it.
         type: str
         choices: [default, disabled]
       no_new_privileges:
         description:
-          - Prevent processes from gaining new privileges, for example through setuid.
+          - Prevent processes from gaining new privileges, for example through setuid. A service needs Docker 25.0 for it.
+        type: bool
+      logging:
+        description:
+          - Where the output of the container goes. If unset, C(daemon.json) decides.
+        type: dict
+        suboptions:
+          driver:
+            description:
+              - The logging driver.
+            type: str
+          options:
+            description:
+              - The options of the driver. They replace all existing ones.
+            type: dict
+"""
+"""The suboptions that a service has, too. The fragments append them with `+=`, since ansible-test reads each assigned value as text."""
+
+
+class ModuleDocFragment:
+    """The option `containers`, and the options of all modules that connect containers to networks."""
+
+    DOCUMENTATION = r"""
+options:
+  containers:
+    description:
+      - The containers of this host. They start in the order of the list.
+      - Options that are not set stay unchanged, also if the container is recreated. Lists and dictionaries replace the existing ones.
+      - Durations need a unit, such as V(10s). Sizes are bytes, or have a unit, such as V(512M).
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      name:
+        description:
+          - The name of the container.
+        type: str
+        required: true
+      state:
+        description:
+          - V(present) is a running container, and V(stopped) one that exists but does not run.
+          - V(absent) removes the container. Its volumes stay.
+        type: str
+        choices: [present, stopped, absent]
+        default: present
+      recreate:
+        description:
+          - Allow the module to recreate the container if it differs, although this collection has not created it.
+        type: bool
+        default: false
+      image:
+        description:
+          - The image. Required for a new container. The module pulls it if the host does not have it. It compares only the name, so use a
+            new tag or digest for a new version.
+        type: str
+      labels:
+        description:
+          - The labels of the container. They replace all existing ones, except for those of the image.
+        type: dict
+      team:
+        description:
+          - The team of the container, for networks with C(allowed_teams). It is stored as the label C(io.meshwork.swarm.team).
+        type: str
+      restart:
+        description:
+          - When Docker starts the container again. A new container gets V(unless-stopped), so that it starts at boot.
+        type: str
+        choices: ["no", always, unless-stopped, on-failure]
+      networks:
+        description:
+          - The networks of the container. They replace all existing ones. A new container without this option is on V(bridge).
+        type: list
+        elements: dict
+        suboptions:
+          name:
+            description:
+              - A local network, an attachable network of the swarm, or one of V(bridge), V(host) and V(none).
+            type: str
+            required: true
+          aliases:
+            description:
+              - More DNS names of the container on this network.
+            type: list
+            elements: str
+          ipv4_address:
+            description:
+              - The fixed address on this network. With an empty value, Docker chooses it.
+            type: str
+          ipv6_address:
+            description:
+              - The fixed IPv6 address on this network.
+            type: str
+          driver_opts:
+            description:
+              - Driver options for this endpoint.
+            type: dict
+      publish:
+        description:
+          - The published ports. They replace all existing ones.
+        type: list
+        elements: dict
+        suboptions:
+          target_port:
+            description:
+              - The port in the container, or a range such as V(8000-8005).
+            type: str
+            required: true
+          published_port:
+            description:
+              - The port on the host, or a range. If unset, Docker chooses one at each start.
+            type: str
+          protocol:
+            description:
+              - The protocol.
+            type: str
+            choices: [tcp, udp, sctp]
+            default: tcp
+          host_ip:
+            description:
+              - The only address of the host on which the port answers, such as V(127.0.0.1).
+            type: str
+      devices:
+        description:
+          - The devices of the host that the container gets. They replace all existing ones.
+        type: list
+        elements: dict
+        suboptions:
+          source:
+            description:
+              - The path on the host.
+            type: str
+            required: true
+          target:
+            description:
+              - The path in the container. The default is the same path.
+            type: str
+          permissions:
+            description:
+              - Whether the container can read (V(r)), write (V(w)) and create (V(m)) the device. The default is V(rwm).
+            type: str
+      privileged:
+        description:
+          - Give the container all capabilities and all devices. It can then do all that root can do on the host.
         type: bool
       limits:
         description:
@@ -445,20 +463,8 @@ options:
             description:
               - The memory, such as V(256M).
             type: str
-      logging:
-        description:
-          - Where the output of the container goes. If unset, C(daemon.json) decides.
-        type: dict
-        suboptions:
-          driver:
-            description:
-              - The logging driver.
-            type: str
-          options:
-            description:
-              - The options of the driver.
-            type: dict
 """
+    DOCUMENTATION += CONTAINER_OPTIONS
 
     NETWORKS = r"""
 options:

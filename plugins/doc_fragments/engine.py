@@ -37,9 +37,7 @@ options:
     type: int
     default: 120
   _run:
-    description:
-      - Set by the action plugin of this module, not by tasks. The locks of the host and of the swarm use it to identify this run of
-        Ansible.
+    description: Set by the action plugin of this module, not by tasks. The locks use it to identify this run of Ansible.
     type: dict
 attributes:
   check_mode:
@@ -51,6 +49,13 @@ attributes:
   idempotent:
     support: full
     description: A second run changes nothing.
+"""
+
+    LOCKING = r"""
+options:
+  _run:
+    description: Set by the action plugin of this module, not by tasks. The locks use it to identify this run of Ansible.
+    type: dict
 """
 
     READING = r"""

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from ansible_collections.meshwork.swarm.plugins.doc_fragments.container import CONTAINER_OPTIONS
+
 
 class ModuleDocFragment:
     """The option `services`, with one suboption for each row of the option table, and the others."""
@@ -107,21 +109,6 @@ options:
         description:
           - How many tasks of a replicated job run at the same time. The default is 1.
         type: int
-      command:
-        description:
-          - Replaces the entrypoint of the image.
-        type: list
-        elements: str
-      args:
-        description:
-          - The arguments of the entrypoint.
-        type: list
-        elements: str
-      env:
-        description:
-          - The environment variables. They replace all existing ones. Their values are never shown.
-          - A variable without a value removes the variable of the image.
-        type: dict
       labels:
         description:
           - The labels of the service. They replace all existing ones, except for those of its stack (C(com.docker.stack.)).
@@ -144,135 +131,11 @@ options:
         description:
           - The labels of the containers. They replace all existing ones, except for those of the stack.
         type: dict
-      hostname:
-        description:
-          - The hostname of the containers. It can be a template such as V({{.Node.Hostname}}).
-        type: str
-      user:
-        description:
-          - The user that runs the process.
-        type: str
-      groups:
-        description:
-          - Additional groups of the process.
-        type: list
-        elements: str
-      working_dir:
-        description:
-          - The working directory of the process.
-        type: str
-      tty:
-        description:
-          - Allocate a pseudo-terminal.
-        type: bool
-      stdin:
-        description:
-          - Keep the standard input open.
-        type: bool
-      init:
-        description:
-          - Run an init process in the containers. If unset, the C(init) setting in the C(daemon.json) of each node decides. V(false)
-            turns it off on all nodes.
-        type: bool
-      read_only:
-        description:
-          - Make the root filesystem of the containers read-only.
-        type: bool
       isolation:
         description:
           - The isolation of containers on Windows.
         type: str
         choices: [default, process, hyperv]
-      stop_signal:
-        description:
-          - The signal that stops the containers.
-        type: str
-      stop_grace_period:
-        description:
-          - How long Docker waits for a container to stop before it kills it, such as V(10s).
-        type: str
-      mounts:
-        description:
-          - The mounts of the containers. They replace all existing ones. An existing mount with the same target keeps the options that are
-            not set, unless its type changes.
-        type: list
-        elements: dict
-        suboptions:
-          target:
-            description:
-              - The path in the container.
-            type: str
-            required: true
-          type:
-            description:
-              - The type of the mount. The default is V(volume). V(cluster) is a CSI volume, and needs Docker 23.0.
-            type: str
-            choices: [bind, volume, tmpfs, npipe, cluster]
-          source:
-            description:
-              - A directory on the node, or the name of a volume. If unset, each task gets a new volume.
-            type: str
-          read_only:
-            description:
-              - Mount it read-only.
-            type: bool
-          bind_options:
-            description:
-              - For mounts of type V(bind).
-            type: dict
-            suboptions:
-              propagation:
-                description:
-                  - The bind propagation.
-                type: str
-                choices: [private, rprivate, shared, rshared, slave, rslave]
-              non_recursive:
-                description:
-                  - Do not include other mounts below the source.
-                type: bool
-          volume_options:
-            description:
-              - For mounts of type V(volume).
-            type: dict
-            suboptions:
-              no_copy:
-                description:
-                  - Do not copy the files of the image into a new volume.
-                type: bool
-              labels:
-                description:
-                  - The labels of a new volume.
-                type: dict
-              driver:
-                description:
-                  - The driver of a new volume.
-                type: str
-              driver_opts:
-                description:
-                  - The options of the driver.
-                type: dict
-              subpath:
-                description:
-                  - The directory in the volume to mount. Needs Docker 26.0.
-                type: str
-          tmpfs_options:
-            description:
-              - For mounts of type V(tmpfs).
-            type: dict
-            suboptions:
-              size:
-                description:
-                  - The size, such as V(64M).
-                type: str
-              mode:
-                description:
-                  - The file mode in quotes, such as V('1777').
-                type: raw
-              options:
-                description:
-                  - V(exec) or V(noexec), the only mount options that Docker supports for services. Needs Docker 27.0.
-                type: list
-                elements: str
       secrets:
         description:
           - The secrets that the containers get as files. They replace all existing ones.
@@ -332,151 +195,6 @@ options:
           - The credential spec of a managed service account on Windows, as V(config://NAME), V(file://NAME) or V(registry://NAME). An empty
             string removes it.
         type: str
-      healthcheck:
-        description:
-          - The health check of the containers. A task gets no traffic before it is healthy.
-        type: dict
-        suboptions:
-          disable:
-            description:
-              - Disable the health check of the image.
-            type: bool
-          test:
-            description:
-              - The command, such as C(["CMD", "wget", "-q", "-O", "-", "http://localhost/"]) or C(["CMD-SHELL", "pgrep app"]).
-            type: list
-            elements: str
-          interval:
-            description:
-              - The time between two checks.
-            type: str
-          timeout:
-            description:
-              - The maximum duration of a check.
-            type: str
-          retries:
-            description:
-              - How many consecutive failures make the container unhealthy.
-            type: int
-          start_period:
-            description:
-              - The time after the start in which failures do not count.
-            type: str
-          start_interval:
-            description:
-              - The time between two checks in the start period. Needs Docker 25.0.
-            type: str
-      hosts:
-        description:
-          - Entries for C(/etc/hosts) in the containers, as host names with an address or a list of addresses. They replace all existing
-            ones.
-          - The address V(host-gateway) is that of the node on which the container runs.
-        type: dict
-      dns:
-        description:
-          - The DNS settings of the containers, for names outside of the swarm.
-        type: dict
-        suboptions:
-          nameservers:
-            description:
-              - The addresses of the name servers, in the order of their use.
-            type: list
-            elements: str
-          search:
-            description:
-              - The search domains.
-            type: list
-            elements: str
-          options:
-            description:
-              - The resolver options, such as V(ndots:2).
-            type: list
-            elements: str
-      sysctls:
-        description:
-          - The kernel parameters in the namespaces of the containers. They replace all existing ones.
-        type: dict
-      cap_add:
-        description:
-          - Linux capabilities to add, such as V(NET_ADMIN). They replace all existing ones.
-        type: list
-        elements: str
-      cap_drop:
-        description:
-          - Linux capabilities to drop. They replace all existing ones. V(ALL) drops all.
-        type: list
-        elements: str
-      ulimits:
-        description:
-          - The resource limits of the processes. They replace all existing ones.
-        type: list
-        elements: dict
-        suboptions:
-          name:
-            description:
-              - The name of the limit, such as V(nofile).
-            type: str
-            required: true
-          soft:
-            description:
-              - The soft limit, or V(-1) for no limit. The default is the hard limit.
-            type: int
-          hard:
-            description:
-              - The hard limit, or V(-1) for no limit. The default is the soft limit.
-            type: int
-      oom_score_adj:
-        description:
-          - The OOM score adjustment, from -1000 to 1000. The kernel kills processes with a high score first. Needs Docker 27.0.
-        type: int
-      selinux:
-        description:
-          - The SELinux context of the containers.
-        type: dict
-        suboptions:
-          disable:
-            description:
-              - Disable SELinux for the containers.
-            type: bool
-          user:
-            description:
-              - The user of the context.
-            type: str
-          role:
-            description:
-              - The role of the context.
-            type: str
-          type:
-            description:
-              - The type of the context.
-            type: str
-          level:
-            description:
-              - The level of the context.
-            type: str
-      seccomp:
-        description:
-          - The seccomp profile, which limits the system calls of the containers. Needs Docker 25.0.
-        type: dict
-        suboptions:
-          mode:
-            description:
-              - V(default) uses the profile of Docker, V(unconfined) none, and V(custom) your own.
-            type: str
-            choices: [default, unconfined, custom]
-          profile:
-            description:
-              - The profile for mode V(custom).
-            type: json
-      apparmor:
-        description:
-          - Whether to use the default AppArmor profile of Docker. Needs Docker 25.0.
-        type: str
-        choices: [default, disabled]
-      no_new_privileges:
-        description:
-          - Prevent processes from gaining new privileges, for example through setuid. Needs Docker 25.0.
-        type: bool
       networks:
         description:
           - The networks of the service. They replace all existing ones. A network that stays keeps the options that are not set.
@@ -541,7 +259,7 @@ options:
         description:
           - How Docker replaces the tasks in an update. Not for jobs.
         type: dict
-        suboptions:
+        suboptions: &update_options
           parallelism:
             description:
               - How many tasks Docker replaces at the same time. V(0) means all.
@@ -573,34 +291,7 @@ options:
         description:
           - How Docker replaces the tasks in a rollback. Not for jobs.
         type: dict
-        suboptions:
-          parallelism:
-            description:
-              - How many tasks Docker replaces at the same time. V(0) means all.
-            type: int
-          delay:
-            description:
-              - The time between two groups of tasks, such as V(10s).
-            type: str
-          failure_action:
-            description:
-              - What Docker does if too many tasks fail.
-            type: str
-            choices: [pause, continue, rollback]
-          monitor:
-            description:
-              - How long Docker monitors each new task for failures, such as V(10s). V(0s) means the default, five seconds.
-            type: str
-          max_failure_ratio:
-            description:
-              - The fraction of tasks that may fail, from 0 to 1.
-            type: float
-          order:
-            description:
-              - Whether Docker first stops the old task or first starts the new one. V(start-first) does not work with ports in host mode,
-                because the old task still uses the port.
-            type: str
-            choices: [stop-first, start-first]
+        suboptions: *update_options
       restart_policy:
         description:
           - Whether Docker restarts a task that has ended.
@@ -708,17 +399,5 @@ options:
             description:
               - User-defined resources of the nodes and the number for each task, such as V(gpu) with 1. They replace all existing ones.
             type: dict
-      logging:
-        description:
-          - The logging driver and its options.
-        type: dict
-        suboptions:
-          driver:
-            description:
-              - The logging driver.
-            type: str
-          options:
-            description:
-              - The options of the driver. They replace all existing ones.
-            type: dict
 """
+    DOCUMENTATION += CONTAINER_OPTIONS

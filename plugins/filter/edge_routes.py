@@ -13,7 +13,7 @@ version_added: 1.0.0
 author: The meshwork.swarm contributors (@meshwork)
 description:
   - Reads the labels of the services, and returns which host names, paths and ports lead to which service, and on which nodes it answers.
-  - The role C(meshwork.swarm.edge) uses this filter for the configuration of HAProxy. Its README describes the labels.
+  - The README of the role P(meshwork.swarm.edge#role) describes the labels.
   - Nodes that are drained or not ready are left out. For a port with O(ignore:mode=host), only nodes with a task of the service are used.
 positional: services, tasks, addresses, reserved_ports, on_node, node_id, used_ports
 options:
@@ -54,8 +54,6 @@ options:
     description: Ports that other programs on the proxy's host use, with the names of the programs. The filter C(used_ports) finds them.
     type: dict
     default: {}
-seealso:
-  - module: meshwork.swarm.cluster_info
 """
 
 RETURN = r"""

@@ -35,8 +35,6 @@ options:
     type: list
     elements: dict
     default: []
-seealso:
-  - module: meshwork.swarm.networks
 """
 
 RETURN = r"""

@@ -13,7 +13,7 @@ version_added: 1.0.0
 author: The meshwork.swarm contributors (@meshwork)
 description:
   - Compares the addresses of the nodes with the requested ones. Returns which hosts must leave the swarm and join again, in which order,
-    and the problems that prevent it. The role P(meshwork.swarm.readdress#role) applies the plan.
+    and the problems that prevent it.
 positional: nodes, services, encrypted
 options:
   _input:
@@ -38,8 +38,6 @@ options:
     type: list
     elements: str
     default: []
-seealso:
-  - module: meshwork.swarm.cluster_info
 """
 
 RETURN = r"""

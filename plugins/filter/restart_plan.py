@@ -13,7 +13,6 @@ version_added: 1.0.0
 author: The meshwork.swarm contributors (@meshwork)
 description:
   - Returns the order in which the nodes of a swarm are drained and their Engines are restarted, or the problems that prevent this.
-  - The role C(meshwork.swarm.engine) uses this plan.
 positional: nodes, services, method, allow_interruption, managers
 options:
   _input:
@@ -49,9 +48,6 @@ options:
     type: list
     elements: str
     default: []
-seealso:
-  - module: meshwork.swarm.cluster_info
-  - module: meshwork.swarm.daemon_config
 """
 
 RETURN = r"""

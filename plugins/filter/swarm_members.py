@@ -16,9 +16,6 @@ description:
     the connection to the swarm.
 extends_documentation_fragment:
   - meshwork.swarm.hosts
-seealso:
-  - plugin: meshwork.swarm.peer_addresses
-    plugin_type: filter
 """
 
 RETURN = r"""

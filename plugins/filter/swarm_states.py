@@ -39,8 +39,6 @@ options:
     description: Whether the user has set an unlock key. It is used if no live manager can return the key.
     type: bool
     default: false
-seealso:
-  - module: meshwork.swarm.cluster_info
 """
 
 RETURN = r"""

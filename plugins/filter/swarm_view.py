@@ -13,7 +13,6 @@ version_added: 1.0.0
 author: The meshwork.swarm contributors (@meshwork)
 description:
   - Compares the swarms of all hosts, finds the live managers, and lists what a run with C(--limit) does not see.
-  - The role P(meshwork.swarm.live_manager#role) runs it once for all hosts of the play.
 positional: run, targeted, managers, networks
 options:
   _input:
@@ -43,8 +42,6 @@ options:
     type: list
     elements: dict
     default: []
-seealso:
-  - module: meshwork.swarm.cluster_info
 """
 
 RETURN = r"""

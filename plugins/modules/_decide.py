@@ -15,13 +15,8 @@ description:
   - Only for the roles of this collection. It can change in any release.
 author:
   - The meshwork.swarm contributors (@meshwork)
-attributes:
-  check_mode:
-    description: It changes nothing, and runs on the controller.
-    support: full
-  diff_mode:
-    description: It changes nothing.
-    support: N/A
+extends_documentation_fragment:
+  - meshwork.swarm.engine.reading
 options:
   what:
     description: The name of the decision.

@@ -15,6 +15,8 @@ description:
   - For the role P(meshwork.swarm.maintenance#role). Without a running HAProxy of the role P(meshwork.swarm.edge#role), it does nothing.
 author:
   - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
 options:
   names:
     description: The hostnames and IDs of the nodes.
@@ -26,10 +28,6 @@ options:
     type: str
     choices: [maint, ready]
     default: ready
-  _run:
-    description:
-      - The run of Ansible that the locks of the host and of the swarm name. The action plugin of this module sets it.
-    type: dict
 """
 
 EXAMPLES = r"""

@@ -15,6 +15,8 @@ description:
   - For the roles P(meshwork.swarm.upgrade#role) and P(meshwork.swarm.reboot#role).
 author:
   - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
 options:
   scope:
     description: The packages to upgrade.
@@ -43,10 +45,6 @@ options:
     description: How long each run of the package manager can take, in seconds.
     type: int
     default: 3600
-  _run:
-    description:
-      - The run of Ansible that the locks of the host and of the swarm name. The action plugin of this module sets it.
-    type: dict
 """
 
 EXAMPLES = r"""

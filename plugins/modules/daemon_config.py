@@ -30,11 +30,9 @@ attributes:
   idempotent:
     support: full
     description: A second run changes nothing.
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
 options:
-  _run:
-    description:
-      - The run of Ansible that the locks of the host and of the swarm name. The action plugin of this module sets it.
-    type: dict
   _installed:
     description:
       - Private. The role has installed what was missing. With V(up_to_date), the package manager has found nothing to upgrade.
@@ -183,26 +181,10 @@ member:
   returned: always
   type: bool
 steps:
-  description: The applied steps in their order. In check mode, the planned steps.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
   type: list
   elements: dict
-  contains:
-    action:
-      description: The kind of the step.
-      type: str
-    item:
-      description: The file or the service.
-      type: str
-    description:
-      description: What the step does.
-      type: str
-    call:
-      description: The Engine call or the command.
-      type: str
-    impact:
-      description: What users notice. Empty if they notice nothing.
-      type: str
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run

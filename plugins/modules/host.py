@@ -41,11 +41,9 @@ attributes:
   idempotent:
     description: A second run changes nothing.
     support: full
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
 options:
-  _run:
-    description:
-      - Set by the action plugin of this module, not by tasks. The locks of the host and of the swarm name this run of Ansible.
-    type: dict
   state:
     description:
       - V(present) applies the other options.
@@ -180,31 +178,10 @@ files:
   returned: when the options are valid
   sample: [/etc/modules-load.d/meshwork-swarm.conf, /etc/sysctl.d/99-zz-meshwork-swarm.conf]
 steps:
-  description: The applied steps. In check mode, the planned ones.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
+  returned: always
   type: list
   elements: dict
-  returned: always
-  contains:
-    action:
-      description: The kind of step.
-      type: str
-      sample: load
-    item:
-      description: What the step changes.
-      type: str
-      sample: kernel modules
-    description:
-      description: What the step does.
-      type: str
-      sample: load kernel modules vxlan, ip_vs
-    call:
-      description: The command, or the change of a file.
-      type: str
-      sample: modprobe --all vxlan ip_vs
-    impact:
-      description: What users of the cluster notice. Empty if nothing.
-      type: str
-      sample: ""
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run

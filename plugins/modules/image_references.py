@@ -56,8 +56,6 @@ options:
         answer, the module shows a warning, and services keep the digest that they have.
     type: bool
     default: false
-seealso:
-  - module: meshwork.swarm.images
 """
 
 EXAMPLES = r"""

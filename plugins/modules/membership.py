@@ -99,26 +99,10 @@ membership:
   returned: always
   type: dict
 steps:
-  description: The applied steps in their order; in check mode the planned ones.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
   type: list
   elements: dict
-  contains:
-    action:
-      description: The type of the step, such as V(join).
-      type: str
-    item:
-      description: The object that the step changes.
-      type: str
-    description:
-      description: What the step does.
-      type: str
-    call:
-      description: The call of the Engine API.
-      type: str
-    impact:
-      description: What the users of the cluster notice. Empty if they notice nothing.
-      type: str
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run

@@ -128,26 +128,10 @@ nodes:
   type: list
   elements: dict
 steps:
-  description: The applied steps in their order. In check mode, the planned steps.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
   type: list
   elements: dict
-  contains:
-    action:
-      description: The kind of the step.
-      type: str
-    item:
-      description: The hostname of the node.
-      type: str
-    description:
-      description: What the step does.
-      type: str
-    call:
-      description: The Engine call or the command.
-      type: str
-    impact:
-      description: What users notice. Empty if they notice nothing.
-      type: str
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run

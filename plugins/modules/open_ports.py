@@ -30,11 +30,9 @@ attributes:
   idempotent:
     description: A second run changes nothing.
     support: full
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
 options:
-  _run:
-    description:
-      - The action plugin of this module sets it; tasks do not. The locks of the host and of the swarm name this run of Ansible.
-    type: dict
   ports:
     description:
       - The TCP ports to open. An empty list closes all ports that this module has opened.
@@ -45,8 +43,6 @@ options:
     description:
       - The zone of firewalld. If it is not set, the default zone.
     type: str
-seealso:
-  - module: meshwork.swarm.firewall
 """
 
 EXAMPLES = r"""
@@ -66,31 +62,10 @@ firewall:
   returned: success
   sample: firewalld
 steps:
-  description: The changes in their order; in check mode those that a real run would make.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
+  returned: always
   type: list
   elements: dict
-  returned: always
-  contains:
-    action:
-      description: The kind of step.
-      type: str
-      sample: ports
-    item:
-      description: The firewall.
-      type: str
-      sample: firewalld
-    description:
-      description: The step as a sentence.
-      type: str
-      sample: "runtime, zone public: open 80/tcp and 443/tcp"
-    call:
-      description: The commands of the step.
-      type: str
-      sample: ufw allow 80/tcp comment 'meshwork.swarm open_ports'
-    impact:
-      description: What the step interrupts.
-      type: str
-      sample: ""
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run

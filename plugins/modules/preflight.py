@@ -54,8 +54,6 @@ options:
     type: list
     elements: str
     default: []
-seealso:
-  - module: meshwork.swarm.preflight_host
 """
 
 EXAMPLES = r"""

@@ -67,8 +67,6 @@ options:
     type: float
 notes:
   - The module must run as root.
-seealso:
-  - module: meshwork.swarm.preflight
 """
 
 EXAMPLES = r"""

@@ -141,26 +141,10 @@ secrets:
       type: list
       elements: str
 steps:
-  description: The applied steps. In check mode, the planned steps.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
   type: list
   elements: dict
-  contains:
-    action:
-      description: The type of the step, such as C(create) or C(update).
-      type: str
-    item:
-      description: The changed object.
-      type: str
-    description:
-      description: What the step does.
-      type: str
-    call:
-      description: The call of the Engine API.
-      type: str
-    impact:
-      description: What users notice. Empty if they notice nothing.
-      type: str
 """
 
 from typing import Any

@@ -51,9 +51,6 @@ options:
   path:
     description: A file on the controller for the paths as JSON.
     type: path
-seealso:
-  - module: meshwork.swarm.evidence
-  - module: meshwork.swarm.diagnosis
 """
 
 EXAMPLES = r"""

@@ -14,7 +14,6 @@ version_added: 1.0.0
 description:
   - Opens TCP connections from network namespaces of this host, and reads how many packets interfaces and IPsec states have processed.
   - The role P(meshwork.swarm.trace#role) runs it with the plan that M(meshwork.swarm.trace) returns. The connections send no data.
-  - The module changes nothing.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -34,8 +33,6 @@ notes:
   - The module must run as root.
 requirements:
   - Python 3.9 or newer on the host
-seealso:
-  - module: meshwork.swarm.trace
 """
 
 EXAMPLES = r"""
