@@ -2,4 +2,4 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The swarm as a whole: its settings, its root CA, its recovery, and all hosts compared with each other."""
+"""The modules `cluster` and `cluster_info`: the settings of the swarm, its root CA, its recovery, and new addresses of a node."""

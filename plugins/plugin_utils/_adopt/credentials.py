@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tells values that are harmless from those that can be credentials, by their name and their form.
+"""Separates values that are harmless from those that can be credentials, by their name and their form.
 
 A value is harmless only if a rule says so: a password in a repository costs more than a harmless value in the vault.
 """

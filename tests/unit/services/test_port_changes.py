@@ -131,7 +131,7 @@ def test_run_tests_the_ports_before_it_succeeds(run_module, engine, monkeypatch,
     result = run_module("services", engine, web(8082, on_failure="rollback"))
     assert (result["failed"], ports(service(engine)["Spec"])) == (not listens, [8082 if listens else 8080])
     assert listens or "2 of 2 tasks running, but port 8082 does not answer on node1" in result["msg"]
-    assert service(engine)["Spec"]["TaskTemplate"]["ForceUpdate"] == (1 if listens else 2), "the wait tells the tasks apart by it"
+    assert service(engine)["Spec"]["TaskTemplate"]["ForceUpdate"] == (1 if listens else 2), "the wait identifies the new tasks by it"
 
 
 @pytest.mark.parametrize("suspended", [False, True], ids=["from the start", "left by 1.2.1"])
