@@ -31,7 +31,7 @@ def locked(name: str) -> dict[str, str]:
     return dict(re.findall(r"^([a-z0-9-]+)==(\S+)", (FOLDER / f"{name}.txt").read_text(), re.MULTILINE))
 
 
-@pytest.mark.parametrize("name", ["uv", "controller", "development"])
+@pytest.mark.parametrize("name", ["uv", "controller", "development", "docs"])
 def test_the_lock_file_has_a_version_that_fits_each_requirement(name: str) -> None:
     versions = locked(name)
     for requirement in requested(name):
@@ -39,5 +39,6 @@ def test_the_lock_file_has_a_version_that_fits_each_requirement(name: str) -> No
         assert version and version in requirement.specifier, f"requirements/{name}.txt: {requirement} is not locked. Run `make lock`."
 
 
-def test_playbooks_and_tests_use_the_same_versions() -> None:
-    assert locked("controller").items() <= locked("development").items()
+@pytest.mark.parametrize("name", ["development", "docs"])
+def test_playbooks_and_tools_use_the_same_versions(name: str) -> None:
+    assert locked("controller").items() <= locked(name).items()

@@ -1,0 +1,111 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Renders the manual and the reference as one site in .build/docs/html. A broken link fails it.
+
+Usage: make docs
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import yaml
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+BUILD = CHECKOUT / ".build" / "docs"
+SOURCE = BUILD / "source"
+README = CHECKOUT / "README.md"
+LINK = re.compile(r"(?<!!)(\[[^\]]*\]\()([^):#]+)")
+"""The text and the path of a link to a file of the checkout."""
+
+
+def is_internal(plugin: Path) -> bool:
+    return plugin.name.startswith("_") or 'short_description: "Internal' in plugin.read_text()
+
+
+def public_plugins() -> list[Path]:
+    found = [path for kind in ("modules", "filter", "lookup", "inventory") for path in CHECKOUT.glob(f"plugins/{kind}/*.py")]
+    return sorted(path for path in found if not is_internal(path))
+
+
+def pages() -> list[Path]:
+    """First those that the README links, in its order."""
+    found = sorted([*CHECKOUT.glob("docs/**/*.md"), CHECKOUT / "inventories" / "README.md"])
+    linked = [CHECKOUT / link[2] for link in LINK.finditer(README.read_text().partition("\n## Documentation\n")[2])]
+    return [*dict.fromkeys([*(path for path in linked if path in found), *found])]
+
+
+def copy(path: Path, folder: Path) -> None:
+    target = folder / path.relative_to(CHECKOUT)
+    target.parent.mkdir(parents=True, exist_ok=True)
+    shutil.copy(path, target)
+
+
+def write_reference() -> None:
+    """antsibull-docs renders all plugins that it finds, so it gets a copy of the collection with only the public ones."""
+    collection = BUILD / "collections" / "ansible_collections" / "meshwork" / "swarm"
+    shared = ("galaxy.yml", "plugins/doc_fragments/*.py", "plugins/*_utils/**/*.py", "roles/*/meta/*.yml")
+    for path in [*public_plugins(), *(path for pattern in shared for path in CHECKOUT.glob(pattern))]:
+        copy(path, collection)
+    runtime = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())
+    # the routes are those of internal plugins, and of action plugins
+    (collection / "meta").mkdir()
+    (collection / "meta" / "runtime.yml").write_text(yaml.safe_dump({"requires_ansible": runtime["requires_ansible"]}))
+    (SOURCE / "reference").mkdir(mode=0o755)
+    command = ["antsibull-docs", "collection", "--use-current", "--squash-hierarchy", "--fail-on-error", "--dest-dir", "reference"]
+    environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(BUILD / "collections")}
+    subprocess.run([*command, "meshwork.swarm"], cwd=SOURCE, env=environment, check=True, timeout=1800)
+
+
+def with_site_links(page: Path, on_site: set[Path], repository: str) -> str:
+    """The README is the index of the site. A link to a file that is no page leads to the repository."""
+
+    def changed(link: re.Match[str]) -> str:
+        target = Path(os.path.normpath(page.parent / link[2]))
+        if target == README:
+            return link[1] + os.path.relpath(CHECKOUT / "index.md", page.parent)
+        return link[0] if target in on_site or not target.exists() else f"{link[1]}{repository}/tree/main/{target.relative_to(CHECKOUT)}"
+
+    return LINK.sub(changed, page.read_text())
+
+
+def toctree(caption: str, entries: list[str]) -> str:
+    return "\n".join(["", "```{toctree}", ":hidden:", f":caption: {caption}", *entries, "```", ""])
+
+
+def write_pages() -> None:
+    roles = sorted(CHECKOUT.glob("roles/*/README.md"))
+    repository = yaml.safe_load((CHECKOUT / "galaxy.yml").read_text())["repository"]
+    on_site = {*pages(), *roles}
+    for path in [*on_site, *CHECKOUT.glob("docs/*.png")]:
+        copy(path, SOURCE)
+    for page in on_site:
+        (SOURCE / page.relative_to(CHECKOUT)).write_text(with_site_links(page, on_site, repository))
+    contents = {
+        "Manual": [str(page.relative_to(CHECKOUT)) for page in pages()],
+        "Reference": ["Modules, roles and plugins <reference/index>"],
+        "Roles": [f"{page.parent.name} <{page.relative_to(CHECKOUT)}>" for page in roles],
+    }
+    (SOURCE / "index.md").write_text(with_site_links(README, on_site, repository) + "".join(map(toctree, contents, contents.values())))
+
+
+def main() -> int:
+    for folder in ("source", "collections", "html"):
+        shutil.rmtree(BUILD / folder, ignore_errors=True)
+    write_pages()
+    write_reference()
+    options = ["--quiet", "--fail-on-warning", "--conf-dir", CHECKOUT / "tests" / "docs", "--doctree-dir", SOURCE / ".doctrees"]
+    status = subprocess.run(["sphinx-build", *options, SOURCE, BUILD / "html"], check=False, timeout=1800).returncode
+    print(f"The site is in {BUILD / 'html' / 'index.html'}")
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main())
