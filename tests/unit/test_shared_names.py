@@ -16,12 +16,13 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._decisions import B
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import TASKS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import OF_INVENTORY, Variables, role_variables
+from variable_tables import playbooks_variables
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 ANY = r"\w+"
 OF_ANSIBLE = ("ansible_", "groups", "inventory_")
-WITHOUT_YAML = {"file", "rotate_secrets", "scale_services", "service", "site_drains", "stack", "stack_options"}
-"""Variables of playbooks, which have no spec, and the result of a module that an action plugin runs."""
+WITHOUT_YAML = {"site_drains", *playbooks_variables()}
+"""The result of a module that an action plugin runs, and the variables in playbooks/meta/."""
 
 
 def load(path):

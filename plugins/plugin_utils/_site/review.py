@@ -18,7 +18,8 @@ from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
 from ...module_utils._site.outcome_options import is_switch, option_text
 from .._files import write_file
-from .._inventory.variables import Spec, parse_variable
+from .._inventory.playbooks import playbook_variables
+from .._inventory.variables import parse_variable
 from .approval import compare_plans, parse_plan
 from .markdown import markdown
 from .plan import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
@@ -26,11 +27,6 @@ from .run import Run
 from .site_plans import RESULT, whole_plan
 from .variables import role_variables
 
-VARIABLES: Mapping[str, Spec] = {
-    "site_plan_markdown_path": {"type": "str"},
-    "site_approved_plan": {"type": "str"},
-    "site_fail_on_changes": {"type": "bool"},
-}
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
 ROLES_OF_SWARM = {"networks": "networks", "services": "services", "secrets": "services", "configs": "services"}
 DRAINING = {"maintenance", "drain"}
@@ -52,7 +48,9 @@ class Review:
 def read_review(run: Run, path: str) -> Review:
     """Raises SwarmError. A guard that is misspelled or empty must stop the run, since it would apply a plan without a review."""
     raw = run.own.raw
-    parsed = {name: parse_variable(name, raw[name], run.own.template, spec) for name, spec in VARIABLES.items() if name in raw}
+    # the task gives the value of site_plan_path
+    specs = {name: spec for name, spec in playbook_variables("site").items() if name in raw and name != "site_plan_path"}
+    parsed = {name: parse_variable(name, raw[name], run.own.template, spec) for name, spec in specs.items()}
     problems = [*_misspelled(raw), *(problem for each in parsed.values() for problem in each.problems)]
     values = {name: each.value for name, each in parsed.items()}
     review = Review(path, values.get("site_plan_markdown_path") or "", bool(values.get("site_fail_on_changes")))

@@ -10,7 +10,9 @@ argument_specs:
       - Run the role for all hosts of the swarm.
     options:
       backup_folder:
-        description: The directory on the controller for the archives, created with mode 0700. By default C(swarm-backups) in the current directory.
+        description:
+          - The directory on the controller for the archives, created with mode 0700. Required in AWX.
+          - By default C(swarm-backups) in the current directory.
         type: str
       backup_manager:
         description: The manager to back up. By default a live manager without local data of services, if possible not the leader.
@@ -33,6 +35,6 @@ argument_specs:
         type: str
         default: /root/.meshwork-swarm-backup.tar.gz
       backup_wait_timeout:
-        description: How long Docker can take to stop, and to start, in seconds.
+        description: How long the drain can take, and the stop and the start of Docker, in seconds.
         type: int
         default: 180

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """docs/inventory.schema.json, with which editors complete and check inventories.
 
-`pytest tests/unit/site --write-plans` writes it from the option tables and the documentation of the modules.
+`pytest tests/unit/site --write-plans` writes it from the option tables, the documentation of the modules, and the argument specs.
 """
 
 from __future__ import annotations
@@ -18,7 +18,11 @@ import jsonschema
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory import short_forms
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import playbook_variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES, Spec, parse_variable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.selection import OVERRIDES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import OF_INVENTORY, role_variables
+from variable_tables import playbooks_variables
 
 from ..modules.test_modules import documented
 
@@ -61,7 +65,8 @@ def json_schema(spec: Spec, option: str) -> dict[str, Any]:
         return {}
     if kind not in JSON_TYPES and not spec.get("choices"):
         return dict(SINGLE)
-    forms: list[dict[str, Any]] = [{"enum": list(spec["choices"])} if spec.get("choices") else {"type": JSON_TYPES[kind]}]
+    choices = [*spec.get("choices", ()), *(int(each) for each in spec.get("choices", ()) if str(each).isdigit())]
+    forms: list[dict[str, Any]] = [{"enum": choices} if choices else {"type": JSON_TYPES[kind]}]
     if kind == "list":
         forms = [{"type": "array", "items": json_schema({**spec, "type": spec.get("elements", "raw")}, option)}]
         forms += [{"type": "string"}] if option in short_forms.WORDS else []
@@ -107,17 +112,36 @@ def variable_schema(name: str) -> dict[str, Any]:
     found: Mapping[str, Any] = {"suboptions": documented(module)} if module else {}
     for option in options:
         found = found["suboptions"][option]
-    return describe(json_schema(VARIABLES[name], name), found)
+    own = playbook_variables("inventory").get(name, {})
+    return describe(json_schema(VARIABLES[name], name), {"suboptions": own.get("options"), **found, **own})
+
+
+def spec_schema(name: str, spec: Spec) -> dict[str, Any]:
+    """A variable of a role or of a playbook."""
+    if "_" not in name:
+        # `service` or `file` can also be a group or a variable of the user, so its type is not checked
+        return describe({"allOf": [{"$ref": "#/definitions/group"}]}, spec)
+    if name in OF_INVENTORY and spec.get("type") in ("list", "dict"):
+        return describe({"allOf": [{"$ref": f"#/properties/{OF_INVENTORY[name]}"}]}, spec)
+    if name == "stack_options":
+        return describe(json_schema(OVERRIDES, name), {**documented("stacks")["stacks"], **spec})
+    schema = json_schema(spec, name)
+    if spec.get("type") == "list":
+        # Ansible splits a text at its commas
+        schema["anyOf"][-1] = {"type": "string"}
+    return describe(schema, {"suboptions": spec.get("options"), **spec})
 
 
 def generated() -> dict[str, Any]:
     """The schema of files in group_vars and host_vars, and of inventories, which have the same variables below `vars` and `hosts`."""
     variables = {"additionalProperties": {"$ref": "#"}}
+    specs = {**role_variables(), **playbooks_variables()}
+    others = {name: spec_schema(name, specs[name]) for name in sorted(specs) if name not in VARIABLES and not name.startswith("_")}
     group = {"vars": {"$ref": "#"}, "hosts": variables, "children": {"additionalProperties": {"$ref": "#/definitions/group"}}}
     return {
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "Inventory of meshwork.swarm",
-        "properties": {name: variable_schema(name) for name in VARIABLES},
+        "properties": {name: variable_schema(name) for name in VARIABLES} | others,
         "additionalProperties": {"$ref": "#/definitions/group"},
         "definitions": {"group": {"properties": group}},
     }
@@ -179,3 +203,25 @@ def test_an_editor_finds_the_mistakes_that_the_plan_reports(variables: dict[str,
     host = {"hosts": {"node1": variables}}
     for inventory in (variables, {"swarm": group}, {"swarm": {"children": {"swarm_workers": host}}}):
         assert not validator.is_valid(inventory)
+
+
+@pytest.mark.parametrize(
+    ("name", "right", "wrong"),
+    [
+        ("scale_services", {"web": 5}, ["web"]),
+        ("rotate_secrets", ["ca"], ["root_ca"]),
+        ("adopt_path", "production", ["production"]),
+        ("site_plan_path", "plan.json", {"path": "plan.json"}),
+        ("stack_options", {"env": {"TAG": "1.5"}}, {"environment": {}}),
+        ("host_rp_filter", 2, 3),
+        ("services_list", [{"name": "web"}], [{"name": "web", "replica": 3}]),
+    ],
+)
+def test_an_editor_checks_the_variables_of_playbooks_and_roles(name: str, right: Any, wrong: Any, validator: Any) -> None:
+    assert validator.is_valid({name: right})
+    assert not validator.is_valid({name: wrong})
+
+
+def test_a_short_name_of_a_playbook_can_be_a_group_or_a_variable_of_the_user(validator: Any) -> None:
+    assert validator.is_valid({"service": {"hosts": {"node1": None}}, "file": ["a"], "probe": "tcp"})
+    assert not validator.is_valid({"stack": {"vars": {"swarm_availability": "off"}}})
