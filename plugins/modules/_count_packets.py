@@ -17,13 +17,8 @@ description:
   - The module changes nothing, and must run as root.
 author:
   - The meshwork.swarm contributors (@meshwork)
-attributes:
-  check_mode:
-    description: Can run in check mode.
-    support: full
-  diff_mode:
-    description: Returns what has changed.
-    support: none
+extends_documentation_fragment:
+  - meshwork.swarm.engine.reading
 options:
   plan:
     description: The addresses, and what to send to them, from M(meshwork.swarm.diagnosis).

@@ -45,8 +45,6 @@ options:
   path:
     description: A file on the controller for the findings as JSON.
     type: path
-seealso:
-  - module: meshwork.swarm.evidence
 """
 
 EXAMPLES = r"""

@@ -43,9 +43,6 @@ options:
     version_added: 1.3.0
 notes:
   - The module must run as root.
-seealso:
-  - module: meshwork.swarm.cluster_info
-  - module: meshwork.swarm.probe
 """
 
 EXAMPLES = r"""

@@ -47,11 +47,9 @@ attributes:
   idempotent:
     description: A second run changes nothing.
     support: full
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
 options:
-  _run:
-    description:
-      - The action plugin of this module sets it; tasks do not. The locks of the host and of the swarm name this run of Ansible.
-    type: dict
   state:
     description:
       - V(present) applies the rules that the other options define.
@@ -311,31 +309,10 @@ missing_packages:
   returned: when the options are valid
   sample: [ipset]
 steps:
-  description: The changes in their order; in check mode those that a real run would make.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
+  returned: always
   type: list
   elements: dict
-  returned: always
-  contains:
-    action:
-      description: The kind of step.
-      type: str
-      sample: rules
-    item:
-      description: The changed object.
-      type: str
-      sample: IPv4
-    description:
-      description: The step as a sentence.
-      type: str
-      sample: "IPv4: allow 7946/udp from 3 peers"
-    call:
-      description: The commands and files of the step.
-      type: str
-      sample: iptables-restore --noflush --wait=10 <<< 5 lines
-    impact:
-      description: What the step interrupts.
-      type: str
-      sample: ""
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run

@@ -33,8 +33,6 @@ options:
     elements: str
     default: []
     version_added: 1.2.0
-seealso:
-  - module: meshwork.swarm.site_plan
 """
 
 EXAMPLES = r"""

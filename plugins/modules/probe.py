@@ -14,18 +14,8 @@ version_added: 1.0.0
 description:
   - Sends test traffic from the network namespaces of this node's tasks, and from the node itself. At the same time, it captures the packets
     between the nodes.
-  - "C(nodes) and C(tasks): every node is ready, and every service runs all its tasks. The manager that returned O(facts) reports this."
-  - "C(dns): on each overlay network, the name and the aliases of a service resolve to its VIP, or to the addresses of its tasks in C(dnsrr)
-    mode. C(tasks.NAME) resolves to the addresses of the running tasks."
-  - "C(vip): the running tasks of a service answer TCP connections to its VIP. If there are several tasks, more than one of them answers.
-    With IPVS, the connection table of the kernel shows which task got a connection."
-  - "C(routing_mesh): each TCP port published in ingress mode answers at the address of every node. Before Engine 29.8, the routing mesh
-    does not serve IPv6 clients, so a node with an IPv6 address tests its own ports at 127.0.0.1."
-  - "C(host_mode): each TCP port published in host mode answers on the nodes that run a task of the service, and on no other node."
-  - "C(ping): a task on each other node answers a small ping, and one that has the size of the MTU. This covers each overlay network and the
-    ingress network."
-  - "C(encryption): packets of encrypted networks leave the node as ESP, and none of them unencrypted. Packets of other networks leave it as
-    VXLAN, which also shows that the capture works."
+  - The README of the role P(meshwork.swarm.verify#role) lists the tests. With IPVS, the connection table shows which task got a connection.
+  - Before Engine 29.8, the routing mesh does not serve IPv6 clients, so a node with an IPv6 address tests its own ports at 127.0.0.1.
   - The module changes nothing and starts no container. The images of your services need no tools for the tests.
   - If a test fails, the module does not fail. It returns a result with RV(results[].ok=false), so that one run shows all problems. The role
     P(meshwork.swarm.verify#role) fails and lists them.
@@ -80,8 +70,6 @@ notes:
   - Ports of other protocols than TCP are reported as skipped.
 requirements:
   - pyroute2 on the host, to look up routes
-seealso:
-  - module: meshwork.swarm.cluster_info
 author:
   - The meshwork.swarm contributors (@meshwork)
 """

@@ -27,6 +27,8 @@ attributes:
   idempotent:
     support: none
     description: The module runs the commands each time. Only run it for findings of a new diagnosis.
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
 options:
   repairs:
     description: The repairs in their order.
@@ -48,12 +50,6 @@ options:
         type: list
         elements: list
         default: []
-  _run:
-    description:
-      - The run of Ansible that the locks of the host name. The action plugin of this module sets it.
-    type: dict
-seealso:
-  - module: meshwork.swarm.diagnosis
 """
 
 EXAMPLES = r"""
@@ -72,27 +68,10 @@ failures:
   type: list
   elements: str
 steps:
-  description: One entry for each repair.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
   type: list
   elements: dict
-  contains:
-    action:
-      description: Always V(repair).
-      type: str
-    item:
-      description: The name of the repair.
-      type: str
-    description:
-      description: The step as a sentence.
-      type: str
-    call:
-      description: The commands.
-      type: str
-      sample: sysctl -w net/ipv4/ip_forward=1
-    impact:
-      description: Always empty.
-      type: str
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run

@@ -99,26 +99,10 @@ manifest:
       type: list
       elements: dict
 steps:
-  description: The applied steps in their order. In check mode, the planned steps.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
   type: list
   elements: dict
-  contains:
-    action:
-      description: The kind of the step.
-      type: str
-    item:
-      description: V(restore).
-      type: str
-    description:
-      description: What the step does.
-      type: str
-    call:
-      description: The Engine call or the command.
-      type: str
-    impact:
-      description: What users notice. Empty if they notice nothing.
-      type: str
 """
 
 import time

@@ -228,7 +228,7 @@ failures:
   type: dict
   version_added: 1.3.0
 steps:
-  description: The applied steps. In check mode, the planned steps.
+  description: The applied steps in their order. In check mode, the planned steps. All modules of the collection return these keys.
   returned: always
   type: list
   elements: dict
@@ -243,7 +243,7 @@ steps:
       description: What the step does.
       type: str
     call:
-      description: The call of the Engine API.
+      description: The call of the Engine API, or the command.
       type: str
     impact:
       description: What users notice. Empty if they notice nothing.

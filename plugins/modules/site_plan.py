@@ -39,8 +39,6 @@ options:
   _applied:
     description: Internal. Records in O(path) that the run has applied the plan.
     type: bool
-seealso:
-  - module: meshwork.swarm.host_plan
 """
 
 EXAMPLES = r"""

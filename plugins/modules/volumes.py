@@ -94,26 +94,10 @@ volumes:
   type: list
   elements: dict
 steps:
-  description: The applied steps in their order. In check mode, the planned steps.
+  description: The applied steps, or in check mode the planned ones, with the keys of RV(meshwork.swarm.services#module:steps).
   returned: always
   type: list
   elements: dict
-  contains:
-    action:
-      description: The type of the step.
-      type: str
-    item:
-      description: The object that the step changes.
-      type: str
-    description:
-      description: What the step does.
-      type: str
-    call:
-      description: The API call or command of the step.
-      type: str
-    impact:
-      description: What users of the cluster notice. Empty if nothing.
-      type: str
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
