@@ -28,6 +28,8 @@ DEVELOPMENT := .venv/development-$(call fingerprint,requirements/uv.txt requirem
 LINK := .build/collections/ansible_collections/meshwork/swarm
 RESULTS := .build/results
 PEER := .build/bench/peer
+DOCS := .build/docs/venv
+DOCS_TOOLS := $(DOCS)/installed-$(call fingerprint,requirements/docs.txt)
 MOLECULE_STATE = $(CURDIR)/.build/molecule/$(LAB_NAME)
 
 export LAB_NAME
@@ -74,9 +76,9 @@ $(DEVELOPMENT): $(CONTROLLER)
 
 .PHONY: lock
 lock: $(CONTROLLER) ## update the pinned versions in requirements/*.txt
-	@cd requirements && for set in uv development controller; do \
+	@cd requirements && for set in uv development controller docs; do \
 	    ../.venv/bin/uv pip compile --quiet --upgrade --universal --fork-strategy fewest --python-version 3.11 --generate-hashes \
-	        --custom-compile-command "make lock" $$([ $$set != controller ] || echo --constraints development.txt) \
+	        --custom-compile-command "make lock" $$([[ $$set != controller && $$set != docs ]] || echo --constraints development.txt) \
 	        $$set.in --output-file $$set.txt; \
 	done
 
@@ -134,6 +136,18 @@ test-quick: unit lint ## run unit and lint, before each commit
 .PHONY: build
 build: venv ## build the archive of the collection in .build/
 	@ansible-galaxy collection build --force --output-path .build
+
+$(DOCS_TOOLS): | $(CONTROLLER)
+	@echo "Installing the tools of requirements/docs.txt in $(DOCS)"
+	@rm -rf $(DOCS)
+	@$(PYTHON) -m venv $(DOCS)
+	@.venv/bin/uv pip install --quiet --python $(DOCS)/bin/python -r requirements/docs.txt || \
+	    $(DOCS)/bin/python -m pip install -qq --disable-pip-version-check -r requirements/docs.txt
+	@touch $@
+
+.PHONY: docs
+docs: $(DOCS_TOOLS) ## render the manual and the reference of modules, roles and the inventory plugin in .build/docs/html
+	@PATH="$(CURDIR)/$(DOCS)/bin:$$PATH" $(DOCS)/bin/python tests/bin/docs_site.py
 
 # --- with the lab ------------------------------------------------------------------------------
 
