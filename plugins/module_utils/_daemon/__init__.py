@@ -2,4 +2,4 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The Engine's configuration file (daemon.json) and the Docker service."""
+"""The module `daemon_config` and the role `engine`: the packages of Docker, daemon.json and the service."""

@@ -109,7 +109,7 @@ TASKS = {
 
 
 def _in_check_mode(name: str, task: Task) -> Task:
-    """A task that tells later roles what it would change, and that knows this of the earlier ones."""
+    """A task that records its planned changes for later roles, and that reads those of the earlier ones."""
     return replace(
         task,
         options=lambda run: earlier_roles.with_planned(run, name, task.options(run)),
