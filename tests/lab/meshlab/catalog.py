@@ -26,6 +26,7 @@ class Image:
     config: dict[str, Any] = field(default_factory=dict)
 
 
+_NOBODY = "65534:65534"
 IMAGES = {
     "postgres": Image(
         "postgres:17",
@@ -51,4 +52,33 @@ IMAGES = {
         config={"Cmd": ["python3", "/notes.py"], "User": "999:999"},
     ),
     "traefik": Image("traefik:3", programs=("traefik",), config={"Entrypoint": ["traefik"]}),
+    "prometheus": Image(
+        "prom/prometheus:v2.53.3",
+        packages=("prometheus",),
+        files=("usr/bin/prometheus", "usr/bin/promtool"),
+        folders=("prometheus",),
+        config={
+            "Entrypoint": ["prometheus"],
+            "Cmd": ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"],
+            "User": _NOBODY,
+        },
+    ),
+    "alertmanager": Image(
+        "prom/alertmanager:v0.28.1",
+        packages=("prometheus-alertmanager",),
+        files=("usr/bin/prometheus-alertmanager", "usr/share/prometheus/alertmanager/*.tmpl"),
+        folders=("alertmanager",),
+        config={
+            "Entrypoint": ["prometheus-alertmanager"],
+            "Cmd": ["--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"],
+            "User": _NOBODY,
+        },
+    ),
+    "node-exporter": Image(
+        "prom/node-exporter:v1.9.0",
+        packages=("prometheus-node-exporter",),
+        files=("usr/bin/prometheus-node-exporter",),
+        # Only Debian's program has this collector by default.
+        config={"Entrypoint": ["prometheus-node-exporter", "--no-collector.systemd"], "User": _NOBODY},
+    ),
 }
