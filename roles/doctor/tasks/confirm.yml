@@ -10,6 +10,7 @@
   when: inventory_hostname in doctor_diagnosis._count | default({})
   # without both ends, the diagnosis says that the cause is not known
   ignore_unreachable: true
+  # a host that cannot count must not end the diagnosis of the others
   failed_when: false
 
 # Tasks that start or stop at this moment cause findings that are gone in the next diagnosis.

@@ -15,6 +15,7 @@
     timeout: 20
     _details: "{{ __doctor_details | default(false) }}"
   register: doctor_evidence
-  # the diagnosis reports hosts that do not answer, and modules that fail there
+  # the diagnosis reports hosts that do not answer
   ignore_unreachable: true
+  # the error of the module is the evidence of this host (F101)
   failed_when: false
