@@ -6,6 +6,9 @@
 
 from __future__ import annotations
 
+import contextlib
+import os
+import shutil
 from pathlib import Path
 
 from ..module_utils._core.errors import SwarmError
@@ -16,4 +19,25 @@ def write_file(path: str, text: str, what: str) -> None:
     try:
         Path(path).expanduser().write_text(text, encoding="utf-8", errors="replace")
     except OSError as error:
+        raise SwarmError(f"Cannot write {what} to {path}: {error.strerror}.") from None
+
+
+def replace_file(path: str, text: str, what: str) -> None:
+    """As `write_file`, for a file that another program can read at any time: it gets the old text or the new one."""
+    target = Path(os.path.realpath(os.path.expanduser(path)))
+    # node-exporter reads each file whose name ends with .prom
+    fresh = target.parent / f".{target.name}.{os.getpid()}.new"
+    try:
+        if target.exists() and not target.is_file():
+            raise SwarmError(f"Cannot write {what} to {path}: it is not a regular file. Use the name of a file.")
+        with fresh.open("x", encoding="utf-8", errors="replace") as file:
+            file.write(text)
+            file.flush()
+            os.fsync(file.fileno())
+        if target.exists():
+            shutil.copymode(target, fresh)
+        fresh.replace(target)
+    except OSError as error:
+        with contextlib.suppress(OSError):
+            fresh.unlink()
         raise SwarmError(f"Cannot write {what} to {path}: {error.strerror}.") from None
