@@ -14,6 +14,7 @@ from pathlib import Path
 
 from . import addresses, network
 from .command import run
+from .errors import LabError
 from .image import ssh_key
 from .state import Lab
 
@@ -78,6 +79,15 @@ def command(lab: Lab, node: str, argv: Sequence[str]) -> list[str]:
 def on_node(lab: Lab, node: str, argv: Sequence[str], timeout: float = 60.0) -> str:
     """Run ``argv`` on ``node`` and return its output. Raises LabError if it fails."""
     return run(command(lab, node, argv), timeout=timeout)
+
+
+def send(lab: Lab, node: str, folder: Path, names: Sequence[str], target: str, then: str) -> None:
+    """Copy these entries of ``folder`` to the folder ``target`` on ``node``, and ``then`` run a line of the shell there."""
+    packed = subprocess.run(["tar", "-C", str(folder), "-cf", "-", *names], capture_output=True, check=True, timeout=120).stdout
+    line = f"mkdir -p {target} && tar -C {target} -xf - && {then}"
+    done = subprocess.run(command(lab, node, [line]), input=packed, capture_output=True, check=False, timeout=600)
+    if done.returncode:
+        raise LabError(f"{node}: `{line}` failed: {done.stderr.decode(errors='replace').strip()}")
 
 
 def become(lab: Lab, node: str, argv: Sequence[str]) -> None:

@@ -55,7 +55,7 @@ IMAGES = {
     "prometheus": Image(
         "prom/prometheus:v2.53.3",
         packages=("prometheus",),
-        files=("usr/bin/prometheus", "usr/bin/promtool"),
+        files=("usr/bin/prometheus",),
         folders=("prometheus",),
         config={
             "Entrypoint": ["prometheus"],

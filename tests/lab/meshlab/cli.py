@@ -12,7 +12,7 @@ import sys
 import time
 from collections.abc import Sequence
 
-from . import access, fault, image, inventory, kernels, layers, lifecycle, packages, registry, state
+from . import access, fault, image, inventory, kernels, layers, lifecycle, nfs, packages, registry, state
 from .catalog import IMAGES
 from .errors import LabError
 from .recipe import SUITES
@@ -68,6 +68,9 @@ def parser() -> argparse.ArgumentParser:
     serve.add_argument("--programs", metavar="DIR", help="folder with the programs that Debian does not have, such as traefik")
     offer = commands.add_parser("packages", help="give the nodes an apt source with these packages of Debian")
     offer.add_argument("packages", nargs="+", metavar="PACKAGE")
+    unpack = commands.add_parser("unpack", help="unpack packages of Debian on this machine, and print their folder")
+    unpack.add_argument("packages", nargs="+", metavar="PACKAGE")
+    commands.add_parser("nfs", help="give the nodes the kernel modules of NFS")
     _fault_parsers(commands.add_parser("fault", help="simulate failures of the network or of nodes, and end them"))
     return top
 
@@ -110,6 +113,8 @@ def _fault_parsers(top: argparse.ArgumentParser) -> None:
     heal.add_argument("nodes", nargs="*", metavar="NODE")
     kill = kinds.add_parser("kill", help="stop nodes at once, as a power failure does")
     kill.add_argument("nodes", nargs="+", metavar="NODE")
+    destroy = kinds.add_parser("destroy", help="kill nodes and delete their disks; they start as new machines")
+    destroy.add_argument("nodes", nargs="+", metavar="NODE")
     start = kinds.add_parser("start", help="start killed nodes again, with their disks")
     start.add_argument("nodes", nargs="+", metavar="NODE")
     _timeout(start)
@@ -210,6 +215,16 @@ def _packages(args: argparse.Namespace) -> int:
     return 0
 
 
+def _unpack(args: argparse.Namespace) -> int:
+    _print(str(packages.unpacked(args.packages)))
+    return 0
+
+
+def _nfs(args: argparse.Namespace) -> int:
+    nfs.install(state.need(args.name), _print)
+    return 0
+
+
 def _fault(args: argparse.Namespace) -> int:
     with state.locked(state.STATE_ROOT / f"{state.check_name(args.name)}.lock"):
         lab = state.need(args.name)
@@ -218,6 +233,10 @@ def _fault(args: argparse.Namespace) -> int:
         if args.fault == "kill":
             for name in args.nodes:
                 _print(f"{name} stopped" if lifecycle.stop(lab, name) else f"{name} was not running")
+        elif args.fault == "destroy":
+            for name in args.nodes:
+                lifecycle.destroy(lab, name)
+                _print(f"{name} destroyed")
         elif args.fault == "start":
             lifecycle.start(lab, args.nodes, args.timeout, _print)
         elif args.fault == "heal":
@@ -243,6 +262,8 @@ _COMMANDS = {
     "kernel": _kernel,
     "registry": _registry,
     "packages": _packages,
+    "unpack": _unpack,
+    "nfs": _nfs,
     "fault": _fault,
 }
 

@@ -26,7 +26,7 @@ CONFIGURATION = Path(__file__).resolve().parent.parent / "kernel.config"
 PATCH = CONFIGURATION.with_suffix(".patch")
 # The first release whose User Mode Linux runs Docker fast, and whose kernel still supports iptables.
 _PACKAGED_FROM = "trixie"
-_SOURCE_FROM = "unstable"
+SOURCE_FROM = "unstable"
 _ROOM_TO_BUILD = 4 << 30
 _ROOM_TO_FETCH = 1 << 30
 
@@ -76,25 +76,30 @@ def build(report: Callable[[str], None]) -> Kernel:
         return done
     require(BUILD_KERNEL_PROGRAMS, {cache_folder(): _ROOM_TO_BUILD})
     with _work_folder("kernel") as work:
-        release = Release(_SOURCE_FROM, work / "apt")
-        source = max(release.names(r"^linux-source-[0-9]+\.[0-9]+$"), key=_numbers)
-        report(f"building {source} (only once, it is stored in {cache_folder()})")
-        release.unpack([source], work)
-        run(["tar", "-C", str(work), "-xf", str(work / f"usr/src/{source}.tar.xz")], timeout=300)
-        run(["patch", "--quiet", "--strip=1", f"--directory={work / source}", f"--input={PATCH}"])
-        make = ["make", "-C", str(work / source), "ARCH=um", f"-j{(os.cpu_count() or 1) + 1}"]
-        run([*make, f"KCONFIG_ALLCONFIG={CONFIGURATION}", "allnoconfig"], timeout=300)
+        report(f"building the kernel (only once, it is stored in {cache_folder()})")
+        source = configured_source(Release(SOURCE_FROM, work / "apt"), work, CONFIGURATION)
+        make = ["make", "-C", str(source), "ARCH=um", f"-j{(os.cpu_count() or 1) + 1}"]
         run([*make, "vmlinux", "modules_prepare"], timeout=3600)
         result = work / "result"
         version = run([*make[:4], "-s", "kernelrelease"]).split()[-1]
         modules = result / "modules" / version
         modules.mkdir(parents=True)
-        shutil.copy(work / source / "vmlinux", result / "linux.uml")
+        shutil.copy(source / "vmlinux", result / "linux.uml")
         run(["strip", str(result / "linux.uml")])
         for name in ("modules.builtin", "modules.builtin.modinfo"):
-            shutil.copy(work / source / name, modules / name)
+            shutil.copy(source / name, modules / name)
         (modules / "modules.order").touch()
         return _keep(result, f"kernel-built-{version}-{_source_key()}", report)
+
+
+def configured_source(release: Release, work: Path, configuration: Path) -> Path:
+    """Unpack the newest source of Linux in ``work``, and apply the patch and a configuration. Returns its folder."""
+    name = max(release.names(r"^linux-source-[0-9]+\.[0-9]+$"), key=_numbers)
+    release.unpack([name], work)
+    run(["tar", "-C", str(work), "-xf", str(work / f"usr/src/{name}.tar.xz")], timeout=900)
+    run(["patch", "--quiet", "--strip=1", f"--directory={work / name}", f"--input={PATCH}"])
+    run(["make", "-C", str(work / name), "ARCH=um", f"KCONFIG_ALLCONFIG={configuration}", "allnoconfig"], timeout=300)
+    return work / name
 
 
 def _fetch(report: Callable[[str], None]) -> Kernel:

@@ -111,6 +111,12 @@ def stop(lab: Lab, name: str) -> bool:
     return node.kill(lab, name)
 
 
+def destroy(lab: Lab, name: str) -> None:
+    """Stop a node at once, and delete its disk."""
+    stop(lab, name)
+    node.discard_disk(lab, name)
+
+
 def down(name: str, report: Report) -> None:
     """Stop and remove the lab ``name``, if it exists."""
     with state.locked(state.STATE_ROOT / f"{name}.lock"):

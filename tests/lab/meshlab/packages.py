@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import re
-import subprocess
 import tempfile
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -16,6 +15,7 @@ from .command import run
 from .debian import Release
 from .errors import LabError
 from .image import write_package_index
+from .layers import SUITE
 from .state import Lab, cache_folder, locked
 
 _ON_NODE = "/var/lib/meshwork-packages"
@@ -60,8 +60,16 @@ def _fetch(suite: str, disk: Path, names: Sequence[str], report: Callable[[str],
 
 def _send(lab: Lab, node: str, folder: Path, names: Sequence[str]) -> None:
     sources = [f"echo 'deb [trusted=yes] file:{_ON_NODE}/{name} ./' >/etc/apt/sources.list.d/meshlab-{name}.list" for name in names]
-    line = " && ".join([f"mkdir -p {_ON_NODE}", f"tar -C {_ON_NODE} -xf -", *sources, "apt-get -qq update", "sync"])
-    packed = subprocess.run(["tar", "-C", str(folder), "-cf", "-", *names], capture_output=True, check=True, timeout=120).stdout
-    done = subprocess.run(access.command(lab, node, [line]), input=packed, capture_output=True, check=False, timeout=600)
-    if done.returncode:
-        raise LabError(f"{node}: cannot add the apt source: {done.stderr.decode(errors='replace').strip()}")
+    access.send(lab, node, folder, names, _ON_NODE, " && ".join([*sources, "apt-get -qq update", "sync"]))
+
+
+def unpacked(names: Sequence[str]) -> Path:
+    """A folder with the files of these packages, without their dependencies. Their servers would start if they were installed."""
+    check_names(names)
+    folder = cache_folder() / f"programs-{SUITE}-{'-'.join(sorted(names))}"
+    with locked(cache_folder() / "packages.lock"):
+        if not folder.exists():
+            with tempfile.TemporaryDirectory(dir=cache_folder(), prefix=".packages-") as work:
+                Release(SUITE, Path(work, "apt")).unpack(names, Path(work, "root"))
+                Path(work, "root").rename(folder)
+    return folder
