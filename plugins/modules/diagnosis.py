@@ -42,6 +42,10 @@ options:
     description: With V(false), the module returns its findings for another diagnosis if none of them is in O(confirm), and shows nothing.
     type: bool
     default: true
+  metrics:
+    description: A file on the controller for the findings and the state of the swarm, in the text format of Prometheus.
+    type: path
+    version_added: 1.3.0
   path:
     description: A file on the controller for the findings as JSON.
     type: path

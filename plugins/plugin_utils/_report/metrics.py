@@ -41,7 +41,7 @@ Sample = tuple[str, Mapping[str, str], float]
 
 
 def doctor_metrics(
-    cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note], backups: Sequence[Mapping[str, Any]], now: float
+    cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note], now: float, backups: Sequence[Mapping[str, Any]] = ()
 ) -> str:
     """The text of the file. It has no time stamps after the values, since node-exporter refuses these."""
     lines: dict[str, list[str]] = {}

@@ -24,7 +24,7 @@ NOW = 1_800_000_000.7
 
 
 def samples(hosts, findings=(), notes=(), backups=()) -> dict[str, int]:
-    lines = doctor_metrics(read_cluster(hosts), findings, notes, backups, NOW).split("\n")[:-1]
+    lines = doctor_metrics(read_cluster(hosts), findings, notes, NOW, backups).split("\n")[:-1]
     pairs = [line.removeprefix(PREFIX).rsplit(" ", 1) for line in lines if not line.startswith("#")]
     assert len(dict(pairs)) == len(pairs), "each series is unique"
     return {name: int(value) for name, value in pairs}
