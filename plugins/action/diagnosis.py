@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import time
 from collections.abc import Sequence
 from typing import Any
 
@@ -26,8 +27,9 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._evidence import all_evidence
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._files import write_file
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._files import replace_file, write_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run
 
 
@@ -37,7 +39,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("confirm", "last", "path", "junit", "fail"))
+    _VALID_ARGS = frozenset(("confirm", "last", "path", "junit", "metrics", "fail"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The findings. Fails if there are any, unless `fail` is false."""
@@ -78,6 +80,8 @@ class ActionModule(ActionBase):
                 write_file(options["path"], json.dumps([versioned("report", each) for each in shown], indent=2) + "\n", "the findings")
             if options.get("junit"):
                 write_file(options["junit"], doctor_junit(shown, evidence, noted), "the findings")
+            if options.get("metrics"):
+                replace_file(options["metrics"], doctor_metrics(read_cluster(evidence), findings, notes, time.time()), "the metrics")
         except SwarmError as error:
             return {"failed": True, "msg": str(error)}
         if findings and options.get("fail", True):

@@ -229,6 +229,7 @@ def read_swarm(engine: Any, clock: float) -> Shown:
         "pools": [*pools.subnets],
         "subnet_size": pools.size,
         "history": dig(cluster, ("Spec", "Orchestration", "TaskHistoryRetentionLimit")),
+        "root_certificate": dig(cluster, ("TLSInfo", "TrustRoot")),
         "root_rotation": bool(cluster.get("RootRotationInProgress")),
         "nodes": [{**show_node(node), "os": platform(node)} for node in items],
         "networks": [_swarm_network(each, listing) for each in networks],

@@ -6,6 +6,7 @@
     doctor_fail: false
     doctor_report_path: ""
     doctor_junit_path: ""
+    doctor_metrics_path: ""
 
 - name: Test the swarm again
   ansible.builtin.include_tasks: test.yml
