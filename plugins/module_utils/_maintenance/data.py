@@ -108,7 +108,10 @@ def _loss(service: Service, host: str, kind: str, option: str) -> Problem:
     where, accept = f"service {service.name}", f"To accept the loss, add {service.name} to {option}. {DECLARE}"
     if kind == REMOVAL:
         reason = f"its {service.data_names} is on {host}, which leaves the swarm. On another node, it starts with an empty or old volume"
-        return Problem(where, reason, f"Copy the data to another node, and move the service there first. {accept}")
+        move = f"meshwork.swarm.move_volume -e move_volume_service={service.name} -e move_volume_node=NODE"
+        # a global service, and one with several nodes, has data of its own on each
+        fix = f"Move it first with the playbook `{move}`" if service.replicated and len(service.placed) < 2 else "Save the data first"
+        return Problem(where, reason, f"{fix}. {accept}")
     reason = f"its {service.data_names} is on {host}. After a drain, it starts with an empty or old volume on another node"
     return Problem(where, reason, f"To let it wait for the node, bind it there with `pinned` or a constraint. {accept}")
 

@@ -1,0 +1,12 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# ansible-playbook -i inventory.yml meshwork.swarm.move_volume -e move_volume_service=db -e move_volume_node=worker2
+- name: Move a service with its data to another node
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
+  gather_facts: false
+  become: true
+  roles:
+    - role: meshwork.swarm.move_volume

@@ -1,0 +1,12 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# ansible-playbook -i inventory.yml meshwork.swarm.restore_volume -e restore_volume_backup=db
+- name: Restore a backup of volumes and folders
+  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  strategy: linear
+  gather_facts: false
+  become: true
+  roles:
+    - role: meshwork.swarm.restore_volume

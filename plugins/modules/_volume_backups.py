@@ -1,0 +1,115 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `_volume_backups`. Its code is in module_utils/_data."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _volume_backups
+short_description: "Internal: Manage the timers that back up volumes and folders"
+version_added: 1.3.0
+description:
+  - Internal, for the role P(meshwork.swarm.volume_backups#role).
+author:
+  - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
+options:
+  backups:
+    description: The backups of volumes and folders. A systemd timer runs restic on the node that has the data.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      name:
+        description: The name of the backup, of its timer, and in the tags of its snapshots.
+        type: str
+        required: true
+      state:
+        description: V(absent) removes the timer and the credentials from the host. The snapshots stay.
+        type: str
+        choices: [present, absent]
+        default: present
+      service:
+        description:
+          - The service that has the data, with the prefix of its stack. Only a node that runs a task of it makes the backup.
+          - By default, each host on which the volumes and folders are not empty makes its own backup.
+        type: str
+      volumes:
+        description: The names of volumes, with the prefix of their stack.
+        type: list
+        elements: str
+      folders:
+        description: The absolute paths of folders of the host.
+        type: list
+        elements: str
+      pause:
+        description: Freeze the tasks of the service on the node while restic reads the files. They always continue afterwards.
+        type: bool
+        default: false
+      command:
+        description: A command that runs in a task of the service, such as pg_dump. Its output is saved in place of volumes and folders.
+        type: list
+        elements: str
+      restore_command:
+        description: A command that runs in a task of the service, and reads the saved output, such as psql. Required with a command.
+        type: list
+        elements: str
+      repository:
+        description: The repository of restic, which all nodes must reach. It is created if it does not exist. Required unless absent.
+        type: str
+      password:
+        description: The password of the repository. Required unless absent.
+        type: str
+      env:
+        description: Environment variables for restic, such as the credentials of the storage.
+        type: dict
+      schedule:
+        description: A calendar event of systemd.time(7), in the time zone of the node.
+        type: str
+        default: daily
+      keep:
+        description: How many snapshots restic keeps. By default the last 3, 7 daily, 4 weekly and 6 monthly ones. V({}) keeps all.
+        type: dict
+        suboptions:
+          last: {description: The number of latest snapshots., type: int}
+          hourly: {description: The number of hours with one snapshot each., type: int}
+          daily: {description: The number of days with one snapshot each., type: int}
+          weekly: {description: The number of weeks with one snapshot each., type: int}
+          monthly: {description: The number of months with one snapshot each., type: int}
+          yearly: {description: The number of years with one snapshot each., type: int}
+      timeout:
+        description: How long a backup can take, in seconds. It is overdue this long after its time in the schedule.
+        type: int
+        default: 3600
+"""
+
+EXAMPLES = r"""
+- name: Remove a backup
+  meshwork.swarm._volume_backups:
+    backups:
+      - {name: db, state: absent}
+"""
+
+RETURN = r"""
+steps:
+  description: The applied steps in their order. In check mode, the planned steps.
+  returned: always
+  type: list
+  elements: dict
+"""
+
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._data.apply import BackupsWork, options
+
+
+def main() -> None:
+    """Run the module."""
+    run(AnsibleModule(argument_spec=options(), supports_check_mode=True), BackupsWork)
+
+
+if __name__ == "__main__":
+    main()

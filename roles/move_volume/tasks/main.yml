@@ -1,0 +1,20 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Find a live manager
+  ansible.builtin.include_role:
+    name: meshwork.swarm.live_manager
+  vars:
+    live_manager_gather: [nodes]
+    live_manager_needs: [swarm, manager]
+
+- name: Check the variables
+  meshwork.swarm._decide:
+    what: move_volume
+  register: move_volume_request
+  run_once: true
+
+- name: Move the data
+  ansible.builtin.import_tasks: move.yml
+  run_once: true

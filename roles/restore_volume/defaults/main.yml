@@ -1,0 +1,9 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+restore_volume_backup: ""
+restore_volume_node: ""
+restore_volume_snapshot: latest
+restore_volume_timeout: 3600
+restore_volume_wait_timeout: 300

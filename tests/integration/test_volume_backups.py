@@ -1,0 +1,145 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The data of a service on a worker is backed up, moved and restored. stat, getfattr, sha256sum and restic judge."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from stories.machines import Machines, eventually
+from stories.packages import offer
+from stories.playing import Ansible, Run
+
+NAME, OLD, NEW = "saved-db", "node2", "node3"
+PASSWORD, TOKEN = "correct-horse-battery", "token-of-the-storage"
+VOLUME, FOLDER, REPOSITORY = f"/var/lib/docker/volumes/{NAME}/_data", "/srv/saved", "/var/tmp/saved-repository"
+SERVICE = {
+    "name": NAME,
+    "image": "meshwork-lab:1",
+    "env": {"DRAIN": "0"},
+    "mounts": [f"{NAME}:/data", f"{FOLDER}:/files"],
+    "pinned": True,
+    "healthcheck": {"test": "wget -q -O /dev/null http://127.0.0.1:8080/", "interval": "2s", "timeout": "5s", "retries": 2},
+}
+COMMON = {"service": NAME, "repository": f"sftp:saved-store:{REPOSITORY}", "password": PASSWORD, "env": {"TOKEN": TOKEN}}
+BACKUPS = [
+    {**COMMON, "name": "saved-files", "volumes": [NAME], "folders": [FOLDER], "pause": True, "keep": {"last": 1}},
+    {**COMMON, "name": "saved-dump", "command": ["cat", "/data/rows"], "restore_command": ["sh", "-c", "cat >/data/rows"]},
+]
+FILL = f"""cd {VOLUME} && echo one >rows && mkdir sub && head -c 3000000 /dev/urandom >sub/blob && ln sub/blob hard && ln -s rows soft
+chown -R 999:998 . && chmod 2750 sub && chmod 700 . && setfattr -n user.color -v blue sub/blob && echo upload >{FOLDER}/upload"""
+LISTING = f"""for each in {VOLUME} {FOLDER}; do cd $each; find . | sort | xargs stat -c '%N %F %u %g %a %h %Y'
+find . | sort | xargs getfattr -h -d -m -; find . -type f | sort | xargs sha256sum; done"""
+
+
+@pytest.fixture(scope="module")
+def lab(cluster: Machines) -> Iterator[Machines]:
+    """The first node stores the repository, and each node reaches it with SFTP."""
+    offer(cluster, "restic", "attr")
+    store = cluster.shell(cluster.manager, "docker info --format '{{.Swarm.NodeAddr}}'").strip()
+    config = f"Host saved-store\n HostName {store}\n User admin\n IdentityFile /root/saved-key\n StrictHostKeyChecking accept-new\n"
+    keys = cluster.everywhere(
+        f"apt-get install -qq attr >/dev/null; mkdir -p {FOLDER}; echo '{config}' >/etc/ssh/ssh_config.d/saved.conf;"
+        "test -e /root/saved-key || ssh-keygen -q -t ed25519 -N '' -C saved-key -f /root/saved-key; cat /root/saved-key.pub"
+    )
+    cluster.shell(cluster.manager, "mkdir -p ~admin/.ssh; cat >>~admin/.ssh/authorized_keys", stdin="".join(keys.values()))
+    yield cluster
+    label = f"for n in {OLD} {NEW}; do docker node update --label-rm io.meshwork.swarm.pinned.{NAME} $n; done"
+    cluster.shell(cluster.manager, f"docker service rm {NAME}; {label}; sed -i /saved-key/d ~admin/.ssh/authorized_keys", check=False)
+    cluster.everywhere(
+        f"docker ps -aq --filter name={NAME} | xargs -r docker rm -f; docker volume rm {NAME};"
+        "systemctl disable --now meshwork-backup-saved-{files,dump}.timer; rm -rf /etc/systemd/system/meshwork-backup-saved-*"
+        f" /etc/meshwork-swarm/backups/saved-* /var/lib/meshwork-swarm/backups/saved-* {FOLDER}* {REPOSITORY} /root/saved-key*"
+        " /etc/ssh/ssh_config.d/saved.conf",
+        check=False,
+    )
+
+
+def play(ansible: Ansible, name: str, *words: str, variables: Any = None, **options: Any) -> Run:
+    values = {"swarm_services": [SERVICE], "swarm_backups": BACKUPS, **(variables or {})}
+    return ansible.playbook(f"{name}.yml", "-e", json.dumps(values), *words, **options)
+
+
+def back_up(lab: Machines, node: str, name: str) -> None:
+    unit = f"meshwork-backup-{name}.service"
+    lab.shell(node, f"systemctl start {unit} || {{ journalctl -n 20 -u {unit} >&2; false; }}", timeout=240)
+
+
+def snapshots(lab: Machines, name: str) -> list[str]:
+    listed = lab.shell(lab.manager, f"restic -r {REPOSITORY} snapshots --no-lock --json --tag backup={name}", stdin=PASSWORD, timeout=120)
+    return [each["short_id"] for each in json.loads(listed[listed.index("[") :])]
+
+
+def rows(lab: Machines, node: str) -> list[str]:
+    (container,) = lab.containers(NAME, node)
+    return lab.shell(node, f"docker exec {container} cat /data/rows").split()
+
+
+def test_site_installs_the_timers_and_shows_no_credentials(lab: Machines, ansible: Ansible, tmp_path: Any) -> None:
+    first = {"swarm_services": [{**SERVICE, "placement": {"constraints": [f"node.hostname == {OLD}"]}}], "swarm_backups": BACKUPS}
+    (tmp_path / "vars.json").write_text(json.dumps(first))
+    run = ansible.playbook("site.yml", "--tags", "services,volume_backups", "-e", f"@{tmp_path}/vars.json", "-vvv", "--diff", timeout=600)
+    assert run.succeeded().shows("create backup saved-files")
+    journals = lab.everywhere("journalctl --since -20min --no-pager; cat /etc/systemd/system/meshwork-backup-*")
+    assert not [secret for secret in (PASSWORD, TOKEN) for text in (run.output, str(run.plan), *journals.values()) if secret in text]
+    assert lab.shell(OLD, "stat -c '%U %a' /etc/meshwork-swarm/backups/saved-files.json") == "root 600\n"
+    assert "meshwork-backup-saved-files.timer" in lab.shell(OLD, "systemctl list-timers")
+
+
+def test_a_worker_backs_up_and_a_killed_backup_ends_its_pause(lab: Machines, ansible: Ansible) -> None:
+    lab.shell(OLD, FILL)
+    tasks = lab.tasks(NAME)
+    for node, name in ((OLD, "saved-files"), (NEW, "saved-files"), (OLD, "saved-dump")):
+        back_up(lab, node, name)
+    assert len(snapshots(lab, "saved-files")) == 1
+    unit, paused = "meshwork-backup-saved-files.service", "docker ps -q --filter status=paused"
+    hold = f"until {paused} | grep -q .; do sleep 0.1; done; systemctl kill -s STOP {unit}; sleep 20; {paused}"
+    assert lab.shell(OLD, f"systemctl start --no-block {unit}; {hold}; systemctl kill -s KILL {unit}", timeout=180)
+    eventually(lambda: lab.shell(OLD, paused), "".__eq__, 60, "the pause ends")
+    assert rows(lab, OLD) == ["one"] and lab.tasks(NAME) == tasks
+    doctor = play(ansible, "doctor")
+    assert doctor.returncode and doctor.shows(f"F134 {OLD}: backup saved-files") and doctor.shows("backup saved-dump: its last snapshot")
+
+
+def test_a_killed_move_is_completed_by_the_next_run(lab: Machines, ansible: Ansible, figures: list[str]) -> None:
+    before, variables = lab.shell(OLD, LISTING), {"move_volume_service": NAME, "move_volume_node": NEW}
+    packed = f"ls /var/lib/meshwork-swarm/transfer/{NAME}"
+    killed = play(ansible, "move_volume", variables=variables, kill_when=lambda: bool(lab.shell(NEW, packed, check=False)))
+    assert killed.returncode == -9 and not lab.tasks(NAME), killed.output
+    figures.append(f"move_volume after a kill: {play(ansible, 'move_volume', variables=variables).succeeded().seconds:.0f} s")
+    assert list(lab.tasks(NAME).values()) == [NEW]
+    assert lab.shell(NEW, LISTING) == before == lab.shell(OLD, LISTING) and 'user.color="blue"' in before
+    assert not any(lab.everywhere(packed, check=False).values())
+    assert play(ansible, "site", "--tags", "services,volume_backups", "--check").succeeded().plan["changes"] == []
+
+
+def test_a_restore_onto_another_node_keeps_what_it_replaces(lab: Machines, ansible: Ansible) -> None:
+    lab.shell(NEW, f"echo two >>{VOLUME}/rows")
+    back_up(lab, NEW, "saved-files")
+    assert len(snapshots(lab, "saved-files")) == 1, "the moved data continues its snapshots"
+    saved = lab.shell(NEW, LISTING)
+    lab.shell(NEW, f"echo three >>{VOLUME}/rows")
+    play(ansible, "restore_volume", variables={"restore_volume_backup": "saved-files", "restore_volume_node": OLD}).succeeded()
+    assert rows(lab, OLD) == ["one", "two"] and lab.shell(OLD, LISTING) == saved
+    assert lab.shell(OLD, f"cat {VOLUME}.replaced-*/rows") == "one\n"
+
+
+def test_the_output_of_a_command_is_restored(lab: Machines, ansible: Ansible) -> None:
+    (first,) = snapshots(lab, "saved-dump")
+    back_up(lab, OLD, "saved-dump")
+    play(ansible, "restore_volume", variables={"restore_volume_backup": "saved-dump", "restore_volume_snapshot": first}).succeeded()
+    assert rows(lab, OLD) == ["one"]
+    assert lab.shell(OLD, "cat /var/lib/meshwork-swarm/backups/saved-dump/output.replaced-*").split() == ["one", "two"]
+
+
+def test_a_removal_leaves_the_snapshots_and_no_credentials(lab: Machines, ansible: Ansible) -> None:
+    absent = [{"name": each["name"], "state": "absent"} for each in BACKUPS]
+    play(ansible, "site", "--tags", "volume_backups", variables={"swarm_backups": absent}).succeeded()
+    left = f"systemctl list-units --all --no-legend 'meshwork-backup-saved-*'; grep -rls {PASSWORD} /etc /var/lib/meshwork-swarm"
+    assert not any(lab.everywhere(left, check=False).values())
+    assert len(snapshots(lab, "saved-dump")) == 2
