@@ -24,6 +24,7 @@ from .._nodes.windows import WINDOWS
 from .._swarm.read import read_cluster
 from .._system.host import Host
 from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
+from .read_backups import read_backups
 from .read_engine import Answers, read_containers, read_engine, read_networks, read_swarm
 from .read_firewall import Swarm, published_ports, read_firewall
 from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
@@ -57,6 +58,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
         evidence.update(_without_engine(error))
     evidence["disks"] = read_disks(evidence["engine"].get("root") or DATA_ROOT)
     evidence["full"] = systems.full
+    evidence["backups"] = read_backups(clock, {each["service"] for each in evidence["containers"]})
     evidence["journal"] = read_journal(host, evidence["unread"])
     evidence["settings"] = {**read_settings(host), "left_state": _left_state(str(evidence["engine"].get("root") or ""))}
     evidence["listening"] = [*listening()]

@@ -15,6 +15,7 @@ from pathlib import PurePosixPath
 from typing import Any
 
 from .._core.errors import EngineError, SwarmError
+from .._data.apply_backup import ORIGIN
 from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
 from .errors import shortened, without_credentials
@@ -103,12 +104,23 @@ def _wants_mounts_below(engine: Any, container: Document, source: str, target: s
 
 
 def read_volumes(engine: Any) -> dict[str, Shown]:
-    """The named volumes on the disk of this host: when each was `created`, and whether it is `empty`."""
+    """The named volumes on the disk of this host: when each was `created`, whether it is `empty`, and the `origin` of its data."""
     return {
-        str(each["Name"]): {"created": instant(str(each.get("CreatedAt") or "")) or 0.0, "empty": _is_empty(str(each["Mountpoint"]))}
+        str(each["Name"]): {
+            "created": instant(str(each.get("CreatedAt") or "")) or 0.0,
+            "empty": _is_empty(str(each["Mountpoint"])),
+            "origin": _origin(str(each["Mountpoint"])),
+        }
         for each in engine.get("/volumes").get("Volumes") or ()
         if each.get("Driver") == "local" and not each.get("Options") and not re.fullmatch("[0-9a-f]{64}", each["Name"])
     }
+
+
+def _origin(folder: str) -> str:
+    try:
+        return os.getxattr(folder, ORIGIN).decode()
+    except OSError:
+        return ""
 
 
 def _is_empty(folder: str) -> bool:

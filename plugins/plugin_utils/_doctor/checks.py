@@ -11,6 +11,7 @@ from typing import Any
 
 from ...module_utils._evidence.cluster import Cluster, read_cluster
 from . import (
+    checks_backups,
     checks_balancers,
     checks_containers,
     checks_data,
@@ -86,6 +87,7 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_data.check_covered,
     checks_networks.check_service_names,
     checks_published.check_programs,
+    checks_backups.check_backups,
 )
 BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
 BETWEEN_CONTAINERS: tuple[Check, ...] = (checks_paths.check_pings,)

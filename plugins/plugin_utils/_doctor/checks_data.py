@@ -45,6 +45,9 @@ def check_volumes(cluster: Cluster) -> Iterator[Case]:
 def _older(host: HostState, user: HostState, volume: str) -> Iterator[float]:
     """By how many seconds the volume of a host is older than the one in use, if it has data."""
     own, used = ((each.evidence.get("volumes") or {}).get(volume) for each in (host, user))
+    if own and used and own.get("origin") and own["origin"] == used.get("origin"):
+        # a move or a restore has copied the data, and keeps the older volume on purpose
+        return
     if own and used and not own["empty"] and own["created"] - host.skew < used["created"] - user.skew:
         yield (used["created"] - user.skew) - (own["created"] - host.skew)
 

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 from ...module_utils._evidence.cluster import Cluster
 from ...module_utils._nodes.windows import untested_nodes
+from .checks_backups import backup_notes
 from .checks_nameservers import nameserver_hints
 from .checks_published import untested_ports
 from .checks_tasks import accepts, is_paused, runs_as_defined
@@ -19,7 +20,7 @@ from .model import HINT, NOT_CHECKED, Note, listed
 
 def find_notes(cluster: Cluster) -> tuple[Note, ...]:
     """All notes, from those about what was not checked."""
-    sources = (_nodes, _unread, untested_ports, nameserver_hints, _updates, _empty_nodes)
+    sources = (_nodes, _unread, untested_ports, backup_notes, nameserver_hints, _updates, _empty_nodes)
     return tuple(note for source in sources for note in source(cluster))
 
 

@@ -66,6 +66,13 @@ def test_replicas_with_a_volume_on_each_node_are_no_finding(hosts: Hosts) -> Non
     assert diagnose(hosts) == ()
 
 
+@pytest.mark.parametrize(("origin", "found"), [("a1", []), ("b2", ["F125"]), ("", ["F125"])])
+def test_the_volume_from_which_the_data_was_copied_is_no_finding(hosts: Hosts, origin: str, found: list[str]) -> None:
+    move_volume(hosts, origin="a1")
+    hosts["node2"]["volumes"]["rows"]["origin"] = origin
+    assert [each.id for each in diagnose(hosts)] == found
+
+
 def test_a_covered_source(hosts: Hosts) -> None:
     containers(hosts, "web")["node2"]["covered"] = [{"target": "/data", "source": "/mnt/share/web", "point": "/mnt/share"}]
     (found,) = diagnose(hosts)
