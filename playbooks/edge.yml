@@ -31,3 +31,16 @@
   any_errors_fatal: true
   roles:
     - role: meshwork.swarm.edge
+
+# The playbook site manages those of the nodes.
+- name: Configure the floating addresses of the edge hosts outside of the swarm
+  hosts: edge
+  strategy: linear
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Configure keepalived and the firewall
+      ansible.builtin.include_role:
+        name: meshwork.swarm.floating
+        tasks_from: edge
+      when: swarm_floating_addresses is defined and inventory_hostname not in query('meshwork.swarm._hosts')

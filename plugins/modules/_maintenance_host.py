@@ -88,6 +88,10 @@ saved_node_id:
   description: The node to which it belongs.
   returned: for V(read)
   type: str
+floating:
+  description: The floating addresses that are on this host.
+  returned: for V(read), if the host shares any
+  type: list
 noted:
   description: Whether an earlier run has left a note.
   returned: for V(read)

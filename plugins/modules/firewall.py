@@ -86,9 +86,10 @@ options:
   role:
     description:
       - The role of this host in the swarm. 2377/tcp is open on managers only.
+      - V(edge) is a host outside of the swarm. It has no rules for the ports of the swarm.
       - Required with O(state=present).
     type: str
-    choices: [manager, worker]
+    choices: [manager, worker, edge]
   peers:
     description:
       - The IPv4 and IPv6 addresses from which the hosts of the cluster connect to each other. The list can include this host.
@@ -114,6 +115,12 @@ options:
       - Whether an overlay network of the swarm is encrypted. Then the module also opens ESP and decrypted VXLAN for the peers.
     type: bool
     default: false
+  vrrp:
+    description:
+      - Whether to open VRRP for the peers, which floating addresses need. If it is not set, this rule stays as it is.
+      - VRRP of other hosts is never blocked, since another keepalived can use it.
+    type: bool
+    version_added: 1.3.0
   block_others:
     description:
       - Whether to block the ports of the swarm for hosts that are not peers. They get the ICMP error "administratively prohibited".

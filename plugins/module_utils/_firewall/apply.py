@@ -78,7 +78,7 @@ class FirewallWork(Reconciliation[Observed]):
     def plan(self, found: Observed) -> Plan[Observed]:
         """The steps from the current to the requested rules."""
         self._missing = list(found.missing)
-        if self._desired.present and (self._options.get("published") is None or not self._options["exclusive"]):
+        if self._desired.present:
             self._desired = parse_firewall(with_current(self._options, found))
             found = replace(found, problems=found.problems or ssh_problems(self._desired, self._connection, self._starts))
         own = plan(self._desired, found, self._backend)

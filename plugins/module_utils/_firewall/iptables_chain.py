@@ -11,7 +11,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from .model import PEERS, Desired, Entry, Published, Rule, in_order
+from .model import BARE_PROTOCOLS, PEERS, Desired, Entry, Published, Rule, in_order
 
 SETS = {4: "meshwork-swarm-4", 6: "meshwork-swarm-6"}
 SET_FAMILY = {4: "inet", 6: "inet6"}
@@ -129,7 +129,7 @@ def canonical(line: str) -> str:
         words = shlex.split(line)
     except ValueError:
         return line.strip()
-    unified = ("esp" if word == "50" and words[index - 1] == "-p" else word for index, word in enumerate(words))
+    unified = (BARE_PROTOCOLS.get(word, word) if words[index - 1] == "-p" else word for index, word in enumerate(words))
     return " ".join(f'"{word}"' if " " in word or not word else word for word in unified)
 
 

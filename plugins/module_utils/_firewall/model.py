@@ -21,11 +21,12 @@ OPTIONS: dict[str, Any] = {
     **run_option(),
     "state": {"type": "str", "choices": ["present", "absent", "confirmed"], "default": "present"},
     "backend": {"type": "str", "choices": ["auto", "firewalld", "ufw", "nftables", "iptables"], "default": "auto"},
-    "role": {"type": "str", "choices": ["manager", "worker"]},
+    "role": {"type": "str", "choices": ["manager", "worker", "edge"]},
     "peers": {"type": "list", "elements": "str"},
     "exclusive": {"type": "bool", "default": True},
     "data_path_port": {"type": "int", "default": DATA_PATH_PORT},
     "encrypted": {"type": "bool", "default": False},
+    "vrrp": {"type": "bool"},
     "start_firewalld": {"type": "bool", "default": False},
     "block_others": {"type": "bool", "default": True},
     "persistent": {"type": "bool", "default": True},
@@ -43,6 +44,8 @@ OPTIONS: dict[str, Any] = {
 }
 ESP = "ESP"
 """The subject of the rule for encrypted networks."""
+BARE_PROTOCOLS = {"50": "esp", "112": "vrrp"}
+"""The protocols without ports by their numbers. Firewalls print the one or the other."""
 PEERS = "peers"
 """The source that stands for the addresses of all peers."""
 ANY_SOURCE = {4: "0.0.0.0/0", 6: "::/0"}
@@ -77,6 +80,9 @@ class Rule:
             "ipsec": self.ipsec,
             "description": self.description,
         }
+
+
+VRRP = Rule("floating", "vrrp", None, "floating addresses (keepalived)")
 
 
 @dataclass(frozen=True)
@@ -170,13 +176,13 @@ def parse_firewall(options: Mapping[str, Any]) -> Desired:
     role = options.get("role")
     if not role:
         raise InvalidOption("role", "manager or worker", role)
-    manager = role == "manager"
+    node_rules = () if role == "edge" else swarm_rules(role == "manager", port, bool(options["encrypted"]))
     restricted = (("tcp", MANAGEMENT_PORT), ("tcp", GOSSIP_PORT), ("udp", port), ("udp", GOSSIP_PORT))
     return Desired(
         present=True,
         peers=parse_peers(options.get("peers") or ()),
-        rules=swarm_rules(manager, port, bool(options["encrypted"])),
-        restricted=restricted if options["block_others"] else (),
+        rules=(*node_rules, *([VRRP] if options.get("vrrp") else [])),
+        restricted=restricted if options["block_others"] and node_rules else (),
         persistent=bool(options["persistent"]),
         published=parse_published(options.get("published") or ()),
         confirm_within=options.get("confirm_within") or 0,

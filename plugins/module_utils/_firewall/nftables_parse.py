@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._core.errors import CommandFailed
+from .model import BARE_PROTOCOLS
 
 IPTABLES_TABLES = ("filter", "nat", "mangle", "raw", "security")
 IPTABLES_CHAINS = ("INPUT", "FORWARD", "OUTPUT", "PREROUTING", "POSTROUTING")
@@ -183,7 +184,7 @@ def _values(words: str, right: Any) -> str:
     if words == "iifname":
         return in_braces([f'"{member}"' for member in members])
     if words == "meta l4proto":
-        return in_braces(["esp" if member == 50 else str(member) for member in members])
+        return in_braces([BARE_PROTOCOLS.get(str(member), str(member)) for member in members])
     return in_braces([str(member) for member in sorted(members, key=lambda member: (isinstance(member, str), member))])
 
 

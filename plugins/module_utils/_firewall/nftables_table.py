@@ -137,7 +137,7 @@ def read_entry(text: str) -> Entry:
     if f'comment "{MARK}' not in text:
         return Entry(text)
     ports = _PORTS.search(text)
-    subject = f"{ports.group(2).replace(', ', ',')}/{ports.group(1)}" if ports else "ESP"
+    subject = f"{ports.group(2).replace(', ', ',')}/{ports.group(1)}" if ports else "VRRP" if " l4proto vrrp " in text else "ESP"
     verb = "block" if " reject " in text or " drop " in text else "loopback" if 'iifname "lo"' in text else "allow"
     if FROM_OUTSIDE not in text or not ports:
         return Entry(text, verb, f"{subject} inside IPsec" if "meta secpath exists" in text else subject)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
 from .._core.plan import Plan, Problem, Step
-from .model import ANY_SOURCE, ESP, FAMILIES, Desired, Entry, Layer, is_address
+from .model import ANY_SOURCE, ESP, FAMILIES, VRRP, Desired, Entry, Layer, is_address
 
 
 @dataclass(frozen=True)
@@ -44,16 +44,19 @@ class Requires:
 def with_current(options: Mapping[str, Any], found: Observed) -> dict[str, Any]:
     """The options, completed with current values that must stay.
 
-    Without `published`, existing rules for published ports stay. With `exclusive` false, the current peers stay, and ESP.
+    Without `published`, existing rules for published ports stay, and without `vrrp`, that for VRRP. With `exclusive` false, the current
+    peers stay, and ESP.
     """
     complete = dict(options)
     if options.get("published") is None:
         complete["published"] = current_published(found)
+    layers = [layer for each in (found, *found.previous.values()) for side in (each.runtime, each.permanent) for layer in side.values()]
+    allowed = {entry.subject for layer in layers for entry in layer.entries or () if entry.verb == "allow"}
+    if options.get("vrrp") is None:
+        complete["vrrp"] = VRRP.subject in allowed
     if options["exclusive"]:
         return complete
-    layers = [layer for each in (found, *found.previous.values()) for side in (each.runtime, each.permanent) for layer in side.values()]
     current = [address for layer in layers for address in layer.peers or () if is_address(address)]
-    allowed = {entry.subject for layer in layers for entry in layer.entries or () if entry.verb == "allow"}
     return {**complete, "peers": [*(options["peers"] or ()), *current], "encrypted": options["encrypted"] or ESP in allowed}
 
 

@@ -23,6 +23,7 @@ from .._core.reconcile import look_until
 from .._core.renames import stored_names
 from .._daemon.read_saved_availability import FILE, read_saved_availability
 from .._engine.client import Engine, connect
+from .._floating.model import AWAY, SETTINGS
 from .._networks.model import TASK_LABEL
 from .._system.host import Host
 from .read_storage import read_storage
@@ -51,7 +52,11 @@ class HostStep:
     def read(self) -> Mapping[str, Any]:
         """What runs here, and what an interrupted run has left. The work can be to start an Engine that does not answer."""
         saved = read_saved_availability(self._host)
-        left = {"saved_availability": saved.availability, "saved_node_id": saved.node_id, "noted": bool(self._stored())}
+        left: dict[str, Any] = {"saved_availability": saved.availability, "saved_node_id": saved.node_id, "noted": bool(self._stored())}
+        if self._host.exists(SETTINGS):
+            from .._floating.read import read_floating
+
+            left["floating"] = [address for address, each in read_floating(self._host).items() if each["held"]]
         try:
             engine = connect(self._params)
             return {**left, "containers": _note_containers(engine), "storage": read_storage(engine)}
@@ -59,7 +64,7 @@ class HostStep:
             return {**left, "containers": []}
 
     def save(self) -> Mapping[str, Any]:
-        """The note of an interrupted run stays: what it has is not back yet."""
+        """The note of an interrupted run stays: what it has is not back yet. Floating addresses leave the host until `forget`."""
         params, files = self._params, {}
         if not self._stored():
             found: dict[str, Any] = {"containers": [], "ports": []}
@@ -72,6 +77,10 @@ class HostStep:
         for path, text in files.items():
             if not self._checking:
                 self._host.write(WriteFile(path, text + "\n"))
+        if self._host.exists(SETTINGS) and not self._checking:
+            from .._floating.apply import leave
+
+            leave(self._host)
         return {"acted": bool(files)}
 
     def mesh(self) -> Mapping[str, Any]:
@@ -113,6 +122,10 @@ class HostStep:
 
     def forget(self) -> Mapping[str, Any]:
         """Delete the saved availability, and the note unless something is still missing."""
+        if self._host.exists(AWAY) and not self._checking:
+            from .._floating.apply import come_back
+
+            come_back(self._host)
         paths = [path for path in (*stored_names(FILE), *(() if self._params["keep_note"] else (NOTE,))) if self._host.exists(path)]
         for path in () if self._checking else paths:
             self._host.remove(RemoveFile(path))

@@ -71,6 +71,7 @@ ENTRIES: Mapping[str, Callable[[str], list[Json]]] = {
     "secrets": _only("source"),
     "configs": _only("source"),
     "subnets": _only("subnet"),
+    "swarm_floating_addresses": _only("address"),
 }
 """The lists whose entries can be strings, by the name of their option."""
 

@@ -130,7 +130,13 @@ def _line(restart: Restart) -> str:
     return restart.description + (f" ({restart.impact})" if restart.impact else "")
 
 
+def _floating(run: Run, host: str) -> list[str]:
+    addresses = _found(run, host).get("floating", ())
+    return [f"{host}: floating address {each} moves to another host first, which ends its long connections." for each in addresses]
+
+
 def _notices(run: Run, restart: Restart) -> Iterator[str]:
+    yield from _floating(run, restart.host)
     for container in _found(run, restart.host).get("containers", ()):
         yield f"{restart.host}: container {container['name']} {container_notice(container, restart.availability)}."
     if restart.availability == "pause":
@@ -138,8 +144,9 @@ def _notices(run: Run, restart: Restart) -> Iterator[str]:
 
 
 def detached(run: Run, hosts: Iterable[str]) -> list[str]:
-    """The lines of a plan for the standalone containers of hosts that leave the swarm."""
-    return [
+    """The lines of a plan for the floating addresses and the standalone containers of hosts that leave the swarm."""
+    hosts = list(hosts)
+    return [line for host in hosts for line in _floating(run, host)] + [
         f"{host}: container {each['name']} loses the network {', '.join(each['overlays'])}."
         for host in hosts
         for each in _found(run, host).get("containers", ())

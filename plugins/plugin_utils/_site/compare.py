@@ -19,6 +19,7 @@ from ...module_utils._membership.ports import DATA_PATH_PORT
 from ...module_utils._networks.model import is_encrypted
 from ...module_utils._preflight.peers import list_peers
 from .._hosts.visibility import read_view, show_view
+from .floating import share
 from .networks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
 from .run import Hosts, Run
 from .volume_users import removes_volumes
@@ -104,6 +105,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
         defined={str(network["name"]): defined_network(network) for network in networks if network.get("attachable")},
         of_stacks=names(stack_networks(acting)),
+        floating=share(run, run.site.groups.hosts),
     )
     if problems:
         return hosts

@@ -45,6 +45,8 @@ class Hosts:
     of_stacks: Sequence[str] = ()
     mounts: bool = False
     preflight_peers: Sequence[Json] = ()
+    floating: Mapping[str, Any] = field(default_factory=dict)
+    """Which hosts share each floating address. Empty if no node has the variable."""
 
 
 @dataclass(frozen=True)

@@ -80,6 +80,7 @@ def _other_phases(run: Run) -> list[str]:
         "first_images": images and not run.live_manager,
         "choose_again": len(run.view["managers"]) > 1,
         "moved_images": images,
+        "floating_holders": bool(run.hosts.floating) and not run.selection,
         "compare_local_networks": not run.selection and networks.uses_local_networks(run),
         "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
         "absent_volumes": any(networks.absent(run.site[name].volumes_list) for name in run.active),

@@ -78,3 +78,7 @@
     - name: Wait for the services after the restarts
       ansible.builtin.include_tasks: services.yml
       when: readdress_plan.restarts | length > 0
+
+    - name: Give keepalived the new addresses of the restarted nodes
+      ansible.builtin.include_tasks: floating.yml
+      when: readdress_plan.restarts | length > 0 and __live_manager_hosts.hosts.floating | default({}) | length > 0

@@ -11,6 +11,11 @@
     __maintenance_edge_state: maint
     __maintenance_servers: "{{ readdress_move.servers }}"
 
+- name: Hand the floating addresses over to the other nodes
+  meshwork.swarm._floating:
+    addresses: []
+  when: inventory_hostname == readdress_move.host and swarm_floating_addresses is defined
+
 - name: Save the role and availability in a label, then drain and demote the node
   meshwork.swarm.nodes:
     nodes:
@@ -118,6 +123,10 @@
   run_once: true
   delegate_to: "{{ readdress_move.manager }}"
   when: readdress_move.old_nodes | length > 0
+
+- name: Give keepalived the new address of the node
+  ansible.builtin.include_tasks: floating.yml
+  when: __live_manager_hosts.hosts.floating | default({}) | length > 0
 
 - name: Wait until all that ran before is back
   ansible.builtin.include_role:

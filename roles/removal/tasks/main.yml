@@ -41,6 +41,11 @@
         __maintenance_edge_state: maint
         __maintenance_servers: "{{ removal_plan.servers }}"
 
+    - name: Hand the floating addresses over to the other nodes
+      meshwork.swarm._floating:
+        addresses: []
+      when: maintenance_found.floating is defined and inventory_hostname in removal_plan.leaving
+
     - name: Drain and demote the node
       meshwork.swarm.nodes:
         nodes: "{{ removal_plan.drain }}"

@@ -15,6 +15,11 @@
     # a node outside of the run would lose its swarm
     live_manager_needs: [swarm, nodes]
 
+- name: Remove the floating addresses
+  meshwork.swarm._floating:
+    addresses: []
+  when: swarm_floating_addresses is defined
+
 - name: Remove the services, so that no host waits for tasks when it leaves
   when: live_manager_host | length > 0
   run_once: true

@@ -1,0 +1,169 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which hosts share each floating address, the options of the module `_floating`, and whether each address is on one host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Json
+from ...module_utils._firewall.peers import peers
+from ...module_utils._floating.model import UNIT, VARIABLE, Address, parse_address
+from .._inventory.source import located, where
+from .run import Run
+from .variables import ROLES
+
+EDGE = "edge"
+SECONDS = 15
+"""How long a host gets to pass its check after a change."""
+Reports = Mapping[str, Mapping[str, Mapping[str, Any]]]
+"""By host and address, what `read_floating` returns."""
+
+
+def _entries(run: Run, host: str) -> list[Json]:
+    return [entry for entry in run.site[host].value(VARIABLE) or () if entry.get("address")]
+
+
+def _edge(run: Run) -> Sequence[str]:
+    hosts: Sequence[str] = run.own.raw.get("groups", {}).get(EDGE, ())
+    return hosts
+
+
+def _own_address(run: Run, host: str) -> str:
+    """The address that the firewalls of the other hosts allow. Raises SwarmError."""
+    known = [run.info_of(host).get("membership", {}).get("node_addr") or "", *peers(run.documents([host]))]
+    address = next((each for each in known if each and ":" not in each), "")
+    if not address:
+        raise SwarmError(f"{host}: {VARIABLE} needs the IPv4 address of each host. Set swarm_address for this host.")
+    return address
+
+
+def share(run: Run, hosts: Sequence[str]) -> Json:
+    """The hosts of each address (`shared`), and the `problems`. Empty if none of the `hosts` has the variable."""
+    if not any(VARIABLE in run.site[name].raw for name in hosts):
+        return {}
+    names = list(dict.fromkeys((*run.site.groups.hosts, *_edge(run))))
+    problems = [problem for name in names for problem in run.site[name].problems_of(VARIABLE)]
+    found: dict[str, list[tuple[str, Address]]] = {}
+    own: dict[str, str] = {}
+    for name in names:
+        for index, entry in enumerate(_entries(run, name)):
+            try:
+                found.setdefault(entry["address"], []).append((name, parse_address(entry, f"{VARIABLE}[{index}]", {})))
+                own.update({name: _own_address(run, name)} if name in hosts and name not in own else {})
+            except SwarmError as error:
+                problems.append(located(where(run.site[name].raw, VARIABLE), str(error)))
+    if not problems:
+        problems = [
+            located(where(run.site[entries[0][0]].raw, VARIABLE), f"{VARIABLE} ({address}): {text}")
+            for address, entries in found.items()
+            for text in _conflicts(run, entries, found, own)
+        ]
+    shared = {
+        address: {"hosts": {name: own[name] for name, _each in entries}, "edge": all(name in _edge(run) for name, _each in entries)}
+        for address, entries in found.items()
+        if not problems and entries[0][0] in hosts
+    }
+    return {"shared": shared, "problems": list(dict.fromkeys(problems))}
+
+
+def _conflicts(
+    run: Run, entries: Sequence[tuple[str, Address]], found: Mapping[str, Sequence[tuple[str, Address]]], own: Mapping[str, str]
+) -> Iterator[str]:
+    names, first = [name for name, _each in entries], entries[0][1]
+    outside = [name for name in names if name not in run.site.groups.hosts]
+    if len(set(names)) < len(names):
+        yield "the list has this address twice. Remove one entry."
+    elif len(names) < 2:
+        yield f"only {names[0]} has it, so it cannot move. Set the variable for a group of two or more hosts."
+    if outside and len(outside) < len(names):
+        yield f"nodes share it with {', '.join(outside)} outside of the swarm. Set it only for the nodes, or only for the group {EDGE}."
+    elif outside and first.service:
+        yield f"{', '.join(outside)} are not nodes, so they never run service {first.service}. Remove `service`."
+    if len({each.router_id for _name, each in entries}) > 1:
+        yield "its router_id differs between the hosts, so several would take it. Set the same one for all."
+    yield from (f"this is the address of {name}. Use a free address." for name, address in own.items() if address == first.address)
+    for other, theirs in found.items():
+        if other < first.address and any(name in names and each.router_id == first.router_id for name, each in theirs):
+            yield f"{other} has the router ID {first.router_id}, too. Set another `router_id` for one of them."
+
+
+def _sharing(run: Run) -> Mapping[str, Any]:
+    """The comparison of all hosts has that of the nodes."""
+    nodes = run.site.groups.hosts
+    return run.hosts.floating if run.host in nodes else share(run, [name for name in _edge(run) if name not in nodes])
+
+
+def problems(run: Run) -> list[str]:
+    """The mistakes in the variable, on any host."""
+    return list(_sharing(run).get("problems", ()))
+
+
+def _requested(run: Run) -> list[Json]:
+    removed = run.host not in run.site.groups.hosts and run.own.text("edge_state") == "absent"
+    return [] if removed else _entries(run, run.host)
+
+
+def addresses(run: Run) -> Json | None:
+    """If any host has the variable, a host without it has no address. Otherwise it would keep one that the others share without it."""
+    sharing = _sharing(run)
+    if not sharing or sharing["problems"]:
+        return None
+    entries = _requested(run)
+    return {
+        "addresses": entries,
+        "shared": {entry["address"]: sharing["shared"][entry["address"]] for entry in entries},
+        "host": run.host,
+        "drained": run.own.nodes_availability == "drain",
+        "program": (ROLES / "floating" / "files" / "floating.py").read_text(encoding="utf-8") if entries else "",
+    }
+
+
+def edge_problems(run: Run) -> list[str]:
+    """The rules for an edge host would replace those of a node."""
+    member = run.result("floating_node").get("membership", {}).get("node_id")
+    fix = f"Run the playbook site for its swarm, which applies {VARIABLE} there."
+    return [*problems(run), *([f"{run.host}: this edge host is a node, but not a host of this swarm. {fix}"] if member else [])]
+
+
+def edge_firewall(run: Run) -> Json:
+    """On a host outside of the swarm, the firewall only allows VRRP."""
+    shared = _sharing(run).get("shared", {})
+    others = [address for entry in _requested(run) if shared for address in shared[entry["address"]]["hosts"].values()]
+    return {"role": EDGE, "peers": others, "vrrp": True} if others else {"state": "absent"}
+
+
+def state(run: Run) -> Json | None:
+    """The options that read which addresses the host has."""
+    return None if run.check_mode or not _sharing(run).get("shared") or not _requested(run) else {"seconds": SECONDS}
+
+
+def misplaced(reports: Reports) -> Iterator[tuple[str, list[str], str]]:
+    """Each address that is not on exactly one host, with its holders and with why the hosts do not take it."""
+    for address in sorted({address for report in reports.values() for address in report}):
+        states = {host: report[address] for host, report in reports.items() if address in report}
+        holders, reasons = [host for host, each in states.items() if each["held"]], dict[str, list[str]]()
+        for host, each in states.items():
+            reasons.setdefault(each["reason"], []).append(host)
+        if len(holders) != 1:
+            yield address, holders, "; ".join(f"{', '.join(hosts)}: {reason}" for reason, hosts in reasons.items() if reason)
+
+
+def check_holders(run: Run) -> Json:
+    """Fails a run that leaves an address on several hosts, or on none. On nodes, HAProxy comes only with the playbook `edge`."""
+    reports = {name: run.site[name].result("floating_state").get("addresses") or {} for name in run.active}
+    found: dict[str, list[str]] = {"problems": [], "warnings": []}
+    for address, holders, reasons in misplaced(reports):
+        hosts = next(report[address]["hosts"] for report in reports.values() if address in report)
+        if holders:
+            fix = "Allow IP protocol 112 (VRRP) between these hosts, in each firewall and security group."
+            found["problems"].append(f"Floating address {address} is on {' and '.join(holders)} at once. {fix}")
+        elif set(hosts) <= set(run.active):
+            kind = "warnings" if run.hosts.floating.get("shared", {}).get(address, {}).get("edge") else "problems"
+            fix = f"Correct this, and a host takes the address. See `journalctl -u {UNIT}`."
+            found[kind].append(f"Floating address {address} is on no host ({reasons or 'keepalived has not taken it'}). {fix}")
+    return found
