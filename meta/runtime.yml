@@ -3,6 +3,8 @@ requires_ansible: ">=2.19.0"
 # the modules that speak to an Engine and share its options
 action_groups:
   swarm:
+    - _data_node
+    - _data_service
     - _drain_impact
     - _engine_documents
     - _ingress_bypass
@@ -88,6 +90,10 @@ plugin_routing:
     _drain_impact:
       action_plugin: meshwork.swarm.read
     _node_addresses:
+      action_plugin: meshwork.swarm.run
+    _data_service:
+      action_plugin: meshwork.swarm.run
+    _volume_backups:
       action_plugin: meshwork.swarm.run
     _rebalance:
       action_plugin: meshwork.swarm.run

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
-from ._operations import batches, commands, readdress, recovery, removal, restarts, turns
+from ._operations import batches, commands, data, readdress, recovery, removal, restarts, turns
 from ._site import cluster, compare, engine, hosts, networks, one_manager, selection, services
 from ._site.run import Run
 from ._verify import role as verify
@@ -44,6 +44,8 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "recover": recovery.plan_recovery,
     "recover_lost_nodes": recovery.lost_nodes,
     "readdress": readdress.decide_moves,
+    "move_volume": data.move_volume,
+    "restore_volume": data.restore_volume,
     "reboot": lambda run: batches.plan_batches(run, "reboot"),
     "upgrade": lambda run: batches.plan_batches(run, "upgrade"),
     "reset_confirmation": commands.confirm_reset,

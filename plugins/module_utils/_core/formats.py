@@ -29,9 +29,11 @@ VERSIONS: Mapping[str, int] = {
     "readdress": 1,
     "registry-auth": 1,
     "report": 1,
+    "stopped": 1,
     "successor": 1,
     "suspended-ports": 1,
     "update-config": 1,
+    "volume-backup": 1,
 }
 """docs/upgrading.md says where each format is stored."""
 

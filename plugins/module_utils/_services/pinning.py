@@ -19,7 +19,7 @@ from .._core.plan import Call, Problem, Step
 from .._core.table import dig, read
 from .._nodes.model import hostname
 from .._nodes.plan import DATA_LABELS
-from .local_data import DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, local_data, unknown_declarations
+from .local_data import DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, STOPPED_LABEL, local_data, unknown_declarations
 from .model import SERVICE
 from .placement import meets
 from .scheduling import Candidates
@@ -52,6 +52,8 @@ class Pins:
         """The entry with the constraints that its option `pinned` needs. Without the option, a pinned service stays pinned."""
         before = current.values if current else {}
         managed = exact or CONSTRAINTS in item.values
+        if current and STOPPED_LABEL in (current.document["Spec"].get("Labels") or {}) and not before.get("replicas"):
+            self.warnings.append(f"{item.where}: move_volume or restore_volume has stopped it, and was interrupted. Run that again.")
         if current and HOLD_LABEL in (current.document["Spec"].get("Labels") or {}):
             return self._held(item, current, exact)
         pinned = item.values.get("pinned", managed and before.get("pinned"))
@@ -59,7 +61,7 @@ class Pins:
         own = item.values.get(CONSTRAINTS, ()) if managed else tuple(each for each in before.get(CONSTRAINTS, ()) if each != bound)
         if not pinned:
             if "pinned" in item.values:
-                self._remember(item.name, None)
+                self.remember(item.name, None)
             return _with(item, {CONSTRAINTS: own}) if "pinned" in item.values and bound else item
         values = {**({} if exact else before), **item.values, CONSTRAINTS: own}
         if str(values.get("mode")).startswith("global"):
@@ -68,8 +70,8 @@ class Pins:
         node = next((each for each in self.nodes if meets(bound, each)), None) if bound else self._choose(item, current, values)
         if node:
             self._check(item, node, own)
-            self._remember(item.name, node)
-        constraint = bound or (self._constraint(node) if node else "")
+            self.remember(item.name, node)
+        constraint = bound or (self.constraint(node) if node else "")
         return _with(item, {"pinned": True, CONSTRAINTS: tuple(sorted({*own, constraint} - {""}))})
 
     def steps(self) -> list[Step]:
@@ -118,11 +120,13 @@ class Pins:
                 reason = f"it is pinned to {hostname(node)}, which has its data and does not meet the constraint {constraint!r}"
                 self.problems.append(Problem(item.where, reason, "change the constraint. To leave the data behind, turn `pinned` off"))
 
-    def _constraint(self, node: Item) -> str:
+    def constraint(self, node: Item) -> str:
+        """The constraint that only this node meets."""
         by_name = f"node.hostname == {hostname(node)}"
         return by_name if [each.id for each in self.nodes if meets(by_name, each)] == [node.id] else f"node.id == {node.id}"
 
-    def _remember(self, service: str, node: Item | None) -> None:
+    def remember(self, service: str, node: Item | None) -> None:
+        """Plan the label of a service on this node, and on no other."""
         for labels in self.labels.values():
             labels.pop(node_label(service), None)
         if node:

@@ -225,6 +225,10 @@ def _module(name: str) -> Module:
         from .._containers import apply as containers
 
         return containers.options(), containers.ContainersWork
+    if name == "_volume_backups":
+        from .._data import apply as backups
+
+        return backups.options(), backups.BackupsWork
     if name == "volumes":
         from .._volumes import apply as volumes
 

@@ -15,6 +15,7 @@ from ...module_utils._attachments import apply as attachments
 from ...module_utils._containers import apply as containers
 from ...module_utils._core import renames
 from ...module_utils._core.table import argument_spec
+from ...module_utils._data.model import BACKUPS
 from ...module_utils._firewall import apply as firewall
 from ...module_utils._gwbridge.plan import TABLE as GWBRIDGE
 from ...module_utils._ingress import apply as ingress
@@ -59,6 +60,7 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_stacks": {"type": "list", "elements": "dict", "options": stack_options()},
     "swarm_containers": containers.options()["containers"],
     "swarm_volumes": volumes.options()["volumes"],
+    "swarm_backups": BACKUPS,
     "swarm_attachments": attachments.options()["attachments"],
     "swarm_published": firewall.options()["published"],
     "swarm_progress": {"type": "bool"},

@@ -25,6 +25,7 @@ LISTS = {
     "absent_networks": ("networks_list",),
     "services": ("services_list",),
     "volumes": ("volumes_list",),
+    "volume_backups": ("volume_backups_list",),
     "containers": ("containers_list",),
     "stack_containers": ("containers_list",),
     "attachments": ("attachments_list",),

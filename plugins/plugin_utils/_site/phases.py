@@ -22,6 +22,7 @@ from . import (
     networks,
     one_manager,
     services,
+    volume_backups,
     volume_users,
     volumes,
     waits,
@@ -102,6 +103,7 @@ TASKS = {
     "volumes": Task(volumes.volumes),
     "volume_users": Task(volume_users.swarm_services, reads=True),
     "absent_volumes": Task(volumes.absent_volumes),
+    "volume_backups": Task(volume_backups.timers),
     "containers": Task(containers.before_services, containers.problems),
     "stack_containers": Task(containers.after_stacks),
     "attachments": Task(networks.attachments, access.attachment_problems),
@@ -182,6 +184,7 @@ PHASES = (
     Phase("absent_networks", "networks", "removed", "networks", manager=True),
     Phase("attachments", "attachments", "attachments", "attachments"),
     Phase("absent_volumes", "volumes", "absent", follows=("volumes",)),
+    Phase("volume_backups", "volume_backups", "main", "_volume_backups"),
     Phase("await_services", "services", "await", manager=True),
     Phase("await_stacks", "stacks", "await", manager=True),
 )

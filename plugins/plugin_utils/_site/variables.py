@@ -48,6 +48,7 @@ OF_INVENTORY = {
     "services_secrets": "swarm_secrets",
     "stacks_list": "swarm_stacks",
     "stacks_registries": "swarm_registries",
+    "volume_backups_list": "swarm_backups",
     "volumes_list": "swarm_volumes",
 }
 """The variables of roles that take their value from a variable of the inventory, unless they are set."""
@@ -125,6 +126,7 @@ class Variables:
     stacks_list: list[Json]
     containers_list: list[Json]
     containers_registries: list[Json]
+    volume_backups_list: list[Json]
     volumes_list: list[Json]
     attachments_list: list[Json]
     attachments_networks: list[str] | None

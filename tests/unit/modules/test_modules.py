@@ -208,6 +208,8 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
     # restore reads its archive before it connects to an Engine, stacks runs other modules, and for evidence a stopped Engine is no error
     assert {
         *ENGINE_MODULES,
+        "_data_node",
+        "_data_service",
         "_drain_impact",
         "_engine_documents",
         "_ingress_bypass",

@@ -49,6 +49,7 @@ DOCUMENTED = {
     "swarm_stacks": "stacks.stacks",
     "swarm_containers": "containers.containers",
     "swarm_volumes": "volumes.volumes",
+    "swarm_backups": "_volume_backups.backups",
     "swarm_attachments": "attachments.attachments",
     "swarm_published": "firewall.published",
 }
