@@ -88,7 +88,7 @@ options:
       image:
         description:
           - The image. If it has no digest, the digest is not compared. C(nginx), C(nginx:latest) and C(docker.io/library/nginx) are the
-            same.
+            same. Required for a new service.
         type: str
       mode:
         description:
@@ -99,7 +99,7 @@ options:
         choices: [replicated, global, replicated-job, global-job]
       replicas:
         description:
-          - The number of tasks of a replicated service.
+          - The number of tasks of a replicated service. A new service has one.
         type: int
       total_completions:
         description:

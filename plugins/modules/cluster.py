@@ -65,10 +65,11 @@ options:
   data_path_port:
     description:
       - UDP port for VXLAN traffic, from 1024 to 49151. Fixed when the swarm is created. The default of Docker is 4789.
+      - With Engine 20.10, encrypted networks need 4789.
     type: int
   default_addr_pool:
     description:
-      - Address pools for networks without a subnet. Fixed when the swarm is created.
+      - Address pools for networks without a subnet. Fixed when the swarm is created. The default of Docker is V(10.0.0.0/8).
     type: list
     elements: str
   subnet_size:
@@ -81,36 +82,36 @@ options:
     type: dict
   task_history_retention_limit:
     description:
-      - Number of old tasks that the swarm keeps for each replica.
+      - Number of old tasks that the swarm keeps for each replica. The default of Docker is 5.
     type: int
   snapshot_interval:
     description:
-      - Number of log entries between Raft snapshots.
+      - Number of log entries between Raft snapshots. The default of Docker is 10000.
     type: int
   keep_old_snapshots:
     description:
-      - Number of old Raft snapshots to keep, in addition to the newest.
+      - Number of old Raft snapshots to keep, in addition to the newest. The default of Docker is 0.
     type: int
   log_entries_for_slow_followers:
     description:
-      - Number of log entries to keep after a snapshot, for slow followers.
+      - Number of log entries to keep after a snapshot, for slow followers. The default of Docker is 500.
     type: int
   heartbeat_tick:
     description:
-      - Number of ticks between two heartbeats of the leader.
+      - Number of ticks between two heartbeats of the leader. The default of Docker is 1.
     type: int
   election_tick:
     description:
-      - Number of ticks without a heartbeat before a follower starts an election.
+      - Number of ticks without a heartbeat before a follower starts an election. The default of Docker is 10.
     type: int
   dispatcher_heartbeat_period:
     description:
-      - Interval at which nodes report to the managers, such as V(5s).
+      - Interval at which nodes report to the managers. The default of Docker is V(5s).
     type: str
   node_cert_expiry:
     description:
-      - Validity of node certificates, such as V(2160h). A change applies to certificates that are issued after a restart of Docker on the
-        leader (seen with Engine 20.10).
+      - Validity of node certificates. The default of Docker is V(2160h).
+      - A change applies to certificates that are issued after a restart of Docker on the leader.
     type: str
   external_cas:
     description:

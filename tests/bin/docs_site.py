@@ -37,7 +37,7 @@ def public_plugins() -> list[Path]:
 
 def pages() -> list[Path]:
     """First those that the README links, in its order."""
-    found = sorted([*CHECKOUT.glob("docs/**/*.md"), CHECKOUT / "inventories" / "README.md"])
+    found = sorted([*CHECKOUT.glob("docs/*.md"), *CHECKOUT.glob("inventories/**/README.md")])
     linked = [CHECKOUT / link[2] for link in LINK.finditer(README.read_text().partition("\n## Documentation\n")[2])]
     return [*dict.fromkeys([*(path for path in linked if path in found), *found])]
 
@@ -83,11 +83,14 @@ def toctree(caption: str, entries: list[str]) -> str:
 def write_pages() -> None:
     roles = sorted(CHECKOUT.glob("roles/*/README.md"))
     repository = yaml.safe_load((CHECKOUT / "galaxy.yml").read_text())["repository"]
-    on_site = {*pages(), *roles}
+    on_site = {*pages(), *roles, *CHECKOUT.glob("docs/*/*.md")}
     for path in [*on_site, *CHECKOUT.glob("docs/*.png")]:
         copy(path, SOURCE)
     for page in on_site:
-        (SOURCE / page.relative_to(CHECKOUT)).write_text(with_site_links(page, on_site, repository))
+        # the pages of a folder belong to the page with its name
+        below = [str(path.relative_to(page.parent)) for path in sorted(page.with_suffix("").glob("*.md"))]
+        text = with_site_links(page, on_site, repository) + (toctree("Pages", below) if below else "")
+        (SOURCE / page.relative_to(CHECKOUT)).write_text(text)
     contents = {
         "Manual": [str(page.relative_to(CHECKOUT)) for page in pages()],
         "Reference": ["Modules, roles and plugins <reference/index>"],

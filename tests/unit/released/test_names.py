@@ -96,7 +96,8 @@ def rows(heading: str) -> list[list[str]]:
 
 @pytest.mark.parametrize("heading", tables())
 def test_the_documentation_has_the_table_of_renames(heading: str) -> None:
-    assert rows(heading) == [[where, old, new] for where, table in tables()[heading].items() for old, new in table.items()]
+    documented = {where: dict(re.findall(r"`([^`]+)` → `([^`]+)`", f"`{pairs}`")) for where, pairs in rows(heading)}
+    assert documented == tables()[heading]
 
 
 def test_the_documentation_has_every_stored_format() -> None:

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The manual: its links, its length, and how it leads from a module to its code."""
+
+from __future__ import annotations
+
+import functools
+import re
+from pathlib import Path
+
+import docs_site
+import pytest
+
+from .test_architecture import FLOORS
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+MANUAL = [CHECKOUT / "README.md", *CHECKOUT.glob("docs/**/*.md")]
+PAGES = [*MANUAL, CHECKOUT / "CONTRIBUTING.md", *CHECKOUT.glob("roles/*/README.md"), *CHECKOUT.glob("inventories/**/README.md")]
+MAX_WORDS = 45_000
+
+
+@functools.cache
+def prose(page):
+    return re.sub(r"^ *```.*?^ *```", "", page.read_text(), flags=re.DOTALL | re.MULTILINE)
+
+
+def anchors(page):
+    """As GitHub derives them from the headings."""
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in re.findall(r"^#+ (.+)$", prose(page), re.MULTILINE)}
+
+
+def links(page):
+    for path, anchor in re.findall(r"\]\(([^):#]*)#?([^):]*)\)", prose(page)):
+        yield (page.parent / path).resolve() if path else page, anchor
+
+
+def test_each_link_has_its_file_and_its_heading():
+    broken = [
+        f"{page.relative_to(CHECKOUT)}: {target.name}#{anchor}"
+        for page in PAGES
+        for target, anchor in links(page)
+        if not target.exists() or (anchor and anchor not in anchors(target))
+    ]
+    assert broken == []
+
+
+def test_a_reader_finds_each_page():
+    linked = {target for page in MANUAL for target, _anchor in links(page) if target != page}
+    assert [page.name for page in MANUAL[1:] if page not in linked] == []
+
+
+def test_the_manual_stays_short():
+    assert sum(len(page.read_text().split()) for page in MANUAL) <= MAX_WORDS, "cut what repeats"
+
+
+def test_the_code_of_a_module_is_in_the_folder_of_its_name_or_the_architecture_names_the_folder():
+    rows = re.findall(r"^\| `(_[a-z]+)/` \|(.*)", (CHECKOUT / "docs" / "architecture.md").read_text(), re.MULTILINE)
+    documented = {module: folder for folder, text in rows for module in re.findall(r"\*\*`(\w+)`\*\*", text)}
+    found = {}
+    for path in CHECKOUT.glob("plugins/modules/*.py"):
+        folders = re.findall(r"module_utils\.(_[a-z]+)", path.read_text())
+        entry = max(folders, key=FLOORS.index, default="")
+        # a module without a Work class of its folder, such as backup, combines several folders itself
+        own = f"_{path.stem.lstrip('_')}"
+        if entry and entry != own and not (own in folders and "(Reconciliation" in path.read_text()):
+            found[path.stem] = entry
+    assert documented == found
+
+
+@pytest.mark.parametrize(
+    ("plugin", "public"),
+    [("modules/services", True), ("inventory/nodes", True), ("modules/probe", False), ("modules/_decide", False), ("filter/_edge", False)],
+)
+def test_the_reference_has_only_public_plugins(plugin, public):
+    assert (CHECKOUT / "plugins" / f"{plugin}.py" in docs_site.public_plugins()) == public
