@@ -12,8 +12,6 @@ from pathlib import Path
 import docs_site
 import pytest
 
-from .test_architecture import FLOORS
-
 CHECKOUT = Path(__file__).resolve().parents[2]
 MANUAL = [CHECKOUT / "README.md", *CHECKOUT.glob("docs/**/*.md")]
 PAGES = [*MANUAL, CHECKOUT / "CONTRIBUTING.md", *CHECKOUT.glob("roles/*/README.md"), *CHECKOUT.glob("inventories/**/README.md")]
@@ -60,7 +58,7 @@ def test_the_code_of_a_module_is_in_the_folder_of_its_name_or_the_architecture_n
     found = {}
     for path in CHECKOUT.glob("plugins/modules/*.py"):
         folders = re.findall(r"module_utils\.(_[a-z]+)", path.read_text())
-        entry = max(folders, key=FLOORS.index, default="")
+        entry = max(folders, key=[folder for folder, _text in rows].index, default="")
         # a module without a Work class of its folder, such as backup, combines several folders itself
         own = f"_{path.stem.lstrip('_')}"
         if entry and entry != own and not (own in folders and "(Reconciliation" in path.read_text()):
