@@ -97,6 +97,8 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     _rebalance:
       action_plugin: meshwork.swarm.run
+    _floating:
+      action_plugin: meshwork.swarm.run
     _edge_servers:
       action_plugin: meshwork.swarm.run
     _upgrade:

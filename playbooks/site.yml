@@ -43,7 +43,8 @@
     - name: End the run if there is nothing to do
       ansible.builtin.meta: end_play
       when: site_plan._includes | length == 0 and ansible_play_hosts | length == ansible_play_hosts_all | length
-      tags: [attachments, cluster, containers, engine, firewall, host, images, ingress, networks, nodes, preflight, services, stacks, volume_backups, volumes]
+      tags: [attachments, cluster, containers, engine, firewall, floating, host, images, ingress, networks, nodes, preflight, services, stacks,
+             volume_backups, volumes]
 
     - name: Apply the plan
       ansible.builtin.include_role: *phase

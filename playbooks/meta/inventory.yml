@@ -65,6 +65,8 @@ options:
     description: The networks of containers that another tool has created on the host.
   swarm_published:
     description: Which clients can reach published ports.
+  swarm_floating_addresses:
+    description: The addresses that move between the hosts that have them in this list. An empty list removes them.
   swarm_progress:
     description: Show the progress of services. By default V(true).
   swarm_task_logs:

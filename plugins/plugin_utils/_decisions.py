@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
 from ._operations import batches, commands, data, readdress, recovery, removal, restarts, turns
-from ._site import cluster, compare, engine, hosts, networks, one_manager, selection, services
+from ._site import cluster, compare, engine, floating, hosts, networks, one_manager, selection, services
 from ._site.run import Run
 from ._verify import role as verify
 
@@ -33,6 +33,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "cluster_states": cluster.states,
     "cluster_repairs": cluster.repairs,
     "mesh_restarts": cluster.mesh_restarts,
+    "floating_holders": floating.check_holders,
     "nodes_manager": cluster.nodes_manager,
     "successor": lambda run: {"manager": hosts.other_manager(run, run.result("nodes_choice")["manager"])},
     "demoted_restarts": cluster.demoted_restarts,

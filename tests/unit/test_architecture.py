@@ -20,8 +20,8 @@ MODULE_UTILS = PLUGINS / "module_utils"
 MAX_FUNCTION_LINES = 40
 FLOORS = (
     *("_core", "_system", "_kernel", "_engine"),
-    *("_daemon", "_host", "_edge", "_membership", "_firewall", "_nodes", "_networks", "_secrets", "_services", "_attachments", "_images"),
-    *("_volumes", "_containers", "_gwbridge", "_recreation", "_rotation", "_ingress", "_backup", "_data", "_swarm"),
+    *("_daemon", "_host", "_edge", "_membership", "_firewall", "_floating", "_nodes", "_networks", "_secrets", "_services", "_attachments"),
+    *("_images", "_volumes", "_containers", "_gwbridge", "_recreation", "_rotation", "_ingress", "_backup", "_data", "_swarm"),
     *("_probe", "_evidence", "_preflight", "_trace", "_repair", "_maintenance", "_transfer", "_site"),
 )
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""

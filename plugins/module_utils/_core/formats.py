@@ -20,6 +20,7 @@ VERSIONS: Mapping[str, int] = {
     "availability": 1,
     "backup": 1,
     "daemon-marker": 1,
+    "floating": 1,
     "hold": 1,
     "move": 2,
     "note": 1,

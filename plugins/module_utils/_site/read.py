@@ -233,6 +233,10 @@ def _module(name: str) -> Module:
         from .._volumes import apply as volumes
 
         return volumes.options(), volumes.VolumesWork
+    if name == "_floating":
+        from .._floating import apply as floating
+
+        return floating.options(), floating.FloatingWork
     return _swarm_module(name)
 
 

@@ -17,6 +17,7 @@ from ...module_utils._core import renames
 from ...module_utils._core.table import argument_spec
 from ...module_utils._data.model import BACKUPS
 from ...module_utils._firewall import apply as firewall
+from ...module_utils._floating.model import ADDRESSES as FLOATING
 from ...module_utils._gwbridge.plan import TABLE as GWBRIDGE
 from ...module_utils._ingress import apply as ingress
 from ...module_utils._recreation import apply as networks
@@ -63,6 +64,7 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_backups": BACKUPS,
     "swarm_attachments": attachments.options()["attachments"],
     "swarm_published": firewall.options()["published"],
+    "swarm_floating_addresses": FLOATING,
     "swarm_progress": {"type": "bool"},
     "swarm_task_logs": {"type": "bool"},
 }

@@ -17,6 +17,7 @@ from . import (
     compare,
     containers,
     earlier_roles,
+    floating,
     hosts,
     ingress,
     networks,
@@ -76,6 +77,9 @@ TASKS = {
     "cluster": Task(cluster.swarm, after=cluster.after_swarm, swarm=True, variables=("cluster_settings", "cluster_signing_ca_key")),
     "join_managers": Task(cluster.join("manager")),
     "join_workers": Task(cluster.join("worker")),
+    "floating": Task(floating.addresses, floating.problems),
+    "floating_firewall": Task(floating.edge_firewall, floating.problems),
+    "floating_state": Task(floating.state),
     "nodes": Task(cluster.nodes),
     "last_demotion": Task(cluster.last_demotion),
     "ingress": _swarm(ingress.network, "ingress_network", encrypted=networks.requested_ingress),
@@ -157,6 +161,8 @@ PHASES = (
     Phase("first_images", "images", "again", follows=("engine", "cluster", "membership"), tags=IMAGE_TAGS),
     Phase("cluster", "cluster", "apply", "cluster", manager=True),
     Phase("membership", "cluster", "apply"),
+    # an address leaves a node before its drain
+    Phase("floating", "floating", "apply", "_floating", needed_by=("nodes",)),
     Phase("nodes", "nodes", "apply", "nodes", manager=True),
     Phase("last_demotion", "nodes", "apply"),
     Phase("demoted", "nodes", "demoted", follows=(DEMOTE,)),
@@ -187,6 +193,7 @@ PHASES = (
     Phase("volume_backups", "volume_backups", "main", "_volume_backups"),
     Phase("await_services", "services", "await", manager=True),
     Phase("await_stacks", "stacks", "await", manager=True),
+    Phase("floating_holders", "floating", "check", follows=("floating", "firewall", "nodes", "ingress", "services", "stacks")),
 )
 BY_NAME = {phase.name: phase for phase in PHASES}
 

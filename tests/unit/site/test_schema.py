@@ -52,6 +52,7 @@ DOCUMENTED = {
     "swarm_backups": "_volume_backups.backups",
     "swarm_attachments": "attachments.attachments",
     "swarm_published": "firewall.published",
+    "swarm_floating_addresses": "_floating.addresses",
 }
 """Where the documentation of each variable is: a module, or one of its options."""
 JSON_TYPES = {"bool": "boolean", "int": "integer", "float": "number", "list": "array", "dict": "object"}
