@@ -24,7 +24,7 @@ Facts = Iterator[tuple[str, str]]
 OWN = "OWN-ADDRESS"
 SYSCTLS = Path("/proc/sys")
 OF_CONTAINERS = re.compile(r"\b(?:veth\w+|br-[0-9a-f]{12}|vx-[\w-]+|docker0)\b")
-_OF_DOCKER = re.compile(r"^-A (?!DOCKER-USER)DOCKER|--bytecode|--u32|meshwork|--dport 2377 .*-j ACCEPT")
+_OF_DOCKER = re.compile(r"^-A (?!DOCKER-USER)DOCKER|--bytecode|--u32|meshwork|--dport 2377 .*-j ACCEPT|-s (\S+) -d \1 .*-j MASQUERADE")
 """Rules that depend on the tasks and the role of a node. The checks follow packets through them."""
 _VARYING = re.compile(r"_key$|secret|_count$|/base_reachable_time$|/retrans_time$")
 """Keys, counters, and old names of other parameters."""
