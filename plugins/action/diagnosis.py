@@ -20,6 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import TASKS, Case
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_floating import check_floating
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
@@ -67,9 +68,10 @@ class ActionModule(ActionBase):
         """The checks that need the inventory. A mistake there must not stop a diagnosis."""
         try:
             run = current_run(self, variables)
-            return [*check_standalone(cluster, run), *(Case(each, TASKS, proven=True) for each in check_access(cluster, run))], []
+            refused = (Case(each, TASKS, proven=True) for each in check_access(cluster, run))
+            return [*check_floating(cluster, run), *check_standalone(cluster, run), *refused], []
         except (SwarmError, AnsibleError) as error:
-            return [], [Note(NOT_CHECKED, "swarm", "standalone containers and teams of networks", str(error))]
+            return [], [Note(NOT_CHECKED, "swarm", "floating addresses, standalone containers, teams", str(error))]
 
     def _show(self, findings: Sequence[Finding], evidence: dict[str, Any], notes: Sequence[Note]) -> dict[str, Any]:
         for line, color in render(findings, evidence, Display().verbosity > 0, notes):

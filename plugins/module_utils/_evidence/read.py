@@ -13,6 +13,7 @@ from typing import Any
 
 from .._core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
 from .._engine import client
+from .._floating.read import read_floating
 from .._kernel import host_network, netlink
 from .._kernel.namespaces import has_namespace
 from .._kernel.ports import listening
@@ -62,6 +63,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["journal"] = read_journal(host, evidence["unread"])
     evidence["settings"] = {**read_settings(host), "left_state": _left_state(str(evidence["engine"].get("root") or ""))}
     evidence["listening"] = [*listening()]
+    evidence["floating"] = read_floating(host)
     evidence.update(_from_kernel(host, evidence, names, params["peers"]))
     evidence.update(_from_requests(evidence))
     evidence["kernel"]["reverse_path_drops"] = reverse_path_drops() - dropped

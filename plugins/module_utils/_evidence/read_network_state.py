@@ -110,7 +110,9 @@ def interfaces(host: Host, evidence: Shown) -> Facts:
     """The state, addresses, queues, filters and offloads of each interface."""
     for name, link in _cards(evidence).items():
         yield f"interface {name}", f"{'up' if link['up'] and link['carrier'] else 'down'} with MTU {link['mtu']}"
-        yield f"the address list of {name}", _general(", ".join(each for each in link["addresses"] if ":" not in each), evidence) or "empty"
+        # a floating address is on one host by nature
+        fixed = [each for each in link["addresses"] if ":" not in each and each.partition("/")[0] not in evidence["floating"]]
+        yield f"the address list of {name}", _general(", ".join(fixed), evidence) or "empty"
         shown = " ".join(lines(host, "ip", "-o", "link", "show", "dev", name))
         yield from ((f"{word} on {name}", "") for word in re.findall(r"\b(?:NOARP|xdp\w*)\b", shown))
         for queue in lines(host, "tc", "qdisc", "show", "dev", name):
