@@ -11,9 +11,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
 
 from ...module_utils._evidence.cluster import Cluster
+from .._doctor.checks_backups import backup_states
 from .._doctor.model import NOT_CHECKED, Finding, Note
 from .health import root_validity
 
@@ -40,12 +40,10 @@ Sample = tuple[str, Mapping[str, str], float]
 """The name of a gauge without its prefix, the labels and the value."""
 
 
-def doctor_metrics(
-    cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note], now: float, backups: Sequence[Mapping[str, Any]] = ()
-) -> str:
+def doctor_metrics(cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note], now: float) -> str:
     """The text of the file. It has no time stamps after the values, since node-exporter refuses these."""
     lines: dict[str, list[str]] = {}
-    for name, labels, value in (*_run(cluster, findings, notes, now), *_swarm(cluster), *_certificates(cluster), *_backups(backups)):
+    for name, labels, value in (*_run(cluster, findings, notes, now), *_swarm(cluster), *_certificates(cluster), *_backups(cluster)):
         pairs = ",".join(f'{label}="{_escaped(text)}"' for label, text in labels.items())
         head = [f"# HELP {PREFIX}{name} {HELP[name]}", f"# TYPE {PREFIX}{name} gauge"]
         lines.setdefault(name, head).append(f"{PREFIX}{name}{f'{{{pairs}}}' if pairs else ''} {int(value)}")
@@ -87,8 +85,8 @@ def _certificates(cluster: Cluster) -> Iterator[Sample]:
         yield "root_certificate_expiry_timestamp_seconds", {}, end
 
 
-def _backups(backups: Sequence[Mapping[str, Any]]) -> Iterator[Sample]:
-    for backup in backups:
+def _backups(cluster: Cluster) -> Iterator[Sample]:
+    for backup in backup_states({host.name: host.evidence for host in cluster.hosts}):
         labels = {"backup": backup["name"], "host": backup["host"]}
         yield "backup_last_success_timestamp_seconds", labels, backup["last_success"] or 0
         if backup["age"] is not None:

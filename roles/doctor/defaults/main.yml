@@ -6,3 +6,4 @@
 doctor_fail: true
 doctor_report_path: ""
 doctor_junit_path: ""
+doctor_metrics_path: ""

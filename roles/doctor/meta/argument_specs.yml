@@ -23,3 +23,8 @@ argument_specs:
         type: path
         default: ""
         version_added: 1.2.0
+      doctor_metrics_path:
+        description: A file on the controller for metrics, in the text format of Prometheus. Its directory must exist. If empty, the role writes no file.
+        type: path
+        default: ""
+        version_added: 1.3.0

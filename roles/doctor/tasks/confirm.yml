@@ -26,5 +26,6 @@
     fail: "{{ doctor_fail | bool }}"
     path: "{{ doctor_report_path or omit }}"
     junit: "{{ doctor_junit_path or omit }}"
+    metrics: "{{ doctor_metrics_path or omit }}"
   register: doctor_diagnosis
   run_once: true

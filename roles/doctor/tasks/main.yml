@@ -10,6 +10,7 @@
   meshwork.swarm.diagnosis:
     path: "{{ doctor_report_path or omit }}"
     junit: "{{ doctor_junit_path or omit }}"
+    metrics: "{{ doctor_metrics_path or omit }}"
   register: doctor_diagnosis
   run_once: true
 

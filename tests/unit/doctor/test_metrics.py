@@ -23,8 +23,8 @@ from fakes.evidence import recorded
 NOW = 1_800_000_000.7
 
 
-def samples(hosts, findings=(), notes=(), backups=()) -> dict[str, int]:
-    lines = doctor_metrics(read_cluster(hosts), findings, notes, NOW, backups).split("\n")[:-1]
+def samples(hosts, findings=(), notes=()) -> dict[str, int]:
+    lines = doctor_metrics(read_cluster(hosts), findings, notes, NOW).split("\n")[:-1]
     pairs = [line.removeprefix(PREFIX).rsplit(" ", 1) for line in lines if not line.startswith("#")]
     assert len(dict(pairs)) == len(pairs), "each series is unique"
     return {name: int(value) for name, value in pairs}
@@ -69,9 +69,13 @@ def test_findings_with_the_same_labels_are_one_series_and_their_text_stays_text(
 
 
 def test_a_backup_that_never_succeeded_has_no_age() -> None:
-    good = {"name": "db", "host": "node2", "last_success": 1_799_990_000.0, "age": 10_000.0, "failed": False, "overdue": False}
-    never = good | {"name": "files", "last_success": None, "age": None, "failed": True, "overdue": True}
-    assert {name: value for name, value in samples(recorded(), backups=[good, never]).items() if name.startswith("backup")} == {
+    common = {"service": "db", "has_data": True, "last_attempt": 1_799_990_000.0, "snapshot": ""}
+    hosts = recorded()
+    hosts["node2"]["backups"] = [
+        {**common, "name": "db", "last_success": 1_799_990_000.0, "age": 10_000.0, "error": "", "overdue": False},
+        {**common, "name": "files", "last_success": None, "age": None, "error": "wrong password", "overdue": True},
+    ]
+    assert {name: value for name, value in samples(hosts).items() if name.startswith("backup")} == {
         'backup_last_success_timestamp_seconds{backup="db",host="node2"}': 1_799_990_000,
         'backup_last_success_timestamp_seconds{backup="files",host="node2"}': 0,
         'backup_age_seconds{backup="db",host="node2"}': 10_000,
