@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a swarm in production needs outside of its nodes: an ACME server, a DNS provider, a repository of restic and a receiver of alerts.
+
+They run in the namespace of the lab. Their files stay in a folder, so that a later run continues with the same swarm.
+"""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from .machines import LAB, eventually, run
+
+ADDRESS = "10.97.0.1"
+ACME, HOOKS, RESTIC = f"https://{ADDRESS}:14000/dir", f"http://{ADDRESS}:8100", f"http://{ADDRESS}:8101"
+DNS_TOKEN = "token-of-the-dns-provider"
+
+
+def program(name: str) -> str:
+    """A program of the packages of Debian that this file needs."""
+    folder = run([str(LAB), "unpack", "pebble", "promtool", "restic-rest-server"], timeout=1800).stdout.strip()
+    return f"{folder}/usr/bin/{name}"
+
+
+@dataclass(frozen=True)
+class Outside:
+    """The running servers."""
+
+    netns: str
+    folder: Path
+
+    @property
+    def acme_certificate(self) -> Path:
+        """The certificate with which the ACME server itself answers."""
+        return self.folder / "acme.pem"
+
+    @property
+    def roots(self) -> Path:
+        """The roots of the certificates that it issues. It has a new one after each start."""
+        return self.folder / "roots.pem"
+
+    def inside(self, *argv: str) -> list[str]:
+        return ["ip", "netns", "exec", self.netns, *argv]
+
+    def curl(self, *words: str) -> subprocess.CompletedProcess[str]:
+        return run(self.inside("curl", "--silent", "--show-error", "--fail", "--noproxy", "*", "--max-time", "20", *words), check=False)
+
+    def alerts(self) -> list[dict[str, Any]]:
+        """The alerts that Alertmanager has sent in this run."""
+        return [alert for line in (self.folder / "alerts").read_text().splitlines() for alert in json.loads(line)["alerts"]]
+
+
+@contextmanager
+def serving(netns: str, folder: Path) -> Iterator[Outside]:
+    """Run the servers until the end of the block."""
+    outside = Outside(netns, folder)
+    (folder / "restic").mkdir(parents=True, exist_ok=True)
+    (folder / "alerts").write_text("")
+    only_dns = ("-http01=", "-https01=", "-tlsalpn01=", "-doh=", "-dns01=127.0.0.1:8053", "-management=127.0.0.1:8055")
+    # by default, pebble waits and refuses requests at random
+    pebble = ("env", "PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", program("pebble"))
+    servers = {
+        "dns": (program("pebble-challtestsrv"), *only_dns),
+        "hooks": (sys.executable, str(Path(__file__).with_name("outside_hooks.py")), ADDRESS, "8100", DNS_TOKEN, str(folder)),
+        "restic": (program("restic-rest-server"), "--no-auth", f"--listen={ADDRESS}:8101", f"--path={folder / 'restic'}"),
+        "pebble": (*pebble, "-dnsserver=127.0.0.1:8053", f"-config={_configure_pebble(outside)}"),
+    }
+    with ExitStack() as stack:
+        for name, argv in servers.items():
+            log = stack.enter_context((folder / f"{name}.log").open("a"))
+            server = stack.enter_context(subprocess.Popen(outside.inside(*argv), stdin=subprocess.DEVNULL, stdout=log, stderr=log))
+            stack.callback(server.kill)
+        request = ("--cacert", str(outside.acme_certificate), f"https://{ADDRESS}:15000/roots/0")
+        root = eventually(lambda: outside.curl(*request).stdout, bool, 120, "pebble answers")
+        with outside.roots.open("a") as roots:
+            roots.write(root)
+        yield outside
+
+
+def _configure_pebble(outside: Outside) -> Path:
+    certificate, key, config = outside.acme_certificate, outside.folder / "acme.key", outside.folder / "pebble.json"
+    if not certificate.exists():
+        request = f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=pebble -addext subjectAltName=IP:{ADDRESS}"
+        run([*request.split(), "-keyout", str(key), "-out", str(certificate)])
+    addresses = {"listenAddress": f"{ADDRESS}:14000", "managementListenAddress": f"{ADDRESS}:15000"}
+    config.write_text(json.dumps({"pebble": {**addresses, "certificate": str(certificate), "privateKey": str(key)}}))
+    return config

@@ -1,0 +1,170 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""inventories/production on the lab. As a team does, it copies the folder, and changes only the hosts, the settings and the vault."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from . import outside, registry
+from .machines import CHECKOUT, Machines, run
+from .outside import Outside
+from .packages import offer
+from .playing import Ansible, Run
+
+ADDRESS, NAME = "10.97.0.100", "app.example.org"
+SETTINGS = {
+    "public_address": ADDRESS,
+    "admin_subnet": f"{outside.ADDRESS}/32",
+    "app_image": "meshwork/notes:1",
+    "acme_server": outside.ACME,
+    # the lab has no public DNS in which Traefik could look for its record
+    "acme_dns_challenge": {"provider": "httpreq", "propagation": {"disableChecks": True}},
+    "acme_env": {
+        "HTTPREQ_ENDPOINT": outside.HOOKS,
+        "HTTPREQ_USERNAME": "lab",
+        "HTTPREQ_PASSWORD_FILE": "/run/secrets/dns_token",
+        "LEGO_CA_CERTIFICATES": "/acme/pebble.pem",
+        "LEGO_DISABLE_CNAME_SUPPORT": "true",
+    },
+    "restic_repository": f"rest:{outside.RESTIC}/db",
+    "restic_env": {},
+    "registry_mirrors": [registry.MIRROR],
+}
+VAULT = {
+    "vault_db_password": "password-of-the-database",
+    "vault_app_token": "token-of-the-application",
+    "vault_dns_token": outside.DNS_TOKEN,
+    "vault_restic_password": "password-of-the-repository",
+    "vault_alert_url": f"{outside.HOOKS}/alerts",
+}
+SERVICES = ["alertmanager 1/1", "app 2/2", "db 1/1", "node-exporter 3/3", "prometheus 3/3", "traefik 3/3"]
+
+
+def write_inventory(target: Path, hosts: dict[str, dict[str, str]]) -> None:
+    """Copy the inventory, with these hosts."""
+    shutil.rmtree(target, ignore_errors=True)
+    shutil.copytree(CHECKOUT / "inventories/production", target)
+    variables = target / "group_vars/swarm"
+    settings = yaml.safe_load((variables / "settings.yml").read_text())
+    assert SETTINGS.keys() <= settings.keys()
+    (variables / "settings.yml").write_text(yaml.safe_dump(settings | SETTINGS))
+    (variables / "vault.yml").write_text(yaml.safe_dump(VAULT))
+    inventory = yaml.safe_load((target / "hosts.yml").read_text())
+    inventory["swarm"]["children"]["swarm_managers"]["hosts"] = hosts
+    (target / "hosts.yml").write_text(yaml.safe_dump(inventory))
+
+
+@dataclass(frozen=True)
+class Request:
+    """`at` is in seconds since 1970. `status` is 0 without an answer."""
+
+    at: float
+    url: str
+    status: int
+    seconds: float
+
+    @property
+    def row(self) -> int:
+        return int(self.url.rpartition("/")[2])
+
+
+class Production:
+    """The swarm, and its clients."""
+
+    def __init__(self, machines: Machines, servers: Outside) -> None:
+        self.machines, self.outside = machines, servers
+        self.inventory = servers.folder / "inventory"
+        ssh = f"-F {machines.folder}/ssh_config -o ControlPath={machines.folder}/ssh/%r@%h"
+        common = {"ansible_python_interpreter": "/usr/bin/python3", "ansible_ssh_common_args": ssh}
+        write_inventory(self.inventory, {node: {"ansible_host": address, **common} for node, address in machines.addresses.items()})
+        self.ansible = Ansible(machines.name, servers.folder / f"logs-{time.strftime('%H%M%S')}", str(self.inventory))
+
+    def play(self, playbook: str, *words: str, **options: Any) -> Run:
+        return self.ansible.playbook(f"{playbook}.yml", *words, timeout=3000, **options)
+
+    def prepare(self, *nodes: str) -> None:
+        """Give new machines their apt source, and the certificate of pebble for Traefik."""
+        offer(self.machines, "keepalived", "restic")
+        for node in nodes:
+            line = "mkdir -p /var/lib/traefik && cat >/var/lib/traefik/pebble.pem"
+            self.machines.shell(node, line, stdin=self.outside.acme_certificate.read_text())
+
+    def copy(self, file: Path, folder: str) -> None:
+        """Copy a file to all nodes, with the command of the page."""
+        words = ("swarm", "-i", str(self.inventory), "--become", "-m", "copy", "-a", f"src={file} dest={folder} mode=0644")
+        run([str(Path(sys.executable).with_name("ansible")), *words], timeout=600)
+
+    def services(self) -> list[str]:
+        listed = self.machines.shell(self.machines.manager, "docker service ls --format '{{.Name}} {{.Replicas}}'", check=False)
+        return sorted(listed.splitlines())
+
+    def holders(self, *nodes: str) -> list[str]:
+        """Those of these nodes (all) that have the floating address."""
+        return [node for node, text in self.machines.everywhere(f"ip -o address show to {ADDRESS}", nodes).items() if text]
+
+    def database(self) -> str:
+        """The node of the database."""
+        (node,) = (node for node, text in self.machines.everywhere("docker ps -q --filter name=^db[.]").items() if text)
+        return node
+
+    def rows(self, node: str) -> set[int]:
+        (container,) = self.machines.containers("db", node)
+        return set(map(int, self.machines.shell(node, f"docker exec {container} psql -U postgres -Atc 'TABLE notes'").split()))
+
+    def verifying(self, address: str = ADDRESS) -> tuple[str, ...]:
+        """The options with which curl reaches the application at an address, and verifies its certificate."""
+        return "--cacert", str(self.outside.roots), "--resolve", f"{NAME}:443:{address}"
+
+    def answers(self, address: str = ADDRESS) -> bool:
+        return self.outside.curl(*self.verifying(address), f"https://{NAME}/").returncode == 0
+
+    def store(self, row: int) -> bool:
+        return self.outside.curl(*self.verifying(), "--request", "PUT", f"https://{NAME}/{row}").returncode == 0
+
+    def query(self, node: str, expression: str) -> list[dict[str, Any]]:
+        """The result of an expression in the Prometheus of a node."""
+        url = f"http://{self.machines.addresses[node]}:9090/api/v1/query"
+        text = self.outside.curl("--data-urlencode", f"query={expression}", url).stdout
+        return json.loads(text)["data"]["result"] if text else []
+
+    @contextmanager
+    def requesting(self, method: str, per_minute: int) -> Iterator[list[Request]]:
+        """Until the end of the block, send requests to the floating address. Each has its own connection, and a new number as its path."""
+        requests: list[Request] = []
+        each = ("--request", method, "--header", "Connection: close", "--max-time", "10", "--rate", f"{per_minute}/m")
+        shown = ("--silent", "--noproxy", "*", "--write-out", "%{stderr}%{url} %{http_code} %{time_total}\n")
+        url = f"https://{NAME}/[{new_row()}-{new_row() + 100_000}]"
+        command = self.outside.inside("curl", *self.verifying(), *each, *shown, url)
+        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as curl:
+
+            def read() -> None:
+                for url, status, seconds in map(str.split, curl.stderr or ()):
+                    requests.append(Request(time.time() - float(seconds), url, int(status), float(seconds)))
+
+            reader = threading.Thread(target=read, daemon=True)
+            reader.start()
+            try:
+                yield requests
+                assert curl.poll() is None, "a curl that has ended must not look like a time without failures"
+            finally:
+                curl.kill()
+                reader.join()
+
+
+def new_row() -> int:
+    """A number that no earlier test has stored, since none stores ten a second. It fits into an integer of PostgreSQL."""
+    return int(time.time() * 10) % 2_000_000_000
