@@ -17,7 +17,7 @@ options:
   swarm_data_path_addr:
     description: The address or interface for container traffic. By default C(swarm_address).
   swarm_availability:
-    description: If unset, the host joins as V(active), and later changes with C(docker node update) stay.
+    description: The availability of the node. If unset, it joins as V(active), and later changes with C(docker node update) stay.
   swarm_labels:
     description: The labels of the node. Other labels stay, unless C(nodes_merge_labels) is V(false).
   swarm_settings:
@@ -61,6 +61,8 @@ options:
     description: The standalone containers of the host.
   swarm_volumes:
     description: The volumes of the host, and the folders of its bind mounts.
+  swarm_backups:
+    description: Scheduled backups of volumes, folders and databases, with restic.
   swarm_attachments:
     description: The networks of containers that another tool has created on the host.
   swarm_published:
