@@ -162,7 +162,7 @@ def load(text: str) -> Any:
 
 def examples() -> Iterator[Any]:
     """The example inventories, and all examples in the documentation."""
-    files = [*CHECKOUT.glob("inventories/*/*.yml"), *CHECKOUT.glob("inventories/*/group_vars/*.yml")]
+    files = [*CHECKOUT.glob("inventories/*/*.yml"), *CHECKOUT.glob("inventories/*/group_vars/**/*.yml")]
     for file in [*files, CHECKOUT / "tests/unit/inventory/samples/shop.yml"]:
         yield pytest.param(file.read_text(encoding="utf-8"), id=str(file.relative_to(CHECKOUT)))
     for file in [CHECKOUT / "README.md", *CHECKOUT.glob("docs/*.md"), *CHECKOUT.glob("roles/*/README.md")]:
