@@ -66,7 +66,7 @@ def plan_floating(requested: Requested, found: Observed) -> Plan[Observed]:
 def _removal(found: Observed) -> Iterator[Step]:
     if found.files:
         stop = [_systemctl("disable", "--now", UNIT)] if UNIT_FILE in found.files else []
-        files = [*map(RemoveFile, (AWAY, *found.files)), RemoveFolder(FOLDER)]
+        files: list[Action] = [*map(RemoveFile, (AWAY, *found.files)), RemoveFolder(FOLDER)]
         addresses = ", ".join(found.settings.get("addresses", ()))
         description = f"remove floating address {addresses}" if addresses else "remove the files of the floating addresses"
         yield _step("remove", description, *stop, *files, _systemctl("daemon-reload"), impact="only other hosts can answer on it")

@@ -15,7 +15,7 @@ from .._site.run import Run
 from .cases import TASKS, Case
 from .model import UNKNOWN, Finding, listed
 
-EDGE_RESULT = "doctor_floating"
+EDGE_RESULT = "floating_edge"
 
 
 def check_floating(cluster: Cluster, run: Run) -> Iterator[Case]:
