@@ -9,15 +9,15 @@
   run_once: true
 
 - name: Read the floating addresses of the edge hosts outside of the swarm
-  meshwork.swarm._floating:
-  # with run_once, an unreachable edge host would end the play
-  loop: "{{ groups.edge | default([]) | difference(ansible_play_hosts_all) if inventory_hostname == ansible_play_hosts[0] else [] }}"
-  when: hostvars[item].swarm_floating_addresses is defined
-  delegate_to: "{{ item }}"
-  register: doctor_floating
-  ignore_unreachable: true
-  # the diagnosis names the hosts that did not report their address
-  failed_when: false
+  ansible.builtin.include_role:
+    name: meshwork.swarm.floating
+    tasks_from: doctor
+  vars:
+    __doctor_edge_hosts: >-
+      {{ groups.edge | default([]) | difference(ansible_play_hosts_all) | map('extract', hostvars)
+      | selectattr('swarm_floating_addresses', 'defined') | map(attribute='inventory_hostname') }}
+  run_once: true
+  when: __doctor_edge_hosts | length > 0
 
 - name: Read the evidence of each host
   meshwork.swarm.evidence:
