@@ -13,8 +13,8 @@ import docs_site
 import pytest
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-MANUAL = [CHECKOUT / "README.md", *CHECKOUT.glob("docs/**/*.md")]
-PAGES = [*MANUAL, CHECKOUT / "CONTRIBUTING.md", *CHECKOUT.glob("roles/*/README.md"), *CHECKOUT.glob("inventories/**/README.md")]
+MANUAL = [CHECKOUT / "README.md", CHECKOUT / "inventories" / "production" / "README.md", *CHECKOUT.glob("docs/**/*.md")]
+PAGES = [*MANUAL, CHECKOUT / "CONTRIBUTING.md", CHECKOUT / "inventories" / "README.md", *CHECKOUT.glob("roles/*/README.md")]
 MAX_WORDS = 45_000
 
 
