@@ -172,7 +172,8 @@ class Backup(Programs):
             return
         self.record(running=True)
         for source in (source for source, path in zip(self.sources, paths) if not os.path.exists(path)):
-            raise Failed(f"{source} does not exist on this host")
+            left = "" if self.service else f". If all its data has left this host, delete {self.folder}/status.json and run site"
+            raise Failed(f"{source} does not exist on this host{left}")
         origin = self.origin(paths or mounted(tasks[0]))
         if self.settings["command"]:
             paths = [f"{self.folder}/{OUTPUT}"]

@@ -12,7 +12,7 @@ from typing import Any
 from ...module_utils._data.model import unit
 from ...module_utils._evidence.cluster import Cluster, Document
 from .cases import TASKS, Case
-from .model import HINT, NOT_CHECKED, Finding, Note, duration
+from .model import HINT, NOT_CHECKED, UNKNOWN, Finding, Note, duration
 
 State = dict[str, Any]
 
@@ -62,17 +62,26 @@ def _states(cluster: Cluster) -> Iterator[tuple[State, bool]]:
         yield state, unread and not state["host"]
 
 
+def _problem(cluster: Cluster, state: State) -> str:
+    """What is wrong with a backup, "" if nothing. A misspelled service would otherwise show only after the first night."""
+    if state["failed"]:
+        return "its last run has failed"
+    if state["service"] and cluster.live and all(each["name"] != state["service"] for each in cluster.services):
+        return f"the swarm has no service {state['service']}"
+    return "it is overdue" if state["overdue"] else ""
+
+
 def check_backups(cluster: Cluster) -> Iterator[Case]:
     """Backups whose last run has failed, or that have missed their schedule by more than their timeout."""
-    for state in (each for each, unknown in _states(cluster) if not unknown and (each["failed"] or each["overdue"])):
+    for state in (each for each, unknown in _states(cluster) if not unknown and _problem(cluster, each)):
         service, timer = unit(state["name"], "service"), unit(state["name"], "timer")
-        idle = f"{timer} has not run, or the data came here after its last run"
+        idle = f"{UNKNOWN}. `systemctl status {timer}` shows whether its timer runs"
         nowhere = f"no node runs a task of service {state['service']}" if state["service"] else "no node has its volumes and folders"
         finding = Finding(
             id="F134" if state["failed"] else "F135",
             host=state["host"] or "swarm",
             subject=f"backup {state['name']}",
-            seen=f"{'its last run has failed' if state['failed'] else 'it is overdue'}, and {_last(state)}",
+            seen=f"{_problem(cluster, state)}, and {_last(state)}",
             expected="",
             cause=state["error"] or (idle if state["host"] else nowhere),
             impact="if the node is lost, all changes since the last snapshot are lost",
@@ -87,5 +96,5 @@ def backup_notes(cluster: Cluster) -> Iterator[Note]:
     for state, unknown in _states(cluster):
         if unknown:
             yield Note(NOT_CHECKED, "swarm", f"backup {state['name']}", "no host of this run has its data")
-        elif not state["failed"] and not state["overdue"]:
+        elif not _problem(cluster, state):
             yield Note(HINT, state["host"] or "swarm", f"backup {state['name']}", _last(state))

@@ -1,0 +1,56 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Today's code reads what each release has stored for swarm_backups, and refuses a newer format."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._data import apply_backup
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_backups import read_backups
+from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.service import saved_replicas
+from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.snapshots import choose
+
+SAMPLES = yaml.safe_load(Path(__file__).with_name("volume_backups.yml").read_text())
+EACH = pytest.mark.parametrize("stored", SAMPLES.values(), ids=SAMPLES)
+DUE = 1798416000
+
+
+@pytest.fixture
+def settings(stored, tmp_path, monkeypatch):
+    for name in ("SETTINGS", "STATE"):
+        monkeypatch.setattr(apply_backup, name, str(tmp_path))
+    apply_backup.save(str(tmp_path / "db.json"), stored["settings"])
+    apply_backup.save(str(tmp_path / "db" / "status.json"), stored["status"])
+    return tmp_path / "db.json"
+
+
+@EACH
+def test_the_files_on_a_host(stored, settings):
+    backup = apply_backup.Backup(apply_backup.load(str(settings)))
+    assert (backup.service, backup.sources, stored["attribute"]) == ("db", ["/srv/db"], apply_backup.ORIGIN)
+    (in_time,), (late,) = (read_backups(DUE + seconds, ["db"]) for seconds in (3599, 3601))
+    assert (in_time["snapshot"], round(in_time["age"]), in_time["overdue"], late["overdue"]) == ("e8e474ba", 87402, False, True)
+    assert "sample" not in str(in_time)
+    settings.write_text('{"format_version": 2}')
+    assert "a newer release" in read_backups(DUE, [])[0]["error"]
+
+
+@EACH
+def test_a_snapshot(stored):
+    snapshot = choose(json.loads(stored["snapshots"]), "latest", "db", "node3")
+    assert (str(snapshot), snapshot.origin) == ("e8e474ba of 2026-12-27 00:43:15 +0000 from node2", "a3423622c09b463b")
+    assert snapshot.path_of("/srv/db", "/srv/db") == "/srv/db"
+    with pytest.raises(SwarmError, match="its format_version is 2"):
+        choose(json.loads(stored["snapshots"].replace("format_version=1", "format_version=2")), "latest", "db", "node3")
+
+
+@EACH
+def test_the_label_of_a_stopped_service(stored):
+    assert saved_replicas({"Name": "db", "Labels": stored["stopped"], "Mode": {"Replicated": {"Replicas": 0}}}) == 2
