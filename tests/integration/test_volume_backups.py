@@ -137,6 +137,17 @@ def test_the_output_of_a_command_is_restored(lab: Machines, ansible: Ansible) ->
     assert lab.shell(OLD, "cat /var/lib/meshwork-swarm/backups/saved-dump/output.replaced-*").split() == ["one", "two"]
 
 
+def test_a_failed_copy_leaves_the_service_running_and_an_old_copy_is_no_problem(lab: Machines, ansible: Ansible) -> None:
+    obstacle = f"/var/lib/meshwork-swarm/transfer/{NAME}"
+    lab.shell(NEW, f"touch {obstacle}")
+    failed = play(ansible, "move_volume", variables={"move_volume_service": NAME, "move_volume_node": NEW})
+    lab.shell(NEW, f"rm {obstacle}")
+    assert failed.returncode and failed.shows(f"Service {NAME} stays on {OLD}"), failed.output
+    assert rows(lab, OLD) == ["one"] and not lab.shell(OLD, f"ls {obstacle}", check=False)
+    doctor = play(ansible, "doctor")
+    assert not doctor.shows("F125") and not doctor.shows("F134") and doctor.shows(f"{OLD}: backup saved-files: its last snapshot")
+
+
 def test_a_removal_leaves_the_snapshots_and_no_credentials(lab: Machines, ansible: Ansible) -> None:
     absent = [{"name": each["name"], "state": "absent"} for each in BACKUPS]
     play(ansible, "site", "--tags", "volume_backups", variables={"swarm_backups": absent}).succeeded()
