@@ -10,7 +10,7 @@ import json
 import os
 import re
 import shutil
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -32,8 +32,8 @@ SOURCES = (
     (*(f"UNIT={unit}" for unit in UNITS), *(f"PRIORITY={level}" for level in range(6))),
 )
 """The daemons, the kernel, and systemd about the daemons. The log drivers journald and syslog use another transport than stdout."""
-PROGRAMS = ("dockerd", "containerd", "runc", "iptables")
-HELPERS = ("containerd-shim-runc-v2", "docker-proxy", "docker-init", "apparmor_parser", "modprobe")
+PROGRAMS = ("containerd", "runc", "iptables")
+HELPERS = ("dockerd", "containerd-shim-runc-v2", "docker-proxy", "docker-init", "apparmor_parser", "modprobe")
 HELPER_PATH = f"{SEARCH_PATH}:/usr/libexec/docker:/usr/lib/docker"
 UNIT_LIMITS = ("TasksMax", "MemoryMax", "MemoryHigh", "CPUQuotaPerSecUSec", "IPAddressDeny", "DropInPaths", "FreezerState")
 KERNEL_PARAMETERS = ("fs/inotify/*", "fs/file-max", "fs/mount-max", "fs/nr_open", "kernel/keys/*", "kernel/pid_max", "kernel/threads-max")
@@ -74,8 +74,9 @@ def _answered(host: Host) -> float | None:
     return min((int("".join(re.findall(r"lastrcv:(\d+)", each)) or 0) / 1000 for each in connections), default=None)
 
 
-def _programs(host: Host, _evidence: Shown) -> Facts:
+def _programs(host: Host, evidence: Shown) -> Facts:
     yield "the kernel", os.uname().release
+    yield from [("the version of the Engine", evidence["engine"]["version"])] if evidence["engine"].get("version") else ()
     for name in (*PROGRAMS, *HELPERS):
         path = shutil.which(name, os.F_OK, HELPER_PATH)
         if path is None or not os.access(path, os.X_OK):
@@ -87,8 +88,10 @@ def _programs(host: Host, _evidence: Shown) -> Facts:
     yield "SELinux", {"1": "enforcing", "0": "permissive"}.get(text_of("/sys/fs/selinux/enforce"), "off")
 
 
-def _unit(host: Host, unit: str, *names: str) -> dict[str, str]:
-    return dict(line.partition("=")[::2] for line in lines(host, "systemctl", "show", f"--property={','.join(names)}", unit))
+def _units(host: Host, units: Sequence[str], *names: str) -> dict[str, dict[str, str]]:
+    parts = "\n".join(lines(host, "systemctl", "show", f"--property=Id,{','.join(names)}", *units)).split("\n\n")
+    found = [dict(line.partition("=")[::2] for line in part.splitlines()) for part in parts]
+    return {unit["Id"]: unit for unit in found if "Id" in unit}
 
 
 def _use(name: str, used: Any, limit: Any) -> Facts:
@@ -98,8 +101,7 @@ def _use(name: str, used: Any, limit: Any) -> Facts:
 
 
 def _limits(host: Host, _evidence: Shown) -> Facts:
-    for name in (*UNITS, "system.slice"):
-        unit = _unit(host, name, *UNIT_LIMITS, "MainPID", "TasksCurrent", "MemoryCurrent")
+    for name, unit in _units(host, (*UNITS, "system.slice"), *UNIT_LIMITS, "MainPID", "TasksCurrent", "MemoryCurrent").items():
         yield from _use(f"tasks of {name}", unit.get("TasksCurrent"), unit.get("TasksMax"))
         yield from _use(f"memory of {name}", unit.get("MemoryCurrent"), unit.get("MemoryMax"))
         yield from ((f"{key} of {name}", unit[key] or "empty") for key in UNIT_LIMITS if key in unit)
@@ -125,8 +127,8 @@ def _settings(host: Host, _evidence: Shown) -> Facts:
         # the parts for registries can have passwords
         if re.match(r"(root|state|disabled_plugins|imports|version) *=", line):
             yield f"/etc/containerd/config.toml: {line}", ""
-    command = _unit(host, UNITS[0], "ExecStart").get("ExecStart", "").partition("argv[]=")[2].partition(" ;")[0]
-    yield "the command of docker.service", without_credentials(command)
+    for name, unit in _units(host, UNITS, "ExecStart").items():
+        yield f"the command of {name}", without_credentials(unit.get("ExecStart", "").partition("argv[]=")[2].partition(" ;")[0])
     try:
         settings = read_settings(host.read(DEFAULT_FILE), DEFAULT_FILE) or {}
     except SwarmError:

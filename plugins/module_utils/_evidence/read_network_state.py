@@ -108,19 +108,20 @@ def routes(host: Host, evidence: Shown) -> Facts:
 
 def interfaces(host: Host, evidence: Shown) -> Facts:
     """The state, addresses, queues, filters and offloads of each interface."""
+    shown = {line.split()[1].rstrip(":").partition("@")[0]: line for line in lines(host, "ip", "-o", "link", "show")}
+    queues = [re.sub(r" [0-9a-f]+:(?= )| refcnt [0-9]+| seed [0-9]+", "", line).strip() for line in lines(host, "tc", "qdisc", "show")]
     for name, link in _cards(evidence).items():
         yield f"interface {name}", f"{'up' if link['up'] and link['carrier'] else 'down'} with MTU {link['mtu']}"
         # a floating address is on one host by nature
         fixed = [each for each in link["addresses"] if ":" not in each and each.partition("/")[0] not in evidence["floating"]]
         yield f"the address list of {name}", _general(", ".join(fixed), evidence) or "empty"
-        shown = " ".join(lines(host, "ip", "-o", "link", "show", "dev", name))
-        yield from ((f"{word} on {name}", "") for word in re.findall(r"\b(?:NOARP|xdp\w*)\b", shown))
-        for queue in lines(host, "tc", "qdisc", "show", "dev", name):
-            yield f"`{re.sub(r' [0-9a-f]+:(?= )| refcnt [0-9]+| seed [0-9]+', '', queue).strip()}` on {name}", ""
+        yield from ((f"{word} on {name}", "") for word in re.findall(r"\b(?:NOARP|xdp\w*)\b", shown.get(name, "")))
+        yield from ((f"`{queue}`", "") for queue in queues if f" dev {name} " in queue)
         for side in ("ingress", "egress") if name in evidence["kernel"]["shaped"] else ():
             found = " ".join(" ".join(lines(host, "tc", "filter", "show", "dev", name, side)).split())
             yield from [(f"tc {side} on {name}: `{found}`", "")] if found else ()
-        for feature, value in re.findall(r"^\s*([\w-]+): (on|off)", "\n".join(lines(host, "ethtool", "-k", name)), re.M):
+        offloads = () if name in ("lo", GWBRIDGE) or not link["up"] else lines(host, "ethtool", "-k", name)
+        for feature, value in re.findall(r"^\s*([\w-]+): (on|off)", "\n".join(offloads), re.M):
             yield f"offload {feature} of {name}", value
 
 
