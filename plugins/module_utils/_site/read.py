@@ -213,6 +213,15 @@ def _module(name: str) -> Module:
         from .._gwbridge import apply as gwbridge
 
         return gwbridge.options(), gwbridge.GwbridgeWork
+    if name == "_floating":
+        from .._floating import apply as floating
+
+        return floating.options(), floating.FloatingWork
+    return _workload_module(name)
+
+
+def _workload_module(name: str) -> Module:
+    """As `_module`, for the modules that manage the containers and the data of a host."""
     if name == "images":
         from .._images import apply as images
 
@@ -233,10 +242,6 @@ def _module(name: str) -> Module:
         from .._volumes import apply as volumes
 
         return volumes.options(), volumes.VolumesWork
-    if name == "_floating":
-        from .._floating import apply as floating
-
-        return floating.options(), floating.FloatingWork
     return _swarm_module(name)
 
 
