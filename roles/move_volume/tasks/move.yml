@@ -34,8 +34,8 @@
     msg: >-
       {% if move_volume_plan.moves %}Stop service {{ move_volume_service }}, copy {{ move_volume_found.data | map(attribute='source') | join(', ') }}
       ({{ move_volume_found.data | sum(attribute='size') | human_readable }}) from {{ move_volume_plan.source }} to {{ move_volume_node }},
-      and pin the service there. It is down meanwhile.
-      {%- else %}The data of service {{ move_volume_service }} is on {{ move_volume_node }}.{% endif %}
+      and pin the service there. It is down meanwhile.{% else %}The data of service {{ move_volume_service }} is on
+      {{ move_volume_node }}.{% endif %}
   changed_when: ansible_check_mode and move_volume_plan.moves
 
 - name: Move the service

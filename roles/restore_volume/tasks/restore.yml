@@ -26,12 +26,13 @@
   ansible.builtin.debug:
     msg: >-
       Restore {{ __restore_volume_sources | join(', ') or 'the output of the command' }} on {{ restore_volume_plan.target }}
-      from snapshot {{ restore_volume_found.description }}.
-      {%- if restore_volume_found.missing %} The snapshot lacks {{ restore_volume_found.missing | join(', ') }}.{% endif %}
-      {%- if restore_volume_plan.moves or (restore_volume_plan.stops and __restore_volume_sources) %} Service {{ restore_volume_request.service }}
-      stops, and starts pinned to {{ restore_volume_plan.target }}.{% endif %}
-      {%- if restore_volume_plan.moves and __restore_volume_left %} The files of {{ __restore_volume_left | join(', ') }} do not follow it.{% endif %}
+      from snapshot {{ restore_volume_found.description }}.{% if restore_volume_found.missing %}
+      The snapshot lacks {{ restore_volume_found.missing | join(', ') }}.{% endif %}{% if __restore_volume_stops %}
+      Service {{ restore_volume_request.service }} stops, and starts pinned to
+      {{ restore_volume_plan.target }}.{% endif %}{% if restore_volume_plan.moves and __restore_volume_left %}
+      The files of {{ __restore_volume_left | join(', ') }} do not follow it.{% endif %}
   vars:
+    __restore_volume_stops: "{{ restore_volume_plan.moves or (restore_volume_plan.stops and __restore_volume_sources | length > 0) }}"
     __restore_volume_sources: "{{ restore_volume_found.data | map(attribute='source') }}"
     __restore_volume_left: "{{ restore_volume_plan.data | map(attribute='source') | reject('in', __restore_volume_sources) }}"
   changed_when: ansible_check_mode
