@@ -178,11 +178,19 @@ def validator() -> Any:
     return jsonschema.Draft7Validator(schema)
 
 
+def with_settings(text: str) -> str:
+    """An example in which the references to mappings of the production settings have their values, as after Ansible's templating."""
+    settings = load((CHECKOUT / "inventories/production/group_vars/swarm/settings.yml").read_text(encoding="utf-8"))
+    for name, value in settings.items():
+        text = text.replace(f'"{{{{ {name} }}}}"', json.dumps(value)) if isinstance(value, dict) else text
+    return text
+
+
 @pytest.mark.parametrize("text", list(examples()))
 def test_all_examples_are_valid(text: str, validator: Any) -> None:
     inventory = load(text)
     assert [error.message for error in validator.iter_errors(inventory)] == []
-    variables = {name: value for name, value in inventory.items() if name in VARIABLES and not str(value).startswith("{{")}
+    variables = {name: value for name, value in load(with_settings(text)).items() if name in VARIABLES and not str(value).startswith("{{")}
     assert [problem for name, value in variables.items() for problem in problems(name, value)] == []
 
 
