@@ -24,6 +24,7 @@
     - name: Connect to the host
       ansible.builtin.ping:
       register: __adopt_connected
+      # the last task reports each host that has failed
       ignore_errors: true
       ignore_unreachable: true
 

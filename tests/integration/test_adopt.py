@@ -123,7 +123,7 @@ def test_the_plan_has_exactly_the_change_by_hand(swarm: Machines, adopted: Adopt
     before = swarm.inspect("service", "texts")["Spec"], tasks(swarm)
     swarm.shell("node1", "docker service update --detach --label-rm jinja --label-rm node --label-add version=1.1 --label-rm enabled texts")
     (change,) = adopted.site("--check").plan["changes"]
-    assert change["description"].startswith("update service texts: labels from")
+    assert change["description"] == "update service texts: labels (enabled added, jinja added, node added, version from '1.1' to '1.10')"
     adopted.site()
     # the labels come from the inventory now
     assert (swarm.inspect("service", "texts")["Spec"], tasks(swarm)) == before

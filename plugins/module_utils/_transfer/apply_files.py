@@ -15,6 +15,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from .._daemon.start_order import unescape
 from .._data.apply_backup import SERVICE_LABEL, Failed, Programs, has_content
 
 TAR = ("--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*")
@@ -108,7 +109,7 @@ def check_unused(programs: Programs, data: Sequence[str], stopping: str = "") ->
 def check_replaceable(path: str) -> None:
     """Raises Failed if a path cannot be renamed with all its data."""
     for line in Path("/proc/mounts").read_text(encoding="utf-8", errors="replace").splitlines():
-        point = line.split()[1].replace("\\040", " ")
+        point = unescape(line.split()[1])
         if within(point, path):
             raise Failed(f"{point} is a mount point, so {path} cannot be replaced. Keep the data in a folder below the mount point")
 

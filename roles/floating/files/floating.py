@@ -161,7 +161,7 @@ def new_connections(action: str, address: str) -> subprocess.CompletedProcess[st
 
 
 class Supervisor:
-    """Tells keepalived the results of the checks, which run in a thread of their own."""
+    """Writes the results of the checks to the files that keepalived tracks. The checks run in a thread of their own."""
 
     def __init__(self) -> None:
         self.stopping = False

@@ -16,6 +16,7 @@
       meshwork.swarm.firewall:
         _phase: floating_firewall
       check_mode: true
+      # this only plans: the later tasks report the changes
       changed_when: false
       register: floating_firewall
 

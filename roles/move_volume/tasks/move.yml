@@ -103,6 +103,7 @@
         data: "{{ move_volume_plan.data if item == move_volume_node else [] }}"
       loop: "{{ [move_volume_plan.source, move_volume_node] if move_volume_plan.moves else move_volume_request.hosts.values() | list }}"
       delegate_to: "{{ item }}"
+      # these are only the temporary files of this role
       changed_when: false
       when: not ansible_check_mode
 

@@ -108,4 +108,5 @@
         <<: *data
         step: clean
       delegate_to: "{{ restore_volume_plan.target }}"
+      # these are only the temporary files of this role
       changed_when: false

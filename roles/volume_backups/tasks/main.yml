@@ -7,6 +7,7 @@
     _phase: volume_backups
   check_mode: true
   diff: false
+  # this only plans: the later tasks report the changes
   changed_when: false
   register: volume_backups_plan
 
