@@ -22,6 +22,7 @@ from .._core.item import Item
 from .._core.lock_holder import run_option
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
+from .._services.read_filesystems import filesystems
 from .._system.host import Host
 from . import apply_backup as program
 from .model import BACKUPS, PROGRAM, UNITS, parse_backups, unit, unit_files
@@ -61,7 +62,7 @@ class BackupsWork(Reconciliation[Timers]):
                 program.next_run(program.Programs(60), item.values["schedule"])
             except program.Failed as error:
                 schedules[item.name] = str(error)
-        return Timers(settings, complete, self._host.has("restic"), schedules)
+        return Timers(settings, complete, self._host.has("restic"), schedules, filesystems())
 
     def _is_complete(self, item: Item) -> bool:
         if Path(program.SETTINGS, f"{item.name}.json").stat().st_mode & 0o077 or not Path(program.STATE, item.name, "status.json").exists():

@@ -12,6 +12,7 @@ from typing import Any
 
 from .._core.item import Item
 from .._core.plan import Plan, Problem, Step
+from .._services.local_data import Storage, local_data
 from .model import PROGRAM, unit
 
 
@@ -19,13 +20,14 @@ from .model import PROGRAM, unit
 class Timers:
     """The backups of a host. `settings` are by name, and `complete` are the requested ones whose files and timer are as they should be.
 
-    `schedules` has the error of systemd for each requested schedule that it refuses.
+    `schedules` has the error of systemd for each requested schedule that it refuses. `filesystems` has the type of each mount point.
     """
 
     settings: Mapping[str, Mapping[str, Any]] = field(repr=False)
     complete: frozenset[str] = frozenset()
     restic: bool = True
     schedules: Mapping[str, str] = field(default_factory=dict)
+    filesystems: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -39,6 +41,12 @@ class SetTimer:
         if self.item.state == "absent":
             return f"systemctl disable --now {timer}; remove its files"
         return f"restic cat config || restic init; write {PROGRAM}, the settings and the units; systemctl enable --now {timer}"
+
+
+def _on_own_disk(repository: str, filesystems: Mapping[str, str]) -> bool:
+    mount = {"Type": "bind", "Source": repository}
+    spec = {"TaskTemplate": {"ContainerSpec": {"Mounts": [mount]}}}
+    return repository.startswith("/") and bool(local_data(spec, Storage(filesystems=filesystems)))
 
 
 def plan_backups(requested: Sequence[Item], found: Timers) -> Plan[Timers]:
@@ -61,6 +69,12 @@ def plan_backups(requested: Sequence[Item], found: Timers) -> Plan[Timers]:
     warnings = [
         f"backup {name}: its timer runs, but it is not in swarm_backups. To remove it, list it with `state: absent`."
         for name in sorted(found.settings.keys() - {item.name for item in requested})
+    ]
+    warnings += [
+        f"backup {item.name}: its repository {item.values['repository']} is on the disk of this host. It is lost with the host, and other "
+        "nodes cannot restore from it. Mount shared storage there, or use a location such as sftp:HOST:/PATH."
+        for item in present
+        if _on_own_disk(item.values["repository"], found.filesystems)
     ]
     done = replace(found, settings=after, complete=frozenset(item.name for item in present), restic=True)
     return Plan(found, done, tuple(steps), tuple(problems), tuple(warnings))

@@ -14,7 +14,7 @@ from typing import Any
 
 from .._engine.client import Engine
 from .._services.local_data import Storage
-from .._system.host import Host
+from .._services.read_filesystems import filesystems
 from .workload import Service, read_services
 
 OWN_MOUNTS = ("overlay", "nsfs", "proc", "sysfs", "cgroup", "cgroup2", "tmpfs", "devpts", "mqueue")
@@ -24,15 +24,14 @@ OWN_MOUNTS = ("overlay", "nsfs", "proc", "sysfs", "cgroup", "cgroup2", "tmpfs", 
 def read_storage(engine: Engine) -> dict[str, Any]:
     """The fields of Storage, for another module. The options of a volume can have a password, so only their kind is left."""
     volumes = [each for each in (engine.get("/volumes") or {}).get("Volumes") or () if each["Driver"] != "local" or each.get("Options")]
-    mounts = [line.split() for line in (Host().read("/proc/mounts") or "").splitlines()] if engine.on_this_host else []
+    mounts = filesystems() if engine.on_this_host else {}
     containers = (engine.get("/containers/json") or ()) if engine.on_this_host else ()
     sources = {str(mount["Source"]) for each in containers for mount in each.get("Mounts") or () if mount.get("Type") == "bind"}
-    filesystems = {point.replace("\\040", " "): kind for _device, point, kind, *_options in mounts if kind not in OWN_MOUNTS}
     # a path on a share whose server is down would block
     local = [path for path in sorted(sources) if path.startswith(("/run/", "/var/", "/tmp/"))]
     return {
         "volumes": {each["Name"]: {"Driver": each["Driver"], "Options": _kind(each.get("Options") or {})} for each in volumes},
-        "filesystems": filesystems,
+        "filesystems": {point: kind for point, kind in mounts.items() if kind not in OWN_MOUNTS},
         "sockets": list(filter(_is_socket, local)),
     }
 

@@ -15,8 +15,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from .._daemon.start_order import unescape
 from .._data.apply_backup import SERVICE_LABEL, Failed, Programs, has_content
+from .._services.read_filesystems import filesystems
 
 TAR = ("--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*")
 BLOCK, GIGABYTE = 1 << 20, 10**9
@@ -108,8 +108,7 @@ def check_unused(programs: Programs, data: Sequence[str], stopping: str = "") ->
 
 def check_replaceable(path: str) -> None:
     """Raises Failed if a path cannot be renamed with all its data."""
-    for line in Path("/proc/mounts").read_text(encoding="utf-8", errors="replace").splitlines():
-        point = unescape(line.split()[1])
+    for point in filesystems():
         if within(point, path):
             raise Failed(f"{point} is a mount point, so {path} cannot be replaced. Keep the data in a folder below the mount point")
 

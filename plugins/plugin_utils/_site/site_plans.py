@@ -55,7 +55,7 @@ def whole_plan(run: Run) -> SitePlan:
     problems += _other_hosts(run)
     warnings = [text for result in results.values() for text in result["notes"]]
     warnings += [*deploy_warnings(run, run.result(HOSTS)), *unknown] if run.selection else []
-    warnings += volumes.move_warnings(plans)
+    warnings += volumes.move_warnings(plans, volumes.pinned_services(run.site[run.hosts.manager]) if run.hosts.mounts else ())
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
     if manager and manager not in results:

@@ -69,6 +69,12 @@ def test_a_mistake_has_one_message(changes, message):
     assert message in str(error.value) and len(str(error.value).splitlines()) == 1
 
 
+@pytest.mark.parametrize(("repository", "warned"), [("/srv/restic", True), ("/mnt/nas/restic", False), ("sftp:store:/srv/restic", False)])
+def test_the_plan_warns_about_a_repository_on_the_disk_of_the_host(repository, warned):
+    plan = plan_backups(parsed(repository=repository), Timers({}, filesystems={"/": "ext4", "/mnt/nas": "nfs4"}))
+    assert ["other nodes cannot restore from it" in text for text in plan.warnings] == [True] * warned
+
+
 def test_the_plan_creates_updates_and_removes_and_shows_no_credentials():
     first = plan_backups(parsed(), Timers({}, restic=False))
     assert [step.action for step in first.steps] == ["install", "create"]
