@@ -319,4 +319,5 @@ def main(action: str, name: str) -> str | None:
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    # only the timer gets here, without Ansible and its exit_json
+    raise SystemExit(main(*sys.argv[1:]))
