@@ -4,7 +4,8 @@
 ---
 # For edge hosts outside of the swarm, whose firewall the playbook site does not manage.
 - name: Allow VRRP between the edge hosts
-  when: edge_open_firewall | default(true) | bool
+  # this play does not have the defaults of the role edge
+  when: lookup('ansible.builtin.vars', 'edge_open_firewall', default=true) | bool
   block:
     - name: Read whether this host is a node
       meshwork.swarm.cluster_info:
