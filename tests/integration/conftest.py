@@ -44,6 +44,13 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: ranks[item.path] if item.path.parent == Path(__file__).parent else -1)
 
 
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    """Record a failure at once. pytest prints it at its end, which is many minutes later, or never if the run is stopped."""
+    if report.failed:
+        with RECORD.open("a") as lines:
+            lines.write(f"FAILED {report.nodeid}\n{report.longreprtext}\n")
+
+
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
     """Show the measured values and the duration of each file."""
     figures = config.stash[FIGURES]
