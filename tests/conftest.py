@@ -5,8 +5,12 @@
 
 from __future__ import annotations
 
+import ipaddress
+import os
+import socket
 import sys
 from pathlib import Path
+from typing import Any
 
 import pytest
 from hypothesis import settings
@@ -32,6 +36,24 @@ sys.path[:0] = [str(CHECKOUT / "tests"), str(CHECKOUT / "tests" / "bin")]
 settings.register_profile("fixed", deadline=None, derandomize=True)
 settings.register_profile("random", deadline=None, max_examples=1000, print_blob=True)
 settings.load_profile("fixed")
+
+
+def only_on_this_machine(method: str) -> None:
+    """Fail a test whose code sends to another address from the namespace of pytest. There, the lab's addresses belong to strangers."""
+    original, namespace = getattr(socket.socket, method), os.readlink("/proc/self/ns/net")
+
+    def guarded(self: socket.socket, *arguments: Any) -> Any:
+        sends = self.family in (socket.AF_INET, socket.AF_INET6) and (method == "sendto" or self.type == socket.SOCK_STREAM)
+        if sends and os.readlink("/proc/thread-self/ns/net") == namespace:
+            host = arguments[-1][0]
+            assert host == "localhost" or ipaddress.ip_address(host).is_loopback, f"a test must not send to {host} outside of a lab"
+        return original(self, *arguments)
+
+    setattr(socket.socket, method, guarded)
+
+
+for each in ("connect", "connect_ex", "sendto"):
+    only_on_this_machine(each)
 
 
 def pytest_configure(config: pytest.Config) -> None:

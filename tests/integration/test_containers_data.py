@@ -16,7 +16,7 @@ from stories.playing import Ansible, Run
 
 IMAGE, NODE = "meshwork-lab:1", "node2"
 QUICK = {"image": IMAGE, "env": {"DRAIN": "0"}}
-HEALTH = {"test": "wget -q -O /dev/null http://127.0.0.1:8080/", "interval": "4s", "retries": 4}
+HEALTH = {"test": ["CMD-SHELL", "wget -q -O /dev/null http://127.0.0.1:8080/"], "interval": "4s", "retries": 4}
 
 
 @pytest.fixture

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS 
 FILES = Path(__file__).with_name("traefik")
 PORT = 8300
 LBSWARM = "traefik.swarm.lbswarm=true"
-GAP = "service shop_web: Traefik sends requests to a stopped task"
+GAP = "service shop_pages: Traefik sends requests to a stopped task"
 
 
 def site(version: int, label: str = "team=shop") -> tuple[str, ...]:
@@ -49,7 +49,7 @@ def swarm(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
 
 
 def test_the_plan_names_a_service_without_lbswarm(swarm: Machines, ansible: Ansible) -> None:
-    (node,) = swarm.tasks("shop_web").values()
+    (node,) = swarm.tasks("shop_pages").values()
     for words in (site(2), ("reboot.yml", "--limit", node)):
         done = ansible.playbook(*words, "--check").succeeded()
         assert done.shows(GAP) and done.shows(LBSWARM), done.output
@@ -58,7 +58,7 @@ def test_the_plan_names_a_service_without_lbswarm(swarm: Machines, ansible: Ansi
 
 def test_with_lbswarm_updates_and_a_reboot_lose_no_request(swarm: Machines, ansible: Ansible, figures: list[str]) -> None:
     ansible.playbook(*site(1, LBSWARM)).succeeded()
-    vip = swarm.inspect("service", "shop_web")["Endpoint"]["VirtualIPs"][0]["Addr"].partition("/")[0]
+    vip = swarm.inspect("service", "shop_pages")["Endpoint"]["VirtualIPs"][0]["Addr"].partition("/")[0]
     node, container = swarm.container("proxy_traefik")
     servers = f"docker exec {container} wget -q -O - http://127.0.0.1:8080/api/http/services/web@swarm"
     eventually(lambda: swarm.shell(node, servers), lambda text: f"//{vip}:" in text, 60, "Traefik uses the virtual IP")
@@ -67,7 +67,7 @@ def test_with_lbswarm_updates_and_a_reboot_lose_no_request(swarm: Machines, ansi
         for version in (2, 3, 4):
             runs.append(ansible.playbook(*site(version, LBSWARM)).succeeded())
             wait_for(swarm, version)
-        runs.append(ansible.playbook("reboot.yml", "--limit", *swarm.tasks("shop_web").values(), timeout=900).succeeded())
+        runs.append(ansible.playbook("reboot.yml", "--limit", *swarm.tasks("shop_pages").values(), timeout=900).succeeded())
     figures.append(f"behind Traefik with lbswarm, three updates and a reboot: {answers.failed} of {answers.total} requests failed")
     assert answers.failed == 0 and answers.total > 100
     assert not any(done.shows(GAP) for done in runs)

@@ -164,7 +164,10 @@ class Real(Subject):
         until = time.monotonic() + 60
         while True:
             try:
-                return Engine(self._socket, 90)
+                engine = Engine(self._socket, 90)
+                # the socket is forwarded: a module must not read this machine, or connect from it to the addresses of the lab
+                engine.on_this_host = False
+                return engine
             except EngineUnreachable:
                 if time.monotonic() > until:
                     raise

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 services:
-  web:
+  guest:
     image: meshwork-lab:1
     networks: [front, default]
 networks:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 services:
-  web:
+  pages:
     image: meshwork-lab:1
     environment: {MESSAGE: "version ${VERSION}", DRAIN: "6"}
     networks: [front]
