@@ -18,7 +18,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import apply_lock as host_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.apply_lock import HostLock, this_process
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import Interrupted
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import Interrupted, NoLeader
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import RESERVED_SECONDS
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.read_controller import Controller
@@ -193,6 +193,22 @@ def test_a_run_waits_for_another_one_and_plans_again(clocked: Runner, monkeypatc
     assert (result["failed"], [step["action"] for step in result["steps"]]) == (False, ["update"])
     assert 19 + RESERVED_SECONDS <= clocked.clock.now < LOCK_SECONDS
     assert locks(engine) == []
+
+
+@pytest.mark.parametrize(("busy", "failed"), [(2 * LOCK_SECONDS, False), (10**6, True)])
+def test_a_wait_outlasts_managers_that_are_too_busy_for_the_lock(clocked: Runner, busy: float, failed: bool) -> None:
+    engine = swarm(Delays(task_start=40))
+    options = {**WEB, "wait_timeout": 300, "_run": ALICE}
+    first = clocked("services", engine, {**options, "_progress": {}})
+    assert first["progress"]["applied"]
+
+    def time_out(call: Call) -> None:
+        if clocked.clock.now < busy:
+            raise NoLeader(str(call), 500, "rpc error: code = DeadlineExceeded desc = context deadline exceeded")
+
+    engine.interfere = time_out
+    assert clocked("services", engine, {**options, "_progress": first["progress"]})["failed"] == failed
+    assert min(busy, 300) <= clocked.clock.now < 320
 
 
 def test_an_abandoned_lock_expires(clocked: Runner, monkeypatch: pytest.MonkeyPatch) -> None:
