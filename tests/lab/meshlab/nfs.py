@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import tempfile
 from collections.abc import Callable
@@ -20,6 +21,8 @@ from .requirements import BUILD_KERNEL_PROGRAMS, require
 from .state import Lab, cache_folder, locked
 
 CONFIGURATION = kernels.CONFIGURATION.with_name("kernel-nfs.config")
+NEVER_MODULES = {"net/handshake": ("handshake.o", "netlink.c"), "fs/nfs_common": ("common.o", "common.c")}
+"""Code that NFS needs, and that Linux only builds into the kernel itself: the object and one of its sources, by folder."""
 
 
 def install(lab: Lab, report: Callable[[str], None]) -> None:
@@ -43,12 +46,20 @@ def _built(kernel: Kernel, report: Callable[[str], None]) -> Path:
     return folder
 
 
+def _as_modules(source: Path) -> None:
+    for folder, (target, file) in NEVER_MODULES.items():
+        makefile, code = source / folder / "Makefile", source / folder / file
+        makefile.write_text(re.sub(rf"^obj-\S+(?=\s+\+= {re.escape(target)}$)", "obj-m", makefile.read_text(), flags=re.MULTILINE))
+        code.write_text(f'{code.read_text()}MODULE_LICENSE("GPL");\n')
+
+
 def _build(kernel: Kernel, work: Path) -> Path:
     (work / "config").write_text(kernels.CONFIGURATION.read_text() + CONFIGURATION.read_text())
     source = kernels.configured_source(Release(kernels.SOURCE_FROM, work / "apt"), work, work / "config")
     make = ["make", "-C", str(source), "ARCH=um"]
     if run([*make, "-s", "kernelversion"]).strip() != kernel.modules.name:
         raise LabError(f"Debian no longer has the source of Linux {kernel.modules.name}. Remove {kernel.folder}, and run `lab kernel`.")
+    _as_modules(source)
     # Without the symbols of the kernel itself, the build can only warn that it does not know them.
     run([*make, f"-j{os.cpu_count()}", "KBUILD_MODPOST_WARN=1", "modules"], timeout=3600)
     (work / "result").mkdir()
