@@ -50,6 +50,8 @@ def remove_stacks(machines: Machines) -> None:
         return machines.shell(machines.manager, left)
 
     eventually(remaining, lambda found: not found.strip(), 180, "the stacks are removed")
+    volumes = "docker volume ls -q --filter name=story- | xargs -r docker volume rm >/dev/null; docker volume ls -q --filter name=story-"
+    eventually(lambda: any(machines.everywhere(volumes, check=False).values()), False.__eq__, 120, "their volumes are removed")
 
 
 def tasks(machines: Machines) -> set[str]:
