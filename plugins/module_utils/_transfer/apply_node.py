@@ -204,7 +204,9 @@ class NodeWork(Reconciliation[bool]):
                     backup.run(["docker", "exec", "-i", task["Id"], *backup.settings["restore_command"]], stdin=file, stdout=nowhere)
                 except Failed as failure:
                     raise Failed(f"restore_command: {failure}. {kept} has the earlier data") from None
-            for path in program.mounted(task):
+            paths = program.mounted(task)
+            # folders of the same data keep their own origins, by which other backups and doctor know them
+            for path in paths if backup.origin(paths) != snapshot.origin else ():
                 program.origin_of(path, snapshot.origin)
             self._record(backup, snapshot)
         return {"kept": [kept]}

@@ -172,6 +172,22 @@ def test_a_command_that_fails_leaves_no_snapshot_and_a_restore_keeps_the_current
     assert "mistyped" not in str(error.value)
 
 
+def test_a_restore_of_the_output_changes_the_origins_only_of_new_folders(node, monkeypatch):
+    folders = [node.data, node.folder / "uploads"]
+    folders[1].mkdir()
+    monkeypatch.setattr(apply_backup, "mounted", lambda _task: list(map(str, folders)))
+    node.install(folders=[], command=["echo", "rows"], restore_command=["cat"])
+    assert node.make() == (None, None)
+    before = [apply_backup.origin_of(str(each)) for each in folders]
+    origin = node.backup.origin(folders)
+    node.step("download")
+    node.step("load")
+    assert [apply_backup.origin_of(str(each)) for each in folders] == before
+    os.removexattr(node.data, apply_backup.ORIGIN)
+    node.step("load")
+    assert node.backup.origin(folders) == origin
+
+
 def test_a_killed_backup_ends_its_pause_and_a_node_without_a_task_does_nothing(node):
     node.backup = apply_backup.Backup(parsed()[0].values)
     (node.folder / "paused").write_text("c1")
