@@ -39,10 +39,15 @@ settings.load_profile("fixed")
 
 
 def only_on_this_machine(method: str) -> None:
-    """Fail a test whose code sends to another address from the namespace of pytest. There, the lab's addresses belong to strangers."""
+    """Fail a test whose code sends to another address from the namespace of pytest. There, the lab's addresses belong to strangers.
+
+    Also hide the Engine of this machine.
+    """
     original, namespace = getattr(socket.socket, method), os.readlink("/proc/self/ns/net")
 
     def guarded(self: socket.socket, *arguments: Any) -> Any:
+        if arguments[-1] in ("/var/run/docker.sock", "/run/docker.sock"):
+            raise FileNotFoundError("No such file: tests do not use the Engine of this machine")
         sends = self.family in (socket.AF_INET, socket.AF_INET6) and (method == "sendto" or self.type == socket.SOCK_STREAM)
         if sends and os.readlink("/proc/thread-self/ns/net") == namespace:
             host = arguments[-1][0]

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An Engine without the Docker SDK, for hosts on which `site` has installed nothing yet, and for the controller. It only reads."""
+"""An Engine without the Docker SDK, for modules that only read, and for the controller."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class PlainEngine(Engine):
         self.calls = 0
         self._host = host
         self._client = SimpleNamespace(timeout=None)
-        self._connection = HTTPConnection("docker")
+        self._idle: list[HTTPConnection] = []
         self._opened = opened
         self._prefix = ""
         self.on_this_host = host.startswith(UNIX)
@@ -45,8 +45,16 @@ class PlainEngine(Engine):
         self._prefix = f"/v{self.api[0]}.{self.api[1]}"
 
     def close(self) -> None:
-        """Close the connection."""
-        self._connection.close()
+        """Close the connections."""
+        while self._idle:
+            self._idle.pop().close()
+
+    def _connection(self) -> HTTPConnection:
+        """One that no other thread uses."""
+        try:
+            return self._idle.pop()
+        except IndexError:
+            return HTTPConnection("docker")
 
     def _send(self, call: Call, **options: Any) -> Any:
         if call.method != "GET" and not isinstance(call, Question):
@@ -56,17 +64,24 @@ class PlainEngine(Engine):
         url = f"{self._prefix}{quote(call.path)}?{urlencode(query)}".rstrip("?")
         body = None if call.body is None else json.dumps(call.body)
         headers = {**({"X-Registry-Auth": call.auth} if call.auth else {}), **({"Content-Type": "application/json"} if body else {})}
+        connection, own_timeout = self._connection(), options.get("timeout")
         try:
-            self._connection.sock = self._connection.sock or self._opened()
-            self._connection.request(call.method, url, body, headers)
-            with closing(self._connection.getresponse()) as answer:
-                status, text = answer.status, answer.read().decode(errors="replace")
+            connection.sock = connection.sock or self._opened()
+            if own_timeout:
+                connection.sock.settimeout(own_timeout)
+            connection.request(call.method, url, body, headers)
+            with closing(connection.getresponse()) as answer:
+                status, content = answer.status, answer.read()
         except (OSError, HTTPException) as error:
-            self.close()
+            connection.close()
             raise _unreachable(self._host, error) from None
+        if own_timeout:
+            connection.close()
+        self._idle.append(connection)
+        text = content.decode(errors="replace")
         if status >= 400:
             raise _refused(str(call), status, _message(text))
-        return SimpleNamespace(text=text)
+        return SimpleNamespace(text=text, content=content)
 
 
 def unix_socket(host: str, timeout: float) -> socket.socket:
@@ -82,13 +97,20 @@ def unix_socket(host: str, timeout: float) -> socket.socket:
 
 
 def reading_engine(params: Mapping[str, Any]) -> Engine:
-    """The Engine for a module that only reads. So the first plan for an existing swarm is exact, although no host has the Docker SDK."""
-    try:
-        return connect(params)
-    except MissingLibrary:
-        host = str(params["docker_host"])
-        with suppress(EngineUnreachable):
-            engine = PlainEngine(host, lambda: unix_socket(host, params["timeout"])) if host.startswith(UNIX) else None
-            if engine and engine.api >= MINIMUM_API:
-                return engine
-        raise
+    """The Engine for a module that only reads.
+
+    A local socket needs no Docker SDK, whose import takes almost a third of such a module run. So the first plan for an existing swarm is
+    exact, too, although no host has the SDK.
+    """
+    host, timeout = str(params["docker_host"]), float(params["timeout"])
+    if host.startswith(UNIX) and _listens(host, timeout):
+        engine = PlainEngine(host, lambda: unix_socket(host, timeout))
+        if engine.api >= MINIMUM_API:
+            return engine
+    return connect(params)
+
+
+def _listens(host: str, timeout: float) -> bool:
+    with suppress(OSError), closing(unix_socket(host, timeout)):
+        return True
+    return False

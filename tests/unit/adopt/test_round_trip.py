@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 import base64
+import json
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -182,6 +184,16 @@ def test_a_host_without_the_docker_sdk_is_read_and_not_changed(tmp_path: Path, m
         assert [each["Name"] for each in engine.get("/networks", {"filters": {"driver": ["host"]}})] == ["host"]
         with pytest.raises(MissingLibrary):
             engine.do(Call("DELETE", "/services/web"))
+
+
+def test_a_local_socket_is_read_in_parallel_and_without_the_sdk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("ansible_collections.meshwork.swarm.plugins.module_utils._engine.client.Engine", None)
+    recorded, paths = RecordedEngine(), ["/networks", "/services", "/nodes"] * 8
+    with served(recorded, tmp_path / "s"), ThreadPoolExecutor(4) as pool:
+        engine = reading_engine({"docker_host": f"unix://{tmp_path}/s", "timeout": 30})
+        assert list(pool.map(engine.get, paths)) == list(map(recorded.get, paths))
+        assert json.loads(engine.raw(Call("GET", "/nodes"), 30)) == engine.get("/nodes")
+        engine.close()
 
 
 def test_a_compose_file_has_all_that_its_stack_can_have(tmp_path: Path) -> None:
