@@ -103,13 +103,14 @@ def _libraries(root: Path, path: Path) -> set[Path]:
     if path.is_symlink() or not path.is_file():
         return set()
     with path.open("rb") as file:
-        if file.read(4) != b"\x7fELF":
-            return set()
-    loader, inside = ["chroot", str(root), _LOADER], f"/{path.relative_to(root)}"
-    # The status is 1 for a static program.
-    if subprocess.run([*loader, "--verify", inside], check=False, timeout=60).returncode == 1:
+        head = file.read(8192)
+    if not head.startswith(b"\x7fELF"):
         return set()
-    links = [root / name.lstrip("/") for name in re.findall(r"(/\S+) \(0x", run([*loader, "--list", inside]))]
+    loader, inside = ["chroot", str(root), _LOADER], f"/{path.relative_to(root)}"
+    # The status is 1 for a static program. One without libraries can still need the loader, as programs in Go do.
+    static = subprocess.run([*loader, "--verify", inside], check=False, timeout=60).returncode == 1
+    names = [] if static else re.findall(r"(/\S+) \(0x", run([*loader, "--list", inside]))
+    links = [root / name.lstrip("/") for name in (*names, *([_LOADER] if b"/ld-linux-x86-64.so.2\0" in head else []))]
     return {each for link in links for each in (link.parent.resolve() / link.name, link.resolve())}
 
 
