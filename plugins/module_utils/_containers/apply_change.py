@@ -190,9 +190,9 @@ class Changes:
         """The Engine waits 20 s for a network of the swarm, and a busy node can need longer. So the module tries until the deadline."""
         errors: list[EngineError] = []
 
-        def attempt() -> bool:
+        def attempt(action: str) -> bool:
             try:
-                self._post(identity, "start")
+                self._post(identity, action)
             except EngineError as error:
                 if not is_temporary(error):
                     raise
@@ -200,11 +200,11 @@ class Changes:
                 return False
             return True
 
-        if not look_until(attempt, bool, self._deadline):
+        if not look_until(lambda: attempt("start"), bool, self._deadline):
             raise errors[-1]
-        if errors:
-            # after a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others
-            self._post(identity, "restart")
+        # after a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others
+        if errors and not look_until(lambda: attempt("restart"), bool, self._deadline):
+            raise errors[-1]
 
 
 @contextmanager

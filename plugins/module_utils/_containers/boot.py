@@ -21,9 +21,14 @@ _PIPELINE = (
     f"docker ps --all --quiet --filter label={OWNER_LABEL} --filter status=exited",
     'xargs -r docker inspect --format "{{if .State.Error}}{{.HostConfig.RestartPolicy.Name}} {{.Name}}{{end}}"',
     'sed -nE "s,^(always|unless-stopped) /,,p"',
-    "xargs -r docker start",
+)
+_SCRIPT = (
+    # The Engine connects the networks of a container in a random order, and fails at once unless the first one comes first.
+    'try() { for i in {1..40}; do said=$(docker "$@" 2>&1) && return; [[ $said = *"matching network mode"* ]] || break; done',
+    'echo "$said" >&2; false; }',
+    f"names=$({' | '.join(_PIPELINE)}) || exit",
     # after a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others
-    "xargs -r docker restart",
+    "failed=0; for name in $names; do try start $name && try restart $name || failed=1; done; exit $failed",
 )
 TEXT = f"""\
 # Managed by the Ansible collection meshwork.swarm.
@@ -35,7 +40,7 @@ StartLimitIntervalSec=1d
 StartLimitBurst=720
 
 [Service]
-ExecStart=/bin/bash -o pipefail -c '{" | ".join(_PIPELINE)}'
+ExecStart=/bin/bash -o pipefail -c '{"; ".join(_SCRIPT).replace("$", "$$")}'
 Restart=on-failure
 RestartSec=10
 

@@ -6,7 +6,10 @@
 
 from __future__ import annotations
 
+import shlex
 import socket
+import subprocess
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -235,6 +238,26 @@ def test_a_port_of_another_program_is_found_in_the_plan(host: Host) -> None:
 def test_the_unit_is_installed_only_with_containers_and_systemd() -> None:
     states = [("", True, False), (boot.TEXT, True, False), (None, True, False), (boot.TEXT, False, False), (boot.TEXT, False, True)]
     assert [[step.action for step in boot.boot_steps(*each)] for each in states] == [["install"], [], [], [], ["remove"]]
+
+
+@pytest.mark.parametrize(
+    ("error", "status", "calls"),
+    [
+        ("could not find a network matching network mode front", 0, "start a, start a, restart a, restart a, start b, restart b"),
+        ("port is already allocated", 1, "start a, start b, restart b"),
+    ],
+)
+def test_the_unit_repeats_at_once_only_a_start_that_fails_at_random(tmp_path: Path, error: str, status: int, calls: str) -> None:
+    (tmp_path / "docker").write_text(f"""#!/bin/sh
+        case $1 in ps) echo 1; exit;; inspect) printf 'always /a\\nno /c\\nunless-stopped /b\\n'; exit;; esac
+        echo "$*" >>calls
+        [ $2 = b ] || [ $(grep -cx "$*" calls) -gt 1 ] || {{ echo {error} >&2; exit 1; }}""")
+    (tmp_path / "docker").chmod(0o755)
+    (line,) = (each for each in boot.TEXT.splitlines() if each.startswith("ExecStart="))
+    command = shlex.split(line.removeprefix("ExecStart=").replace("$$", "$"))
+    done = subprocess.run(command, cwd=tmp_path, env={"PATH": f"{tmp_path}:/usr/bin:/bin"}, capture_output=True, text=True, check=False)
+    assert (done.returncode, done.stderr.strip()) == (status, error if status else "")
+    assert (tmp_path / "calls").read_text().splitlines() == calls.split(", ")
 
 
 def replace_network(host: Host, subnet: str) -> list[str]:
