@@ -18,7 +18,7 @@ WRITER = "hostname >>/uploads/tasks; trap exit TERM; sleep 9999d & wait"
 
 
 def site(machines: Machines, **service: object) -> tuple[str, ...]:
-    options = {"type": "nfs", "o": f"addr={machines.addresses[machines.manager]},nfsvers=4", "device": f":{EXPORT}"}
+    options = {"type": "nfs", "o": f"addr={machines.addresses[machines.manager]},nfsvers=4.1", "device": f":{EXPORT}"}
     uploads = {"name": "uploads", "image": "meshwork-lab:1", "command": ["sh", "-c", WRITER], "mounts": ["uploads:/uploads"], **service}
     variables = {"swarm_volumes": [{"name": "uploads", "driver_opts": options}], "swarm_services": [uploads]}
     return "site.yml", "--tags", "volumes,services", "-e", json.dumps(variables)
