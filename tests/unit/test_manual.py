@@ -43,6 +43,10 @@ def test_each_link_has_its_file_and_its_heading():
     assert broken == []
 
 
+def test_each_block_of_code_is_closed():
+    assert [page.name for page in PAGES if "```" in prose(page) or re.search(r"\S *```", page.read_text())] == []
+
+
 def test_a_reader_finds_each_page():
     linked = {target for page in MANUAL for target, _anchor in links(page) if target != page}
     assert [page.name for page in MANUAL[1:] if page not in linked] == []
