@@ -113,13 +113,14 @@ def test_an_address_moves_within_5_seconds_after_a_power_failure(swarm: Machines
 def test_doctor_finds_an_address_on_two_hosts_or_on_none(swarm: Machines, play: Ansible) -> None:
     deaf = next(node for node in swarm.nodes if node not in holders(swarm, MESH))
     swarm.shell(deaf, f"iptables -I {DENY}")
-    swarm.everywhere("iptables -I OUTPUT -p tcp --dport 9100 -j REJECT")
+    # in the table filter, Docker has already changed the port
+    swarm.everywhere("iptables -t mangle -I OUTPUT -p tcp --dport 9100 -j DROP")
     try:
         eventually(lambda: (len(holders(swarm, MESH)), holders(swarm, AGENT)), (2, []).__eq__, 30, "both faults show")
         found = playbook(play, "doctor.yml")
     finally:
         swarm.shell(deaf, f"iptables -D {DENY}")
-        swarm.everywhere("iptables -D OUTPUT -p tcp --dport 9100 -j REJECT")
+        swarm.everywhere("iptables -t mangle -D OUTPUT -p tcp --dport 9100 -j DROP")
     assert found.returncode and found.shows("F130") and found.shows("F131") and found.shows("port 9100/tcp does not answer")
     eventually(lambda: (len(holders(swarm, MESH)), len(holders(swarm, AGENT))), (1, 1).__eq__, 30, "each address is on one host")
 
