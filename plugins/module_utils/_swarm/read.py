@@ -51,7 +51,8 @@ def read_cluster(engine: Engine, gather: Sequence[str], reference_clock: float |
 
 def _host(engine: Engine, membership: Membership, reference_clock: float | None) -> Shown:
     address = membership.node_addr if engine.on_this_host else ""
-    manager_addr = dict(membership.managers).get(membership.node_id, "") if engine.on_this_host else ""
+    # until a host has joined, neither it nor the manager that it calls has an ID
+    manager_addr = dict(membership.managers).get(membership.node_id, "") if engine.on_this_host and membership.node_id else ""
     clock = membership.clock
     return {
         "clock": clock,

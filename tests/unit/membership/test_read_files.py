@@ -14,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands impo
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable, MissingLibrary
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership import read_files
+from fakes.engine import FakeEngine
 from fakes.module import Runner
 
 from ..swarm.test_compare_hosts import PEM
@@ -82,3 +83,16 @@ def test_files_are_read_only_with_the_option_offline(
     result = run_module.ended("cluster_info", {"offline": offline, "docker_host": f"unix://{tmp_path}/docker.sock"})
     assert result["failed"] is not offline
     assert "The Python library docker is not installed" in (result["membership"]["error"] if offline else result["msg"])
+
+
+def test_a_host_that_has_not_joined_yet_is_not_the_manager_that_it_calls(run_module, monkeypatch):
+    engine = FakeEngine(on_this_host=True)
+    joining = {
+        "LocalNodeState": "error",
+        "NodeID": "",
+        "NodeAddr": "10.0.0.11",
+        "RemoteManagers": [{"NodeID": "", "Addr": "10.0.0.9:2377"}],
+    }
+    monkeypatch.setattr(engine, "get", lambda path, *_query: {"Swarm": joining} if path == "/info" else [])
+    host = run_module("cluster_info", engine, {})["host"]
+    assert (host["manager_addr"], host["manager_addr_here"]) == ("", None)
