@@ -51,7 +51,11 @@ def only_on_this_machine(method: str) -> None:
         sends = self.family in (socket.AF_INET, socket.AF_INET6) and (method == "sendto" or self.type == socket.SOCK_STREAM)
         if sends and os.readlink("/proc/thread-self/ns/net") == namespace:
             host = arguments[-1][0]
-            assert host == "localhost" or ipaddress.ip_address(host).is_loopback, f"a test must not send to {host} outside of a lab"
+            # the kernel refuses a connection to the broadcast address without a packet
+            silent = host == "255.255.255.255" and method != "sendto"
+            assert silent or host == "localhost" or ipaddress.ip_address(host).is_loopback, (
+                f"a test must not send to {host} outside of a lab"
+            )
         return original(self, *arguments)
 
     setattr(socket.socket, method, guarded)

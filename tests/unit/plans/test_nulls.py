@@ -120,6 +120,7 @@ def test_missing_values_cause_no_traceback(name: str, left_out: bool, monkeypatc
     monkeypatch.setattr(read_membership, "joined_with", lambda _info: {})
     # do not wait for an election
     monkeypatch.setattr(read_membership, "ELECTION", 0)
+    monkeypatch.setattr(read_membership, "answering", tuple)
     simulate_host(monkeypatch, module, {"eth0": ("10.97.0.11",)})
     seen: set[str] = set()
     failures = {}

@@ -93,7 +93,7 @@ story-configs_web:
         Target: story-configs_default
     Placement: {}
     Resources: {}
-story-external-network_web:
+story-external-network_guest:
   EndpointSpec:
     Mode: vip
   Labels:
@@ -109,10 +109,10 @@ story-external-network_web:
       Privileges: {}
     Networks:
       - Aliases:
-          - web
+          - guest
         Target: front
       - Aliases:
-          - web
+          - guest
         Target: story-external-network_default
     Placement: {}
     Resources: {}
