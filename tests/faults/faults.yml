@@ -940,3 +940,70 @@ F126-share-mounted-below-the-source:
   undo: |
     on node1 docker service rm files
     on node3 umount /mnt/share
+
+# --- faults without a check of their own: the evidence must show the cause ---
+
+F110-no-network-namespaces:
+  says: [user.max_net_namespaces is 0]
+  inject: |
+    on node3 'sysctl -n user.max_net_namespaces >$saved/namespaces; sysctl -w user.max_net_namespaces=0'
+    on node1 start unconnected --restart-delay 3s --constraint node.hostname==node3 meshwork-lab:1
+  undo: |
+    on node3 'sysctl -w user.max_net_namespaces=$(cat $saved/namespaces)'
+    on node1 docker service rm unconnected
+
+F110-shim-not-executable:
+  says: [containerd-shim-runc-v2, not executable]
+  inject: |
+    on node2 'chmod -x $(command -v containerd-shim-runc-v2)'
+    on node1 start shimless --restart-delay 3s --constraint node.hostname==node2 meshwork-lab:1
+  undo: |
+    on node2 chmod +x /usr/bin/containerd-shim-runc-v2
+    on node1 docker service rm shimless
+
+F110-containerd-at-its-task-limit:
+  says: [tasks of containerd.service]
+  inject: |
+    on node2 'systemctl set-property --runtime containerd TasksMax=$(($(systemctl show -P TasksCurrent containerd) + 2))'
+    on node1 start threadless --restart-delay 3s --constraint node.hostname==node2 meshwork-lab:1
+  undo: |
+    on node2 systemctl set-property --runtime containerd TasksMax=infinity
+    on node1 docker service rm threadless
+
+F102-database-of-volumes-damaged:
+  says: [invalid database]
+  inject: |
+    on node3 'systemctl stop docker.socket docker; cp -n /var/lib/docker/volumes/metadata.db $saved/
+      head -c 32768 /dev/urandom >/var/lib/docker/volumes/metadata.db; systemctl start docker || true'
+  undo: |
+    on node3 'systemctl stop docker.socket docker; mv $saved/metadata.db /var/lib/docker/volumes/
+      systemctl reset-failed docker docker.socket; systemctl start docker; wait_for runs everywhere'
+
+F01-vxlan-blocked-by-an-ipsec-policy:
+  says: [action block]
+  inject: on node2 ip xfrm policy add dst 10.97.0.0/24 proto udp dport 4789 dir out priority 9 action block
+  undo: on node2 ip xfrm policy delete dst 10.97.0.0/24 proto udp dport 4789 dir out
+
+F01-docker-in-an-address-filter-of-systemd:
+  says: [IPAddressDeny]
+  inject: on node3 systemctl set-property --runtime docker IPAddressDeny=10.97.0.12
+  undo: on node3 systemctl set-property --runtime docker IPAddressDeny=
+
+F01-no-answers-to-arp:
+  says: [arp_ignore is 8]
+  inject: |
+    on node3 sysctl -w net.ipv4.conf.eth0.arp_ignore=8 net.ipv4.conf.eth1.arp_ignore=1 net.ipv4.conf.eth0.arp_announce=2
+    for node in node1 node2; do on $node ip neighbor flush dev eth0; done
+  undo: on node3 sysctl -w net.ipv4.conf.eth0.arp_ignore=0 net.ipv4.conf.eth1.arp_ignore=0 net.ipv4.conf.eth0.arp_announce=0
+
+F07-large-packets-dropped-by-a-rule:
+  says: [--length]
+  inject: on node2 iptables -t mangle -A PREROUTING -i eth0 -p udp -m length --length 1400:65535 -j DROP
+  undo: on node2 iptables -t mangle -D PREROUTING -i eth0 -p udp -m length --length 1400:65535 -j DROP
+
+F06-udp-in-vxlan-dropped-on-the-host:
+  says: [nft netdev guard]
+  inject: |
+    on node2 'nftables "add table netdev guard; add chain netdev guard early { type filter hook ingress device eth0 priority 0; }
+      add rule netdev guard early udp dport 4789 @th,312,8 17 drop"'
+  undo: on node2 'nftables "delete table netdev guard"'
