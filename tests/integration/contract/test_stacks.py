@@ -80,6 +80,7 @@ def test_change_of_a_stack_service_keeps_the_options_of_the_stack(stack: Real, m
     assert after.pop("EndpointSpec")["Ports"] == [{"Protocol": "tcp", "TargetPort": 8080, "PublishedPort": 8090, "PublishMode": "ingress"}]
     assert after.pop("Mode") == {"Replicated": {"Replicas": 2}}
     assert after.pop("Labels") == {**before.pop("Labels"), "tier": "2"}
+    assert after["TaskTemplate"].pop("ForceUpdate") == before["TaskTemplate"].pop("ForceUpdate") + 1, "new ports replace all tasks"
     del before["TaskTemplate"]["Networks"], before["EndpointSpec"], before["Mode"]
     assert after == before, "all other options are unchanged"
     assert not run(adjusted)["changed"]
