@@ -183,9 +183,8 @@ def test_a_container_starts_when_its_host_boots_before_the_manager_answers(clust
     assert not state["Running"], "Docker alone does not start it"
     cluster.fault("heal")
     # the container also answers for a moment between the start and the restart of this unit
-    unit = "systemctl is-active meshwork-swarm-containers"
-    eventually(lambda: cluster.shell("node2", unit, check=False), "inactive\n".__eq__, 150, "the unit has ended without an error")
-    eventually(lambda: answer(cluster), bool, 30, "the container is back, without a run")
+    ended = "systemctl is-active meshwork-swarm-containers | grep -x inactive"
+    eventually(lambda: cluster.shell("node2", ended, check=False) and answer(cluster), bool, 150, "the container is back, without a run")
     assert cluster.lookup("node3", "story-client", "db") == {FIXED}
     attachments = """curl -sG --unix-socket /run/docker.sock http://docker/tasks --data-urlencode 'filters={"runtime":["attachment"]}'"""
     running = [task for task in json.loads(cluster.shell(cluster.manager, attachments)) if task["DesiredState"] == "running"]

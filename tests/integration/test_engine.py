@@ -186,7 +186,11 @@ def test_the_previous_settings_are_restored_if_docker_does_not_start(operators_f
     if member:
         operators_file.shell(NODE, f"docker swarm init --advertise-addr {operators_file.addresses[NODE]}")
     try:
-        refused = role.playbook(*ROLE, *settings(storage_driver="nope"), "-e", "engine_allow_interruption=true").refused()
+        failed = role.playbook(*ROLE, *settings(storage_driver="nope"), "-e", "engine_allow_interruption=true")
+        refused = failed.failures[0].message
+        # in a swarm, the run repeats the error after it has returned the node to service
+        assert [each.message for each in failed.failures[1:]] == ([f"{NODE}: {refused}"] if member else [])
+        assert failed.returncode and "Traceback" not in failed.output
         assert "did not start with the new settings" in refused and "driver not supported" in refused and "Docker runs again" in refused
         assert operators_file.shell(NODE, f"cat {FILE}") == before and info(operators_file, ".LoggingDriver") == "local"
         assert operators_file.shell(NODE, f"ls {PREVIOUS} {AVAILABILITY} 2>/dev/null || true") == ""

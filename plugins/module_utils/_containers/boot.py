@@ -23,7 +23,7 @@ _PIPELINE = (
     'sed -nE "s,^(always|unless-stopped) /,,p"',
 )
 _SCRIPT = (
-    # The Engine connects the networks of a container in a random order, and fails at once unless the first one comes first.
+    # The Engine connects the networks of a container in a random order, and fails at once unless its primary network is first.
     'try() { for i in {1..40}; do said=$(docker "$@" 2>&1) && return; [[ $said = *"matching network mode"* ]] || break; done',
     'echo "$said" >&2; false; }',
     f"names=$({' | '.join(_PIPELINE)}) || exit",

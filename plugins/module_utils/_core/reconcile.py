@@ -181,7 +181,8 @@ def _lock(work: Reconciliation[State]) -> bool:
             except (EngineError, EngineUnreachable, NoControl) as error:
                 reason = str(error)
                 # Managers that unpack images can be too slow for minutes. A wait that has begun outlasts this, as it does failed reads.
-                until = max(until, (work.watch and work.watch.until) or until)
+                if work.watch and work.watch.until:
+                    until = max(until, work.watch.until)
             if monotonic() >= until:
                 raise NotReady(reason)
             waited = True

@@ -99,8 +99,8 @@ def unix_socket(host: str, timeout: float) -> socket.socket:
 def reading_engine(params: Mapping[str, Any]) -> Engine:
     """The Engine for a module that only reads.
 
-    A local socket needs no Docker SDK, whose import takes almost a third of such a module run. So the first plan for an existing swarm is
-    exact, too, although no host has the SDK.
+    A local socket is read without the Docker SDK: its import would take almost a third of the module's start, and a host can lack it
+    before the first run.
     """
     host, timeout = str(params["docker_host"]), float(params["timeout"])
     if host.startswith(UNIX) and _listens(host, timeout):

@@ -206,8 +206,9 @@ class NodeWork(Reconciliation[bool]):
                     raise Failed(f"restore_command: {failure}. {kept} has the earlier data") from None
             paths = program.mounted(task)
             # folders of the same data keep their own origins, by which other backups and doctor know them
-            for path in paths if backup.origin(paths) != snapshot.origin else ():
-                program.origin_of(path, snapshot.origin)
+            if backup.origin(paths) != snapshot.origin:
+                for path in paths:
+                    program.origin_of(path, snapshot.origin)
             self._record(backup, snapshot)
         return {"kept": [kept]}
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 import functools
 import json
 import os
-import re
 import shlex
 import signal
 import subprocess
@@ -103,19 +102,13 @@ class Run:
         """Whether the output contains the text. The plan of site.yml is wrapped, also after hyphens."""
         return "".join(text.split()) in "".join(self.output.split())
 
-    @property
-    def rescued(self) -> bool:
-        return bool(re.search(r"\brescued=[1-9]", self.output))
-
     def refused(self) -> str:
         """The message of a run that failed with exactly one error. If the plan of site.yml has problems, one line for each of them."""
         assert self.returncode != 0, self.output
-        # an operation repeats the error of its work, after it has returned the nodes to service
-        errors = [each for each in self.failures[:-1] if not (each.message and each.message in self.failures[-1].message and self.rescued)]
-        assert self.failures and not errors and "Traceback" not in self.output, self.output
+        assert len(self.failures) == 1 and "Traceback" not in self.output, self.output
         problems: list[str] = self.plan.get("problems") or []
         assert all(self.shows(problem) for problem in problems), self.output
-        return "\n".join(problems) or self.failures[-1].message
+        return "\n".join(problems) or self.failures[0].message
 
     def succeeded(self) -> Run:
         """This run. Raises AssertionError if it failed."""
