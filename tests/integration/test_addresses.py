@@ -25,8 +25,6 @@ MOVING = ("node1", "node3")
 DATA_PATH = "swarm_data_path_addr={{ 'eth1' if inventory_hostname in ['node1', 'node3'] else 'eth0' }}"
 SEPARATE = ("-e", DATA_PATH, "-e", "readdress_allow_unencrypted=true")
 SHARED = "swarm_data_path_addr=eth0"
-BOTH_NETWORKS = ("-e", json.dumps({"firewall_peers": [f"10.97.{network}.1{node}" for network in (0, 1) for node in (1, 2, 3)]}))
-"""node2 keeps its address, but sends to the moved nodes from its second one."""
 MEMBERS = ("--tags", "firewall,cluster,nodes")
 RECORD = "io.meshwork.swarm.readdress"
 
@@ -151,12 +149,11 @@ def test_two_nodes_move_container_traffic_to_another_interface(
     cluster: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]
 ) -> None:
     cluster.shell("node2", "docker node update --label-add rack=r1 node3 && docker node update --availability pause node3")
-    move = ("readdress.yml", *SEPARATE, *BOTH_NETWORKS)
     with watched(cluster, "node2") as seen:
-        interrupted = ansible.playbook(*move, managers=3, interrupt_at="Join with the new addresses", timeout=900)
+        interrupted = ansible.playbook("readdress.yml", *SEPARATE, managers=3, interrupt_at="Join with the new addresses", timeout=900)
         assert interrupted.returncode
         assert RECORD in cluster.shell("node2", "docker node inspect $(docker node ls -q) --format '{{json .Spec.Labels}}'")
-        moved = ansible.playbook(*move, managers=3, timeout=900).succeeded()
+        moved = ansible.playbook("readdress.yml", *SEPARATE, managers=3, timeout=900).succeeded()
     figures.append(f"two managers moved in {interrupted.seconds + moved.seconds:.0f} s, with one interruption")
     # as node2 sees it, which does not move: at least two of three managers at any time
     assert min(sum(row[2] in ("Leader", "Reachable") for row in rows) for rows in seen if rows) >= 2
@@ -166,12 +163,12 @@ def test_two_nodes_move_container_traffic_to_another_interface(
     spec = cluster.inspect("node", "node3", "node2")["Spec"]
     assert spec == {"Labels": {"rack": "r1"}, "Role": "manager", "Availability": "pause"}
     cluster.shell("node2", "docker node update --label-rm rack node3 && docker node update --availability active node3")
-    again = ansible.playbook(*move, managers=3).succeeded()
+    again = ansible.playbook("readdress.yml", *SEPARATE, managers=3).succeeded()
     assert not [result for result in again.on_hosts if result.changed]
 
     check_separate_traffic(cluster, ansible, tmp_path)
 
-    ansible.playbook("readdress.yml", "-e", SHARED, *BOTH_NETWORKS, managers=3, timeout=900).succeeded()
+    ansible.playbook("readdress.yml", "-e", SHARED, managers=3, timeout=900).succeeded()
     assert data_path(cluster) == cluster.addresses
 
 
