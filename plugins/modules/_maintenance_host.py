@@ -19,9 +19,11 @@ extends_documentation_fragment:
   - meshwork.swarm.engine.reading
 options:
   step:
-    description: V(read) reads the host, V(save) stores a note, V(mesh) and V(back) wait, and V(forget) deletes what was stored.
+    description:
+      V(read) reads the host, V(save) stores a note, V(route) adds routes, V(mesh) and V(back) wait,
+      and V(forget) deletes what was stored.
     type: str
-    choices: ["read", "save", "mesh", "back", "forget"]
+    choices: ["read", "save", "route", "mesh", "back", "forget"]
     default: read
   node_id:
     description: The ID of the node.
@@ -47,6 +49,15 @@ options:
   expected:
     description: What answers on a manager.
     type: dict
+  destinations:
+    description: The addresses for which to read the source address.
+    type: list
+    elements: str
+    default: []
+  sources:
+    description: The source address to set for each destination.
+    type: dict
+    default: {}
   keep_note:
     description: Delete only the saved availability.
     type: bool
@@ -69,8 +80,8 @@ problems:
   returned: for V(mesh) and V(back)
   type: list
 acted:
-  description: Whether the module has written or deleted a file, or started a container.
-  returned: for V(save), V(back) and V(forget)
+  description: Whether the module has written or deleted a file, added a route, or started a container.
+  returned: for V(save), V(route), V(back) and V(forget)
   type: bool
 containers:
   description: The standalone containers that run.
@@ -92,6 +103,10 @@ floating:
   description: The floating addresses that are on this host.
   returned: for V(read), if the host shares any
   type: list
+sources:
+  description: The source address of the route to each destination.
+  returned: for V(read)
+  type: dict
 noted:
   description: Whether an earlier run has left a note.
   returned: for V(read)
@@ -115,13 +130,15 @@ def main() -> None:
     """Run the module."""
     options = {
         **argument_spec(),
-        "step": {"type": "str", "choices": ["read", "save", "mesh", "back", "forget"], "default": "read"},
+        "step": {"type": "str", "choices": ["read", "save", "route", "mesh", "back", "forget"], "default": "read"},
         "node_id": {"type": "str", "default": ""},
         "availability": {"type": "str", "default": ""},
         "services": {"type": "dict", "default": {}},
         "ports": {"type": "list", "elements": "int", "default": []},
         "containers": {"type": "list", "elements": "dict"},
         "expected": {"type": "dict"},
+        "destinations": {"type": "list", "elements": "str", "default": []},
+        "sources": {"type": "dict", "default": {}},
         "keep_note": {"type": "bool", "default": False},
         "seconds": {"type": "int", "default": 60},
     }

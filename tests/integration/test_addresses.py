@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Addresses: hosts that join in parallel, separate interfaces for management and container traffic, and nodes that move between them.
 
-Management uses eth0 (br0). The tests move the container traffic of node1 and node3 to eth1 (br1) and back.
+Management uses eth0 (br0). The tests move the container traffic to eth1 (br1) and back.
 """
 
 from __future__ import annotations
@@ -21,8 +21,9 @@ from stories.machines import Machines, eventually
 from stories.playing import Ansible
 from stories.wire import ESP, VXLAN, captured
 
-MOVING = ("node1", "node3")
-DATA_PATH = "swarm_data_path_addr={{ 'eth1' if inventory_hostname in ['node1', 'node3'] else 'eth0' }}"
+MOVING = ("node1", "node2", "node3")
+DATA_PATH = "swarm_data_path_addr=eth1"
+MIXED = "swarm_data_path_addr={{ 'eth1' if inventory_hostname == 'node3' else 'eth0' }}"
 SEPARATE = ("-e", DATA_PATH, "-e", "readdress_allow_unencrypted=true")
 SHARED = "swarm_data_path_addr=eth0"
 MEMBERS = ("--tags", "firewall,cluster,nodes")
@@ -134,30 +135,34 @@ def test_other_addresses_are_refused_with_a_fix(cluster: Machines, ansible: Ansi
     plan = ansible.playbook("readdress.yml", "--check", *SEPARATE, managers=3).succeeded()
     shown = next(result.values["msg"] for result in plan.results if result.task.endswith("maintenance : Show the plan"))
     # the tasks of api can run on either node
-    drains = [line for line in shown[2:] if line != "A task that moves to a node that is drained later stops there again."]
-    assert all(re.fullmatch(r"Drain of node[13]: service .*, because .*\.", line) for line in drains), shown
-    assert [line.partition(" (its tasks")[0] for line in shown[:2]] == [
-        "1. node3 (manager, active): data_path_addr from 10.97.0.13 to 10.97.1.13",
-        "2. node1 (manager, active): data_path_addr from 10.97.0.11 to 10.97.1.11",
+    drains = [line for line in shown[4:] if line != "A task that moves to a node that is drained later stops there again."]
+    assert all(re.fullmatch(r"Drain of node[123]: service .*, because .*\.", line) for line in drains), shown
+    assert [line.partition(" (its tasks")[0] for line in shown[:3]] == [
+        "1. node2 (manager, active): data_path_addr from 10.97.0.12 to 10.97.1.12",
+        "2. node3 (manager, active): data_path_addr from 10.97.0.13 to 10.97.1.13",
+        "3. node1 (manager, active): data_path_addr from 10.97.0.11 to 10.97.1.11",
     ]
+    assert shown[3].startswith("Until the last node has moved, containers on moved nodes and on the others do not reach each other")
+    mixed = ansible.playbook("readdress.yml", "-e", MIXED, "-e", "readdress_allow_unencrypted=true", managers=3).refused()
+    assert "node3: its packets to 10.97.0.11 leave with the source address 10.97.0.13" in mixed
     assert not [result for result in plan.on_hosts if result.changed]
     assert node_list(cluster, cluster.manager) == before
 
 
 @pytest.mark.usefixtures("joined")
-def test_two_nodes_move_container_traffic_to_another_interface(
+def test_all_nodes_move_container_traffic_to_another_interface(
     cluster: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]
 ) -> None:
     cluster.shell("node2", "docker node update --label-add rack=r1 node3 && docker node update --availability pause node3")
-    with watched(cluster, "node2") as seen:
+    with watched(cluster, "node1") as seen, watched(cluster, "node2") as also_seen:
         interrupted = ansible.playbook("readdress.yml", *SEPARATE, managers=3, interrupt_at="Join with the new addresses", timeout=900)
         assert interrupted.returncode
-        assert RECORD in cluster.shell("node2", "docker node inspect $(docker node ls -q) --format '{{json .Spec.Labels}}'")
+        assert RECORD in cluster.shell("node1", "docker node inspect $(docker node ls -q) --format '{{json .Spec.Labels}}'")
         moved = ansible.playbook("readdress.yml", *SEPARATE, managers=3, timeout=900).succeeded()
-    figures.append(f"two managers moved in {interrupted.seconds + moved.seconds:.0f} s, with one interruption")
-    # as node2 sees it, which does not move: at least two of three managers at any time
-    assert min(sum(row[2] in ("Leader", "Reachable") for row in rows) for rows in seen if rows) >= 2
-    expected = {node: address.replace("10.97.0.", "10.97.1.") if node in MOVING else address for node, address in cluster.addresses.items()}
+    figures.append(f"three managers moved in {interrupted.seconds + moved.seconds:.0f} s, with one interruption")
+    # as the nodes see it while they are managers: at least two of three managers at any time
+    assert min(sum(row[2] in ("Leader", "Reachable") for row in rows) for rows in (*seen, *also_seen) if rows) >= 2
+    expected = {node: address.replace("10.97.0.", "10.97.1.") for node, address in cluster.addresses.items()}
     assert data_path(cluster) == expected
     assert sorted(row[0] for row in node_list(cluster, "node2")) == cluster.nodes
     spec = cluster.inspect("node", "node3", "node2")["Spec"]
@@ -166,15 +171,23 @@ def test_two_nodes_move_container_traffic_to_another_interface(
     again = ansible.playbook("readdress.yml", *SEPARATE, managers=3).succeeded()
     assert not [result for result in again.on_hosts if result.changed]
 
+    assert_every_request_is_answered(cluster)
     check_separate_traffic(cluster, ansible, tmp_path)
 
     ansible.playbook("readdress.yml", "-e", SHARED, managers=3, timeout=900).succeeded()
     assert data_path(cluster) == cluster.addresses
+    assert_every_request_is_answered(cluster)
+
+
+def assert_every_request_is_answered(cluster: Machines) -> None:
+    """Each node sends them to all tasks in turn."""
+    answered = {node: sum(bool(cluster.curl(f"http://{at}:8080")) for _request in range(6)) for node, at in cluster.addresses.items()}
+    assert answered == dict.fromkeys(cluster.nodes, 6)
 
 
 def carries(cluster: Machines, name: str) -> bool:
     """Whether the container on node1 receives 64 KiB from the one on node3."""
-    here, there = (cluster.containers(name, node) for node in MOVING)
+    here, there = (cluster.containers(name, node) for node in ("node1", "node3"))
     if not here or not there:
         return False
     shown = f'{{{{(index .NetworkSettings.Networks "{name}").IPAddress}}}}'
@@ -196,8 +209,7 @@ def check_separate_traffic(cluster: Machines, ansible: Ansible, tmp_path: Path) 
         ):
             eventually(lambda: carries(cluster, name), bool, 120, f"{name} carries")
         assert containers.count(VXLAN) > 40
-        between = " and ".join(f"host {cluster.addresses[node]}" for node in MOVING)
-        assert management.count(f"(({VXLAN}) or ({ESP})) and {between}") == 0
+        assert management.count(f"({VXLAN}) or ({ESP})") == 0
         assert management.count("tcp port 2377") > 0
         assert management.count("port 7946") > 0
         assert containers.count("tcp port 2377 or port 7946") == 0
@@ -206,4 +218,4 @@ def check_separate_traffic(cluster: Machines, ansible: Ansible, tmp_path: Path) 
         eventually(lambda: cluster.shell("node2", gone, check=False).strip(), lambda count: count == "0", 60, "the network is gone")
     encrypted = json.dumps({"swarm_networks": [{"name": "story-secret", "encrypted": True}]})
     refused = ansible.playbook("site.yml", "--tags", "networks", "-e", DATA_PATH, "-e", encrypted, managers=3).refused()
-    assert refused.startswith("story-secret: Docker does not encrypt these networks, because the hosts node1, node3 have")
+    assert refused.startswith("story-secret: Docker does not encrypt these networks, because the hosts node1, node2, node3 have")

@@ -101,6 +101,7 @@ def test_the_only_manager_moves_and_data_stays_on_its_node(swarm: Machines, ansi
     swarm.shell("node1", "ip address add 10.97.1.51/24 dev eth1")
     address = "swarm_address={{ '10.97.1.51' if inventory_hostname == 'node1' else 'eth1' }}"
     play(ansible, "readdress", "-e", address, "-e", "readdress_allow_interruption=true").succeeded()
+    assert_serving(swarm)
     assert list(swarm.tasks("store").values()) == ["node3"]
     assert not swarm.inspect("service", "store")["Spec"]["TaskTemplate"].get("Placement", {}).get("Constraints")
     assert swarm.everywhere_stripped("docker volume ls -q --filter name=store") == {"node1": "", "node2": "", "node3": "store"}

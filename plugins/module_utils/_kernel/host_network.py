@@ -9,6 +9,7 @@ from __future__ import annotations
 import ipaddress
 import socket
 import struct
+from contextlib import suppress
 from pathlib import Path
 
 from .._core.errors import MissingLibrary
@@ -19,6 +20,8 @@ _ROUTES4 = Path("/proc/thread-self/net/route")
 _ROUTES6 = Path("/proc/net/ipv6_route")
 # systemd-resolved writes its own address to the first file. The second has the real nameservers, and Docker then reads it, too.
 _RESOLVERS = (Path("/etc/resolv.conf"), Path("/run/systemd/resolve/resolv.conf"))
+_VXLAN_PORT = 4789
+IP_MTU = 14
 _RTF_UP, _RTF_REJECT, _RTF_ANYCAST, _RTF_LOCAL = 0x0001, 0x0200, 0x00100000, 0x80000000
 
 
@@ -41,6 +44,20 @@ def is_here(address: str) -> bool | None:
         return ipaddress.ip_address(address) in map(ipaddress.ip_address, addresses())
     except OSError:
         return None
+
+
+def source_and_mtu(address: str, port: int) -> tuple[str, int]:
+    """The source address and the MTU (0 for IPv6) of UDP packets to an address. Sends nothing."""
+    with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as sender:
+        sender.connect((address, port))
+        return sender.getsockname()[0], sender.getsockopt(socket.IPPROTO_IP, IP_MTU) if sender.family == socket.AF_INET else 0
+
+
+def source_address(address: str) -> str:
+    """The source address of VXLAN packets to an address, empty without a route."""
+    with suppress(OSError):
+        return source_and_mtu(address, _VXLAN_PORT)[0]
+    return ""
 
 
 def interface_names() -> frozenset[str]:

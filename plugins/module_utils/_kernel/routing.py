@@ -9,6 +9,7 @@ Each function raises MissingLibrary without pyroute2, and OSError if the kernel 
 
 from __future__ import annotations
 
+import ipaddress
 import socket
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -168,6 +169,22 @@ def paths(addresses: Iterable[str]) -> dict[str, Path]:
                 kind = link.get_nested("IFLA_LINKINFO", "IFLA_INFO_KIND") or ""
                 found[address] = Path(link.get_attr("IFLA_IFNAME"), mtu, _table(route, "RTA_TABLE"), kind)
     return found
+
+
+def set_source(address: str, source: str) -> None:
+    """Add a route to one address that takes the same way as before, with another source address. Raises OSError."""
+    from pyroute2 import NetlinkError
+
+    with _kernel() as kernel:
+        route = _route_to(kernel, address)
+        if route is None:
+            raise OSError(f"there is no route to {address}")
+        way = {"oif": route.get_attr("RTA_OIF"), "gateway": route.get_attr("RTA_GATEWAY"), "table": route.get_attr("RTA_TABLE")}
+        way["metrics"] = _configured_mtu(route) and {"mtu": _configured_mtu(route)}
+        try:
+            kernel.route("replace", dst=str(ipaddress.ip_network(address)), prefsrc=source, **{k: v for k, v in way.items() if v})
+        except NetlinkError as error:
+            raise OSError(*error.args) from None
 
 
 def _route_to(kernel: Any, address: str) -> Any:

@@ -23,7 +23,10 @@ from .._core.reconcile import look_until
 from .._core.renames import stored_names
 from .._daemon.read_saved_availability import FILE, read_saved_availability
 from .._engine.client import Engine, connect
+from .._engine.plain import reading_engine
 from .._floating.model import AWAY, SETTINGS
+from .._kernel import routing
+from .._kernel.host_network import source_address
 from .._networks.model import TASK_LABEL
 from .._system.host import Host
 from .read_storage import read_storage
@@ -46,19 +49,20 @@ class HostStep:
 
     def run(self) -> Mapping[str, Any]:
         """Raises SwarmError."""
-        steps = {"read": self.read, "save": self.save, "mesh": self.mesh, "back": self.back, "forget": self.forget}
+        steps = {"read": self.read, "save": self.save, "route": self.route, "mesh": self.mesh, "back": self.back, "forget": self.forget}
         return steps[self._params["step"]]()
 
     def read(self) -> Mapping[str, Any]:
         """What runs here, and what an interrupted run has left. The work can be to start an Engine that does not answer."""
         saved = read_saved_availability(self._host)
         left: dict[str, Any] = {"saved_availability": saved.availability, "saved_node_id": saved.node_id, "noted": bool(self._stored())}
+        left["sources"] = {address: source for address in self._params["destinations"] if (source := source_address(address))}
         if self._host.exists(SETTINGS):
             from .._floating.read import read_floating
 
             left["floating"] = [address for address, each in read_floating(self._host).items() if each["held"]]
         try:
-            engine = connect(self._params)
+            engine = reading_engine(self._params)
             return {**left, "containers": _note_containers(engine), "storage": read_storage(engine)}
         except (EngineError, EngineUnreachable):
             return {**left, "containers": []}
@@ -69,7 +73,7 @@ class HostStep:
         if not self._stored():
             found: dict[str, Any] = {"containers": [], "ports": []}
             with suppress(EngineUnreachable):
-                engine = connect(params)
+                engine = reading_engine(params)
                 found = {"containers": _note_containers(engine), "ports": answering(engine, params["ports"])}
             files[NOTE] = write_json("note", {**found, "node_id": params["node_id"], "services": params["services"]})
         if params["availability"]:
@@ -83,6 +87,18 @@ class HostStep:
             leave(self._host)
         return {"acted": bool(files)}
 
+    def route(self) -> Mapping[str, Any]:
+        """Make the host send to each address of `sources` from the given one, until it boots or loses that address."""
+        wrong = {address: source for address, source in self._params["sources"].items() if source_address(address) != source}
+        for address, source in () if self._checking else wrong.items():
+            try:
+                routing.set_source(address, source)
+            except OSError as error:
+                raise SwarmError(
+                    f"no route to {address} with the source address {source} can be added: {error}. Add it, and run again."
+                ) from None
+        return {"acted": bool(wrong)}
+
     def mesh(self) -> Mapping[str, Any]:
         """Wait for the routing mesh and the overlay networks. Also returns whether something on this node `waits` until it is active."""
         params, note = self._params, self._stored()
@@ -90,7 +106,7 @@ class HostStep:
         waits = waits or any(each["overlays"] and returns(each, "active") for each in note.get("containers", ()))
         if not params["expected"]:
             return {"problems": [], "waits": waits}
-        engine = connect(params)
+        engine = reading_engine(params)
         problems = look_until(lambda: mesh_problems(engine, params["expected"]), lambda found: not found, params["seconds"])
         return {"problems": problems, "waits": waits}
 

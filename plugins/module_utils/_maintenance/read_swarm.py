@@ -13,7 +13,8 @@ from typing import Any
 from .._core.errors import EngineError, EngineUnreachable, SwarmError
 from .._core.item import Item
 from .._core.reconcile import despite_elections, look_until
-from .._engine.client import Engine, connect
+from .._engine.client import Engine
+from .._engine.plain import reading_engine
 from .._nodes.model import hostname, reachable, ready
 from .._nodes.read import list_nodes, show_node
 from .._services.convergence import progress
@@ -30,7 +31,7 @@ Params = Mapping[str, Any]
 
 def read_impact(module: Any) -> Mapping[str, Any]:
     """The return values of the module `_drain_impact`."""
-    params, engine = module.params, connect(module.params)
+    params, engine = module.params, reading_engine(module.params)
     nodes, services, batches = list_nodes(engine), list_services(engine, params["storage"]), params["batches"]
     ids = [node for batch in batches for node in batch]
     problems = _refusals(engine, nodes, services, dict.fromkeys(ids, params["away"]), params)
@@ -55,7 +56,7 @@ def read_step(module: Any) -> Mapping[str, Any]:
 
 
 def _note(params: Params) -> Mapping[str, Any]:
-    engine, away = connect(params), dict.fromkeys(params["nodes"], RESTART)
+    engine, away = reading_engine(params), dict.fromkeys(params["nodes"], RESTART)
     nodes, services = list_nodes(engine), list_services(engine, params["storage"])
     published = published_ports(services)
     return {
@@ -73,7 +74,7 @@ def _ready(params: Params) -> Mapping[str, Any]:
 
     def look() -> Mapping[str, Any]:
         try:
-            nodes = [node for node in list_nodes(connect(params)) if node.id in params["nodes"]]
+            nodes = [node for node in list_nodes(reading_engine(params)) if node.id in params["nodes"]]
         except (EngineError, EngineUnreachable) as error:
             return {"problems": [str(error)], "down": []}
         late = [node for node in nodes if not ready(node) or (node.values["role"] == "manager" and not reachable(node))]
@@ -85,12 +86,12 @@ def _ready(params: Params) -> Mapping[str, Any]:
     found = look_until(look, lambda seen: not seen["problems"], params["seconds"])
     if found["problems"]:
         return found
-    engine = connect(params)
+    engine = reading_engine(params)
     return {**found, "expected": working(engine), "published": published_ports(list_services(engine))}
 
 
 def _services(params: Params) -> Mapping[str, Any]:
-    engine = connect(params)
+    engine = reading_engine(params)
 
     def look() -> tuple[Sequence[Item], Sequence[Service], Mapping[str, str], list[int]]:
         nodes, services = list_nodes(engine), list_services(engine, params["storage"])

@@ -16,7 +16,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
-from .._evidence.send_packets import GOSSIP, IP_MTU, MANAGEMENT, UNUSED_SPI
+from .._evidence.send_packets import GOSSIP, MANAGEMENT, UNUSED_SPI
+from .._kernel.host_network import IP_MTU
 from .._probe.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
 from .peers import DENIED, ESP, GOSSIP_UDP, expected, read_peers
 from .read_arrivals import LENGTH, open_capture, parse
@@ -34,8 +35,8 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     """Send to all hosts, and capture their packets, for at most `seconds`. Raises SwarmError without root.
 
     The hosts start at different times. Each one captures before it sends, so its first packet shows that it gets the next round.
-    `sent` has the error of each port ("" for none) and the MTU of the route, by the name of the peer. `arrived` has the size of the
-    largest packet for each port, by the source address.
+    `sent` has the error of each port ("" for none) and the MTU and source of the route, by the name of the peer. `arrived` has the
+    size of the largest packet for each port, by the source address.
     """
     peers, port = read_peers(params["peers"]), int(params["data_path_port"])
     own = next(peer for peer in peers if peer.name == params["own"])
@@ -75,15 +76,17 @@ def _send(port: str, source: str, address: str) -> dict[str, Any]:
     kind = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}.get(protocol, socket.SOCK_RAW)
     try:
         with socket.socket(socket.AF_INET, kind | socket.SOCK_NONBLOCK, socket.IPPROTO_ESP if port == ESP else 0) as sender:
-            # the check AddressAssigned reports an address that the host does not have
-            with suppress(OSError):
-                sender.bind((source, 0))
+            # The routes choose the source address of VXLAN. The check AddressAssigned reports an address that the host does not have.
+            if protocol != "udp" or port == GOSSIP_UDP:
+                with suppress(OSError):
+                    sender.bind((source, 0))
             sender.connect((address, 0 if port == ESP else int(number)))
             if port == ESP:
                 sender.send(struct.pack("!II", UNUSED_SPI, 1) + os.urandom(32))
             elif protocol == "udp":
                 sender.setsockopt(socket.IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_PROBE)
                 if port != GOSSIP_UDP:
+                    found["source"] = sender.getsockname()[0]
                     found["mtu"] = sender.getsockopt(socket.IPPROTO_IP, IP_MTU)
                     sender.send(VXLAN + bytes(found["mtu"] - HEADERS - len(VXLAN)))
                 sender.send(VXLAN + bytes(16))

@@ -81,25 +81,28 @@ class NodeAddressesWork(Reconciliation[StoredNode]):
             self._module.warn(f"{step.item}: it ran before the restart of Docker, and does not start again: {error.message}")
 
     def _take_snapshot(self) -> None:
-        """A manager skips the change of its own address when it reads its log at a start. Only a snapshot keeps the address."""
+        """Replace the log of Raft, which begins with the old address, by a snapshot.
+
+        A manager skips the change of its own address when it reads its log at a start. And one that joins would answer the first entries
+        at the old address, so it would never get the others, and the swarm would lose its majority.
+        """
         folder = Path(self._folder, SNAPSHOTS)
-        earlier, interval = set(folder.glob("*.snap")), self.engine.get("/swarm")["Spec"]["Raft"].get("SnapshotInterval")
+        earlier, settings = set(folder.glob("*.snap")), self.engine.get("/swarm")["Spec"]["Raft"]
 
         def taken() -> bool:
             # Raft compares the interval only when its log gets an entry
-            self._set_snapshot_interval(1)
+            self._set_raft({**settings, "SnapshotInterval": 1, "LogEntriesForSlowFollowers": 1})
             return bool(set(folder.glob("*.snap")) - earlier)
 
         try:
             if not look_until(taken, bool, self.deadline):
                 raise NotReady(f"Timed out after {self.deadline:g} s waiting for a snapshot in {folder}. Restart Docker, and run again.")
         finally:
-            self._set_snapshot_interval(interval)
+            self._set_raft(settings)
 
-    def _set_snapshot_interval(self, entries: int | None) -> None:
+    def _set_raft(self, settings: Mapping[str, Any]) -> None:
         swarm = self.engine.get("/swarm")
-        spec = {**swarm["Spec"], "Raft": {**swarm["Spec"]["Raft"], "SnapshotInterval": entries}}
-        self.engine.do(Call("POST", "/swarm/update", {"version": swarm["Version"]["Index"]}, spec))
+        self.engine.do(Call("POST", "/swarm/update", {"version": swarm["Version"]["Index"]}, {**swarm["Spec"], "Raft": settings}))
 
     def settled(self, awaited: str, found: StoredNode) -> bool:
         return not self.pending(found)

@@ -30,6 +30,7 @@ from ...module_utils._membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FI
 from ...module_utils._membership.quorum import arithmetic, majority
 from .._site.cluster import addresses as addresses_of_site
 from .._site.run import Run
+from .data_paths import DataPath, interruptions, lasting_problems, source_routes
 from .restarts_in_place import Member, Node, Restart, plan_restarts
 from .turns import detached
 
@@ -330,6 +331,22 @@ def requested_addresses(run: Run, host: str, role: str) -> dict[str, str]:
     return {name: address for name, address in {**addresses_of_site(run, host), **given}.items() if address}
 
 
+def _data_paths(run: Run, members: Sequence[Member], plan: Moves) -> list[DataPath]:
+    """The data paths of all nodes, those that change in the order of the plan."""
+    work: list[Restart | Move] = [*plan.restarts, *plan.moves]
+    planned = {each.host: each.addresses for each in work}
+    by_host = {member.host: member for member in members if member.host in planned or member.membership.state != "inactive"}
+    paths = []
+    for member in (by_host[host] for host in {**planned, **by_host}):
+        found, wanted = member.membership, planned.get(member.host, Addresses())
+        old = host_part(found.data_path_addr or found.node_addr)
+        separate = "" if old == found.node_addr else old
+        new = host_part(wanted.data_path_addr or separate or wanted.advertise_addr or old)
+        sources = run.site[member.host].result("maintenance_found").get("sources", {})
+        paths.append(DataPath(member.host, old, new, member.interfaces, sources))
+    return paths
+
+
 def decide_moves(run: Run) -> dict[str, Any]:
     """The plan for the role readdress, with the options that its tasks need."""
     info = run.info_of(run.live_manager) if run.live_manager else {}
@@ -353,4 +370,16 @@ def decide_moves(run: Run) -> dict[str, Any]:
     held = [{"id": node["id"], "_away": "restart"} for node in info.get("nodes", ()) if node["id"] in restarted]
     waits = {"held_nodes": held, "other_services": [{"name": each["name"]} for each in info.get("services", ()) if not each["stable"]]}
     shown["summary"] += detached(run, [move["host"] for move in shown["moves"] if move["leaves"]])
+    paths = _data_paths(run, members, plan)
+    routes = {each.host: found for each in paths if (found := source_routes(each, paths))}
+    split = list(interruptions(paths))
+    shown["problems"] += map(str, lasting_problems(paths))
+    shown["summary"] += split + [
+        f"{host}: routes to the other nodes make it send from its new address. A boot deletes them, so make this address "
+        "the first one of its interface in the network configuration of the host."
+        for host in routes
+    ]
+    # as on a drained node, a container on an overlay network does not start again after a move
+    compared = {each["host"]: "drain" for each in (*shown["restarts"], *shown["moves"])}
+    shown.update(_routes=routes, _split=bool(split), _compared=compared)
     return {**shown, **waits, "batches": batches, "away": "rejoin", "changes": bool(plan.moves or plan.restarts)}

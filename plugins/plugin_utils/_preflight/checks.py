@@ -80,15 +80,25 @@ def port_reachable(preflight: Preflight) -> Iterator[Problem]:
     On a node with encrypted networks, the role firewall lets only the kernel send to the data-path port. This is no problem.
     """
     lost: dict[tuple[str, str], list[str]] = {}
+    misrouted: dict[str, Problem] = {}
     data_path = f"{preflight.data_path_port}/udp"
     for sender in preflight.peers:
         for receiver in preflight.peers:
             if sender is receiver or not {sender.name, receiver.name} <= preflight.facts.keys():
                 continue
             arrived, sent = preflight.facts[receiver.name]["arrived"], preflight.facts[sender.name]["sent"].get(receiver.name, {})
-            for port, (source, _address) in expected(sender, receiver, preflight.data_path_port, preflight.encrypted).items():
-                if port not in arrived.get(source, {}) and (port != data_path or sent.get(port) != DENIED):
+            for port, (source, address) in expected(sender, receiver, preflight.data_path_port, preflight.encrypted).items():
+                if port in arrived.get(source, {}) or (port == data_path and sent.get(port) == DENIED):
+                    continue
+                if port == data_path and sent.get("source", source) != source:
+                    text = (
+                        f"{sender.name} sends container traffic to {address} from {sent['source']}, but nodes accept it only from {source}"
+                    )
+                    fix = f"Give all nodes data-path addresses in the same network, or add a route to {address} with `src {source}`"
+                    misrouted.setdefault(sender.name, Problem(text, fix))
+                else:
                     lost.setdefault((sender.name, receiver.name), []).append(port)
+    yield from misrouted.values()
     # as few hosts as possible: the one with most lost connections first
     while lost:
         counts = Counter(host for pair in lost for host in pair)

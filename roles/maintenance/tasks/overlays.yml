@@ -5,8 +5,8 @@
 - name: Test the routing mesh and the overlay networks of this node
   meshwork.swarm._maintenance_host:
     step: mesh
-    # the published ports have answered when the node returned, and their services can wait for another node now
-    expected: "{{ maintenance_before.expected | combine({'ports': []}) }}"
+    # after a batch, the published ports have answered when the node returned, and their services can wait for another node now
+    expected: "{{ maintenance_before.expected | combine({} if __maintenance_with_ports | default(false) else {'ports': []}) }}"
   register: maintenance_traffic
 
 - name: Check that the overlay networks of this node answer

@@ -6,6 +6,7 @@
   meshwork.swarm._maintenance_host:
     step: read
     node_id: "{{ live_manager_info.membership.node_id | default('') }}"
+    destinations: "{{ __maintenance_destinations | default([]) }}"
   register: maintenance_found
 
 - name: Collect what the hosts know about their mounts

@@ -14,6 +14,10 @@
   ansible.builtin.include_role:
     name: meshwork.swarm.maintenance
     tasks_from: survey
+  vars:
+    __maintenance_destinations: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'live_manager_info') | map(attribute='interfaces', default={})
+      | map('dict2items') | flatten | map(attribute='value') | flatten | unique }}
 
 - name: Plan the moves
   meshwork.swarm._decide:
@@ -75,9 +79,9 @@
         name: meshwork.swarm.firewall
       when: readdress_firewall | bool
 
-    - name: Wait for the services after the restarts
+    - name: Wait for the services that could not return earlier
       ansible.builtin.include_tasks: services.yml
-      when: readdress_plan.restarts | length > 0
+      when: readdress_plan.restarts | length > 0 or readdress_plan._split
 
     - name: Give keepalived the new addresses of the restarted nodes
       ansible.builtin.include_tasks: floating.yml

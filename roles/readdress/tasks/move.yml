@@ -47,6 +47,10 @@
   delegate_to: "{{ readdress_move.host }}"
   when: readdress_move.leaves
 
+- name: Add the routes that the new address needs
+  ansible.builtin.import_tasks: routes.yml
+  when: inventory_hostname == readdress_move.host
+
 - name: Read the join tokens
   meshwork.swarm.cluster_info:
     gather: [join_tokens]
@@ -136,3 +140,7 @@
     # as on a drained node, a container on an overlay network does not start again
     __maintenance_compared: "{{ {readdress_move.host: 'drain'} }}"
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
+    maintenance_require_traffic: true
+    __maintenance_with_ports: true
+  # otherwise, nothing is back before the last node has moved
+  when: not readdress_plan._split

@@ -2,6 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Add the routes that the new address needs
+  ansible.builtin.import_tasks: routes.yml
+  when: inventory_hostname == readdress_restart.host
+
 - name: Restart Docker with the new addresses
   meshwork.swarm._node_addresses:
     advertise_addr: "{{ readdress_restart.addresses.advertise_addr | default(omit, true) }}"

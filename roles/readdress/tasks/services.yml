@@ -7,8 +7,9 @@
     name: meshwork.swarm.maintenance
     tasks_from: compare
   vars:
-    # the restart has started the standalone containers
-    __maintenance_compared: {}
+    __maintenance_compared: "{{ readdress_plan._compared }}"
+    maintenance_require_traffic: true
+    __maintenance_with_ports: true
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
   # a manager that was locked could not note it
   when: maintenance_before is not skipped

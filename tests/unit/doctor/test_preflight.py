@@ -118,6 +118,13 @@ def test_one_problem_fails_one_check(facts: Facts, name: str) -> None:
     assert words in failed[0].problems[0].text
 
 
+def test_container_traffic_from_another_address_is_named(facts: Facts) -> None:
+    facts["node1"]["sent"]["node2"]["source"] = "10.0.0.99"
+    del facts["node2"]["arrived"]["10.0.0.1"]["4789/udp"]
+    (problem,) = (problem for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS)) for problem in result.problems)
+    assert problem.text == "node1 sends container traffic to 10.0.0.2 from 10.0.0.99, but nodes accept it only from 10.0.0.1"
+
+
 def test_an_even_number_of_managers_is_a_warning(facts: Facts) -> None:
     peers = tuple(Peer(*(peer.name, peer.address, peer.data_path), manager=peer.name != "node3", member=False) for peer in PEERS)
     (result,) = (result for result in run_checks(Preflight(peers, facts)) if result.name == "ManagerCount")
