@@ -91,10 +91,11 @@ class Outcome:
 
 def read_faults(text: str) -> dict[str, Fault]:
     """The faults by name, from the content of faults.yml."""
-    return {
-        name: Fault(name, (each.get("finding", name.partition("-")[0]),), each["inject"], each["undo"], tuple(each.get("says", ())))
-        for name, each in yaml.safe_load(text).items()
-    }
+    faults = {}
+    for name, each in yaml.safe_load(text).items():
+        ids = (each.get("finding", name.partition("-")[0]), *each.get("also", ()))
+        faults[name] = Fault(name, ids, each["inject"], each["undo"], tuple(each.get("says", ())))
+    return faults
 
 
 def select(faults: Mapping[str, Fault], words: Iterable[str]) -> list[Fault]:

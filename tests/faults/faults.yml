@@ -4,6 +4,7 @@
 ---
 # Faults for `make fault-matrix`. Each name begins with the ID of the finding that `doctor` must report first.
 # If a fault is a case of a more general finding, `finding` has that ID. `says` are words in the finding, or in the first lines of its evidence.
+# `also` has the findings of other damage that the commands do. `doctor` must report them, too.
 # The commands run on the controller, with the functions of controller.sh: `lab` and `on NODE`. On a node, they also have those of node.sh.
 # `inject` stops after an error, and `undo` does not: it must also work if `inject` was interrupted, or if the fault was repaired.
 
@@ -816,6 +817,8 @@ F81-macvlan-with-duplicate-addresses:
 
 F82-two-networks-with-one-name:
   # Since Engine 25, a manager refuses a name that it knows. It does not know the local networks of a worker.
+  # With three managers, the service agent has no worker.
+  also: [F112]
   inject: |
     on node2 "docker network create twin; open_manager_port"
     on node3 open_manager_port
@@ -893,8 +896,25 @@ F41-certificate-of-the-only-manager-expired:
 F12-address-late-at-the-start:
   # moby/moby#30190: Docker starts before the tunnel with its address
   says: [10.97.0.13]
-  inject: on node3 "systemctl stop docker.socket docker; ip address delete 10.97.0.13/24 dev eth0; systemctl start docker"
-  undo: on node3 "ip address replace 10.97.0.13/24 dev eth0; ip route replace default via 10.97.0.1; systemctl restart docker"
+  inject: on node3 "systemctl stop docker.socket docker; ip address delete 10.97.0.13/24 dev eth0; systemctl start docker || true"
+  undo: |
+    on node3 "ip address replace 10.97.0.13/24 dev eth0; ip route replace default via 10.97.0.1
+      systemctl reset-failed docker docker.socket; systemctl restart docker"
+
+F45-connected-but-down:
+  # moby/moby#34827: the manager stores the end of the old heartbeats after the new registration. A frozen disk widens this moment.
+  says: [is connected to a manager, systemctl restart docker]
+  inject: |
+    on node1 'docker swarm update --dispatcher-heartbeat 15s; sleep 6'
+    on node3 'iptables -I OUTPUT -p tcp --dport 2377 --syn -j DROP; wait_for heartbeat_sent
+      systemctl kill --signal KILL --kill-whom main docker; wait_for connecting; systemctl kill --signal STOP --kill-whom main docker'
+    last=$(on node3 'cat $saved/heartbeat')
+    on node3 "set +e; sleep_until $((last + 42800)); iptables -D OUTPUT -p tcp --dport 2377 --syn -j DROP; systemctl kill --signal CONT docker" &
+    on node1 "set +e; sleep_until $((last + 42600)); fsfreeze --freeze /; sleep_until $((last + 46900)); fsfreeze --unfreeze /"
+    wait
+  undo: |
+    on node1 docker swarm update --dispatcher-heartbeat 5s
+    on node3 'systemctl restart docker; wait_for runs everywhere'
 
 F124-port-changed-with-start-first:
   says: [start-first, update --force first]
@@ -993,8 +1013,12 @@ F01-no-answers-to-arp:
   says: [arp_ignore is 8]
   inject: |
     on node3 sysctl -w net.ipv4.conf.eth0.arp_ignore=8 net.ipv4.conf.eth1.arp_ignore=1 net.ipv4.conf.eth0.arp_announce=2
+    # the others would learn its MAC address from its own requests
+    for number in 1 2; do on node3 ip neighbor replace 10.97.0.1$number dev eth0 lladdr 02:97:00:00:00:0$number nud permanent; done
     for node in node1 node2; do on $node ip neighbor flush dev eth0; done
-  undo: on node3 sysctl -w net.ipv4.conf.eth0.arp_ignore=0 net.ipv4.conf.eth1.arp_ignore=0 net.ipv4.conf.eth0.arp_announce=0
+  undo: |
+    on node3 sysctl -w net.ipv4.conf.eth0.arp_ignore=0 net.ipv4.conf.eth1.arp_ignore=0 net.ipv4.conf.eth0.arp_announce=0
+    on node3 ip neighbor flush dev eth0 nud permanent
 
 F07-large-packets-dropped-by-a-rule:
   says: [--length]
@@ -1007,3 +1031,12 @@ F06-udp-in-vxlan-dropped-on-the-host:
     on node2 'nftables "add table netdev guard; add chain netdev guard early { type filter hook ingress device eth0 priority 0; }
       add rule netdev guard early udp dport 4789 @th,312,8 17 drop"'
   undo: on node2 'nftables "delete table netdev guard"'
+
+F104-run-is-full:
+  says: [/run, no space left]
+  inject: |
+    on node3 'cat /dev/zero >/run/ballast || true'
+    on node1 start cramped --restart-delay 3s --constraint node.hostname==node3 meshwork-lab:1
+  undo: |
+    on node3 rm /run/ballast
+    on node1 docker service rm cramped

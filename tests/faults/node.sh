@@ -177,3 +177,20 @@ sys.stdout.buffer.write(sys.stdin.buffer.read().replace(old, new))' "$1" </usr/s
     mount --bind /var/tmp/dockerd /usr/sbin/dockerd
     systemctl restart docker
 }
+
+# heartbeat_sent: whether this worker has just sent something to its manager. Saves when that was
+heartbeat_sent() {
+    local milliseconds
+    milliseconds=$(ss -Htin dport = :2377 | grep -oP 'lastsnd:\K\d+' | sort -n | head -1)
+    ((${milliseconds:-0} < 3000)) && echo $(($(date +%s%3N) - ${milliseconds:-0})) >$saved/heartbeat
+}
+
+# connecting: whether the Engine waits for a connection to its manager
+connecting() {
+    ss -Htn state syn-sent dport = :2377 | grep -q .
+}
+
+# sleep_until MILLISECONDS: since 1970
+sleep_until() {
+    sleep "$(($1 - $(date +%s%3N)))e-3"
+}

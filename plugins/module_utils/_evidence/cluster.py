@@ -208,8 +208,13 @@ class Cluster:
         """How the container of a task has ended. Empty if it was not read, or if it ended with the last run of dockerd."""
         evidence = self.by_node[task["node"]].evidence if task["node"] in self.by_node else {}
         found: Document = (evidence.get("ended") or {}).get(task["id"]) or {}
+        return {} if found and self.restarted_since(task["node"], found["age"]) else found
+
+    def restarted_since(self, node: str, age: float) -> bool:
+        """Whether dockerd has started on a node in the last `age` seconds."""
+        evidence = self.by_node[node].evidence if node in self.by_node else {}
         uptime = ((evidence.get("units") or {}).get("docker") or {}).get("uptime")
-        return {} if found and uptime is not None and found["age"] > uptime else found
+        return uptime is not None and age > uptime
 
     @property
     def data_path_port(self) -> int:

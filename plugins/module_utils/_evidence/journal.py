@@ -22,7 +22,8 @@ PATTERNS: Mapping[str, str] = {
     "no_space": r"no space left on device",
     "live_restore": r"live-restore daemon configuration is incompatible with swarm mode",
     "configuration": r"unable to configure the Docker daemon with file|invalid character .* looking for|flag.*specified both",
-    "start_failed": r"failed to start daemon|failed to start cluster component",
+    "no_route": r"could not find local IP address: .*network is unreachable",
+    "start_failed": r"failed to start daemon|(?:failed to start|Error starting) cluster component",
 }
 """What the doctor knows of the messages (moby 20.10 to 29, hashicorp/memberlist, Linux). A group is a value to keep."""
 _PATTERNS = {name: re.compile(pattern) for name, pattern in PATTERNS.items()}

@@ -12,7 +12,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from .._core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
-from .._engine import client
+from .._engine.plain import reading_engine
 from .._floating.read import read_floating
 from .._kernel import host_network, netlink
 from .._kernel.namespaces import has_namespace
@@ -76,7 +76,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
 
 
 def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileSystems, clock: float, unread: dict[str, str]) -> Shown:
-    engine: Any = Answers(client.connect(params))
+    engine: Any = Answers(reading_engine(params))
     found = read_cluster(engine, (), params.get("reference_clock"), settled=False)
     found["engine"] = {**read_engine(engine), "error": ""}
     found["networks"] = read_networks(engine, names)

@@ -16,7 +16,7 @@ from contextlib import ExitStack, closing, suppress
 from typing import Any
 
 from .._core.errors import SwarmError
-from .._kernel import netlink
+from .._kernel import host_network, netlink
 from .._kernel.namespaces import Namespace, docker_namespace
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._probe.plan import share
@@ -32,7 +32,6 @@ MAX_PEERS = 64
 MAX_PINGS = 32
 """For each network."""
 CONNECT_SECONDS, PING_SECONDS, ALL_SECONDS = 3.0, 3.0, 15.0
-IP_MTU = 14
 CLOSED_PORT = 1
 """No program listens in a load balancer, so its kernel answers TCP with a reset, and UDP with an ICMP error."""
 UNUSED_SPI = 0x4D455348
@@ -86,13 +85,11 @@ def reach(peers: Sequence[str], managers: Collection[str]) -> dict[str, Shown]:
 
 def _route(peer: str) -> Shown:
     """The source address and the MTU of the way to a peer, or the error of the kernel. Sends nothing."""
-    with socket.socket(socket.AF_INET6 if ":" in peer else socket.AF_INET, socket.SOCK_DGRAM) as sender:
-        try:
-            sender.connect((peer, GOSSIP))
-            mtu = sender.getsockopt(socket.IPPROTO_IP, IP_MTU) if sender.family == socket.AF_INET else 0
-            return {"source": sender.getsockname()[0], "mtu": mtu, "error": ""}
-        except OSError as error:
-            return {"source": "", "mtu": 0, "error": os.strerror(error.errno or 0)}
+    try:
+        source, mtu = host_network.source_and_mtu(peer, GOSSIP)
+    except OSError as error:
+        return {"source": "", "mtu": 0, "error": os.strerror(error.errno or 0)}
+    return {"source": source, "mtu": mtu, "error": ""}
 
 
 def gateway_answers(gateway: str) -> bool | None:

@@ -29,6 +29,11 @@ START_FAILURES: Mapping[str, tuple[str, str, str]] = {
     ),
     "configuration": ("F102", "/etc/docker/daemon.json is not valid", "Correct the file. `dockerd --validate` shows the error"),
     "no_space": ("F104", "the disk is full", "Free space in /var/lib/docker and /var/lib/containerd, then start Docker"),
+    "no_route": (
+        "F12",
+        "the host has no route to its manager, so dockerd finds no address for its node",
+        "Start the interface with {address}, then start Docker",
+    ),
 }
 """Why dockerd does not start, by the kind of its last message: the ID, the cause and the fix."""
 LOST = "the swarm cannot use this host, and its tasks are started on other nodes"
@@ -41,7 +46,7 @@ def check_engines(cluster: Cluster) -> Iterator[Case]:
         if host.evidence.get("error"):
             yield from _lost_host(cluster, host)
         elif host.engine.get("error"):
-            yield _engine(host)
+            yield _engine(cluster, host)
         else:
             yield from _containerd(host)
             yield from _unit(host)
@@ -70,7 +75,7 @@ def _lost_host(cluster: Cluster, host: HostState) -> Iterator[Case]:
     yield _everything(host, Finding("F101", host.name, "host", seen, "the host answers", cause, impact, fix))
 
 
-def _engine(host: HostState) -> Case:
+def _engine(cluster: Cluster, host: HostState) -> Case:
     """The Engine does not answer. Its journal often shows why it does not start."""
     unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
     identity, seen, cause = "F102", "the Engine does not answer", f"{UNKNOWN}. {host.engine['error']}"
@@ -88,6 +93,7 @@ def _engine(host: HostState) -> Case:
         failure = _start_failure(host) if unit["active"] != "inactive" else None
         if failure:
             identity, cause, fix = failure
+            fix = fix.format(address=(cluster.node_of(host) or {}).get("address") or "the address of the node")
             own_repair = None
     return _everything(host, Finding(identity, host.name, "Docker Engine", seen, "the Engine runs", cause, LOST, fix, own_repair))
 
@@ -199,7 +205,7 @@ def check_quorum(cluster: Cluster) -> Iterator[Case]:
     stopped = [host for host in cluster.hosts if host.engine.get("error") and _was_manager(host)]
     leaderless = [host for host in cluster.active if host.membership.get("error") and host.membership.get("role") == "manager"]
     if stopped and leaderless:
-        own = _engine(stopped[0]).finding
+        own = _engine(cluster, stopped[0]).finding
         names = ", ".join(host.name for host in stopped)
         seen = f"{', '.join(host.name for host in leaderless)} reach no leader, since the Engines of other managers do not answer ({names})"
         finding = replace(own, id="F40", subject="managers", seen=seen, expected="a majority of the managers runs", impact=NO_LEADER)

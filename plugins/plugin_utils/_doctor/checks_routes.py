@@ -202,6 +202,7 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
         own = next((address for link in host.links.values() for address in addresses_of(link) if _subnet(host, address) == usual), "")
         if subnets[host.name] in ("", usual) or not own:
             continue
+        variable = "swarm_address" if host.vtep == host.address else "swarm_data_path_addr"
         finding = Finding(
             id="F10",
             host=host.name,
@@ -209,8 +210,8 @@ def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
             seen=f"this node uses {host.vtep}, but the other nodes use addresses in {usual}",
             expected=own,
             cause="the node joined with the address of another interface",
-            impact="packets of encrypted networks are lost, and the others can take a slow way",
-            fix=f"Set `swarm_address: {own}` for this host, and run the playbook readdress",
+            impact="nodes drop container traffic that does not come from the data-path address of its sender",
+            fix=f"Set `{variable}: {own}` for this host, and run the playbook readdress",
         )
         # such a node can lack its ingress sandbox, also after a restart of Docker (seen with Engine 26.1)
         yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {BALANCER}, minor=True)

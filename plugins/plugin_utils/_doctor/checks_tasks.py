@@ -184,7 +184,9 @@ def _repeats(cluster: Cluster, ended: Sequence[Document], current: Sequence[Docu
         return bool(age <= WAITING_SECONDS + 2 * endings[0]["ran"])
     if endings and (endings[0]["out_of_memory"] or endings[0]["failed_check"]) and endings[0]["ran"] < STARTING_SECONDS:
         return bool(age <= WAITING_SECONDS + endings[0]["ran"])
-    return sum(task["age"] < RECENT_SECONDS for task in ended) >= failures and age <= WAITING_SECONDS
+    # each restart of Docker leaves a failed task
+    recent = [task for task in ended if task["age"] < RECENT_SECONDS and not cluster.restarted_since(task["node"], task["age"])]
+    return len(recent) >= failures and age <= WAITING_SECONDS
 
 
 def _by_itself(ending: Document) -> bool:

@@ -23,7 +23,8 @@ SIZED = ("limits", "parameters", "network parameters")
 """The kernel derives many of these from the size of the memory."""
 LARGE, SIMILAR = 1000, 1.25
 FIRST_OF_PART = 2
-_WORD = re.compile(r"[a-z][a-z0-9_-]{3,}|\d+(?:\.\d+){3}|\b\d{4,5}\b")
+_WORD = re.compile(r"\barp|[a-z][a-z0-9_-]{3,}|\d+(?:\.\d+){3}|\b\d{4,5}\b")
+"""What a symptom and a difference can share. The counts of packets name ARP, with which the names of its sysctls begin."""
 
 
 @dataclass(frozen=True)

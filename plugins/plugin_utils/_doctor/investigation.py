@@ -52,13 +52,18 @@ def _evidence(cluster: Cluster, case: Case, affected: set[str]) -> tuple[str, ..
     elif case.kind != NODE and case.finding.repair and case.finding.repair.commands:
         parts = OF_ORIGIN
     found = [each for host, references in compared for each in differences(host, references, parts)]
-    differing = [str(each) for each in ranked(found, parts, " ".join((case.finding.seen, case.finding.cause, *errors)))]
-    return _mixed(case.finding.evidence, *((errors, differing) if runtime else (differing, errors)))
+    symptom = " ".join((case.finding.seen, case.finding.cause, *case.finding.evidence, *errors))
+    differing = [str(each) for each in ranked(found, parts, symptom)]
+    if runtime:
+        return _mixed((case.finding.evidence, errors, differing), (1, 1, 1))
+    # where packets are lost, most errors of the Engine are only its timeouts
+    return _mixed((case.finding.evidence, differing, errors), (2, 2, 1))
 
 
-def _mixed(*sources: Sequence[str]) -> tuple[str, ...]:
-    """Each source gets an equal share of the first lines, and the others can use what it leaves."""
-    turns = sorted((place, number) for number, lines in enumerate(sources) for place in range(len(lines)))
+def _mixed(sources: Sequence[Sequence[str]], shares: Sequence[int]) -> tuple[str, ...]:
+    """Each source gets its share of the first lines, and the others can use what it leaves."""
+    places = ((place, number) for number, lines in enumerate(sources) for place in range(len(lines)))
+    turns = sorted(places, key=lambda turn: (turn[0] / shares[turn[1]], turn[1]))
     ordered = (sorted(part, key=lambda turn: turn[::-1]) for part in (turns[:FIRST_LINES], turns[FIRST_LINES:ALL_LINES]))
     return tuple(sources[number][place] for part in ordered for place, number in part)
 

@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.journal import PATTERNS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import FIRST_LINES, investigate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
@@ -74,6 +76,15 @@ def test_an_engine_that_does_not_answer_still_has_its_last_errors(hosts: Hosts) 
     assert findings(hosts)[0].evidence == ("node3 dockerd, 2 h ago: panic: page 3 already freed",)
 
 
+def test_an_engine_without_a_route_to_its_manager_needs_its_interface(hosts: Hosts) -> None:
+    line = "Error starting cluster component: could not find local IP address: dial udp 10.97.0.11:2377: connect: network is unreachable"
+    hosts["node3"].update(engine={"error": "No Engine answers"}, networks={}, containers=[], addresses=None, pings=[], reach={})
+    hosts["node3"]["units"]["docker"].update(active="failed", state="failed")
+    hosts["node3"]["journal"] = {name: {"last": hosts["node3"]["clock"]} for name, pattern in PATTERNS.items() if re.search(pattern, line)}
+    (found,) = findings(hosts)
+    assert (found.id, found.fix) == ("F12", "Start the interface with 10.97.0.12, then start Docker")
+
+
 def test_many_rules_and_errors_do_not_hide_another_difference(hosts: Hosts) -> None:
     fail(hosts)
     state(hosts, "node3", "network parameters")["net.ipv4.tcp_sack"] = "0"
@@ -94,3 +105,23 @@ def test_two_faults_on_one_node_of_the_lab() -> None:
     assert lost.cause.startswith("they are lost between the hosts: node3 sent packets to node1 (16 of TCP in VXLAN)")
     assert failing.cause.startswith("Docker finds no program runc on the node")
     assert [line[:31] for line in failing.evidence if "node1, node2" in line] == ["node3: program runc is missing;"]
+
+
+def test_the_timeouts_of_the_engine_leave_room_for_the_differences_behind_lost_packets() -> None:
+    hosts = recorded("tcp-lost-and-runc-missing")
+    for name, value in (("node1", "0"), ("node2", "0"), ("node3", "1")):
+        state(hosts, name, "network parameters").update({f"net.ipv4.parameter_{number}": value for number in range(10)})
+    for number in range(30):
+        log(hosts, "node3", "timeout " + "x" * number, 10, 10)
+    first = findings(hosts)[0].evidence[:FIRST_LINES]
+    assert (sum("node1, node2" in line for line in first), sum(line.startswith("node3 containerd") for line in first)) == (5, 2)
+
+
+def test_a_stopped_manager_is_why_another_one_has_no_leader(hosts: Hosts) -> None:
+    hosts["node3"].update(engine={"error": "No Engine answers"}, networks={}, containers=[], addresses=None, pings=[], reach={})
+    hosts["node3"]["units"]["docker"].update(active="inactive", state="dead")
+    hosts["node3"]["membership"]["role"] = hosts["node3"]["host"]["certificate"]["role"] = "manager"
+    hosts["node1"]["membership"].update(error="The swarm does not have a leader", live_manager=False)
+    hosts["node1"]["swarm"] = None
+    first = findings(hosts)[0]
+    assert (first.id, first.host, first.fix) == ("F40", "node3", "Run `systemctl start docker`")

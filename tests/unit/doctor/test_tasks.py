@@ -95,6 +95,18 @@ def test_failures_before_a_change_or_a_restart_of_docker_do_not_count(hosts: Hos
     assert {"hungry", "done"}.isdisjoint(findings(hosts))
 
 
+@pytest.mark.parametrize(("uptime", "reported"), [(23.6, False), (600.0, True)])
+def test_tasks_that_two_restarts_of_docker_have_ended_do_not_end_again_and_again(uptime: float, reported: bool) -> None:
+    hosts = recorded()
+    running = next(task for task in tasks(hosts, "agent") if task["state"] == "running")
+    running["age"] = 7.3
+    failed = {**running, "state": "failed", "wanted": "shutdown", "error": "No such container: agent", "addresses": {}}
+    hosts["node1"]["swarm"]["tasks"] += [{**failed, "id": str(age), "age": age} for age in (22.3, 44.3)]
+    for host in hosts.values():
+        host["units"]["docker"]["uptime"] = uptime
+    assert ("agent" in findings(hosts)) is reported
+
+
 def test_a_program_can_run_at_intervals(hosts: Hosts) -> None:
     next(each for each in hosts["node1"]["swarm"]["services"] if each["name"] == "done")["restart_delay"] = 3600.0
     assert "done" not in findings(hosts)
