@@ -50,10 +50,3 @@
       ansible.builtin.include_role: *phase
       loop: "{{ site_plan._includes }}"
       loop_control: *each
-
-    - name: Record that the plan was applied
-      meshwork.swarm.site_plan:
-        path: "{{ site_plan_path | default(omit) }}"
-        _applied: true
-      run_once: true
-      when: site_plan._includes | length > 0

@@ -20,6 +20,9 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, planning_run, refusal
 
+RECORD = {"role": "live_manager", "tasks": "applied"}
+"""The last file of a run that has a saved plan, or unreachable hosts to name again."""
+
 
 class ActionModule(ActionBase):
     """Combines the results of `host_plan`."""
@@ -54,6 +57,7 @@ class ActionModule(ActionBase):
             Display().warning(verdict.warning)
         if verdict.note:
             Display().display(verdict.note, color="green")
+        includes += [RECORD] if includes and (path or plan.unplanned) else []
         return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, "_includes": includes, **_kept(run, plan)}
 
     def _record(self, run: Run, path: str) -> dict[str, Any]:

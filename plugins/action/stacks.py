@@ -35,6 +35,7 @@ def options() -> dict[str, Any]:
         "image_references": {"type": "dict", "default": {}},
         "_host_addresses": {"type": "dict", "default": {}},
         "_planned": {"type": "dict", "default": {}},
+        "_plans": {"type": "dict", "default": {}},
         "_only_changed": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
         "docker_host": {"type": "str", "default": "unix:///var/run/docker.sock"},
@@ -56,8 +57,10 @@ class ActionModule(ActionBase):
         end_with_ansible()
         _result, arguments = self.validate_argument_spec(argument_spec=options())
         request = load_stacks(arguments)
-        with without_log(self):
-            planned = self._execute_module(f"{COLLECTION}host_plan", {"plans": [*request.entries]}, task_vars=task_vars)
+        planned = {"plans": arguments["_plans"]}
+        if set(planned["plans"]) != {entry["name"] for entry in request.entries}:
+            with without_log(self):
+                planned = self._execute_module(f"{COLLECTION}host_plan", {"plans": [*request.entries]}, task_vars=task_vars)
         if planned.get("failed"):
             return {"failed": True, "msg": planned.get("msg", "")}
         plans = planned["plans"]

@@ -18,7 +18,8 @@ description:
     does not exist, or if the Engine is too old for an option.
   - Waits until all tasks of each service run, and until all tasks of a job have completed. If this does not happen, the module fails with
     the errors, nodes and exit codes of the tasks. A new task counts only after it has run for the time in
-    O(services[].update_config.monitor), by default five seconds, because many tasks fail soon after their start.
+    O(services[].update_config.monitor), by default five seconds, because many tasks fail soon after their start. In a new service with a
+    O(services[].healthcheck), the check replaces this default.
   - The wait ends early if the tasks can never run, for example because no node can get the image, or if they fail again and again
     (O(services[].failure_timeout)).
   - After a change of the published ports, the module tests the TCP ports of the routing mesh from this manager.

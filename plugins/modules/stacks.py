@@ -138,6 +138,10 @@ options:
     description: Private. The networks, secrets and configs that earlier roles would create in check mode.
     type: dict
     default: {}
+  _plans:
+    description: Private. The plans that the playbook has just shown, so that the stacks are not planned again.
+    type: dict
+    default: {}
   _only_changed:
     description: Private. A later task waits for the services that do not change.
     type: bool

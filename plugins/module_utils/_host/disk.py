@@ -14,7 +14,7 @@ from .files import NOTE, PRUNE_SCRIPT, PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE
 
 UNLIMITED_LOGS = (
     "Container logs have no size limit, and can fill the disk. Set `engine_daemon: {log-driver: local}`, or `log-opts: {max-size: 20m}` "
-    "there for the driver json-file. Containers get the limit when they are recreated."
+    "there. Only new containers get the limit."
 )
 # `docker image prune --all` would also remove images that were built on the host or copied to it. No node could pull them again.
 _SCRIPT = r"""

@@ -25,6 +25,7 @@ from .tasks import (
     created,
     error_of,
     has_failed,
+    health_check,
     is_global,
     is_running,
     last_created,
@@ -191,16 +192,16 @@ def progress(
 ) -> Progress:
     """The progress of one service from its document (GET /services?status=true) and its tasks (GET /tasks).
 
-    A task counts if it runs, should run, and is not an old one, since old tasks still run right after an update. `mesh` is the ID of the
-    ingress network (see `_newest`). If `clock` is given (the time of the Engine in seconds since 1970), a task counts only after the
-    monitor time of the service's updates. `eligible_nodes` is the number of nodes that can run a task. Docker creates the tasks of
-    a global service on them some time after the service. Old tasks on `paused` nodes (IDs) are not waited for.
+    A task counts if it runs, should run, and is not an old one, which still runs right after an update. With `clock` (the Engine's seconds
+    since 1970), it counts only after the monitor time. `mesh` is the ID of the ingress network (see `_newest`). A global service gets its
+    tasks on the `eligible_nodes` some time after its creation. Old tasks on `paused` nodes (IDs) are not waited for.
     """
     if is_job(service):
         return _job_progress(service, tasks, hostnames, clock, eligible_nodes)
     newest, completed = _newest(service, tasks, mesh), completed_tasks(service, tasks)
     up = [task for task in newest if is_running(task)]
-    running = [task for task in up if not _monitor_left(task, service, clock)] + completed
+    left = [0 if _health_check_decides(service) else _monitor_left(task, service, clock) for task in up]
+    running = [task for task, seconds in zip(up, left) if not seconds] + completed
     requested = _requested(service, sum(task not in newest for task in tasks_on_paused_nodes(service, tasks, paused)), eligible_nodes)
     updating = str((service.get("UpdateStatus") or {}).get("State") or "")
     ends = _ends(service, tasks if updating.startswith("rollback") else newest, completed)
@@ -213,7 +214,7 @@ def progress(
         stages=_stages([task for task in newest if task not in running], hostnames),
         failed=len(slots(service, (task for task in ends if task in newest)) - slots(service, running)),
         monitored=len(up) + len(completed) - len(running),
-        monitor_left=max((_monitor_left(task, service, clock) for task in up), default=0),
+        monitor_left=max(left, default=0),
         ended=len(running) < requested and updating not in IN_PROGRESS and _given_up(service, newest, running, clock),
         completed=len(completed),
         moved=len(moved_tasks(service, tasks)),
@@ -334,6 +335,13 @@ def _beyond_policy(service: Document, failures: Iterable[Document]) -> set[str]:
         return set()
     failed = Counter(slot(service, task) for task in failures)
     return {each for each, count in failed.items() if count > 1 + attempts}
+
+
+def _health_check_decides(service: Document) -> bool:
+    """Whether a service is new and has a health check, which its running tasks have passed. A monitor time of its own still counts."""
+    spec = service["Spec"]
+    monitor = (spec.get("UpdateConfig") or {}).get("Monitor") or DEFAULT_UPDATE["Monitor"]
+    return "PreviousSpec" not in service and monitor == DEFAULT_UPDATE["Monitor"] and bool(health_check(spec["TaskTemplate"]))
 
 
 def _monitor_left(task: Document, service: Document, clock: float | None) -> float:

@@ -90,9 +90,9 @@ def after_swarm(run: Run, result: Json) -> Json:
     """
     roles = {joins(run, name) for name in run.active} - {""}
     created = any(step["action"] == "init" for step in result.get("steps", ())) and not run.check_mode
-    needed = {"ingress.yml": created and ingress(run), "join.yml": roles}
-    needed["read.yml"] = not run.check_mode and (roles or result.get("changed"))
-    return {**result, "tasks": [*(name for name, true in needed.items() if true), "repair.yml"]}
+    needed = {"ingress.yml": created and ingress(run), "tokens.yml": roles, "join_managers.yml": "manager" in roles, "join.yml": roles}
+    last = "changed.yml" if not run.check_mode and (roles or result.get("changed")) else "repair.yml"
+    return {**result, "tasks": [*(name for name, true in needed.items() if true), last]}
 
 
 def join(role: str) -> Callable[[Run], Json | None]:

@@ -132,7 +132,7 @@ class Phase:
 
     The run includes the file `tasks` of the `role` if the phase has steps. It also does so if a phase that it `follows` has steps, unless
     the plan has left it out. The changes of a phase on the `manager` belong to the whole swarm. A phase is also selected with the roles
-    that it is `needed_by`.
+    that it is `needed_by`. A new swarm has nothing to replace, so the file `first_tasks` is enough for it.
     """
 
     name: str
@@ -143,6 +143,7 @@ class Phase:
     follows: tuple[str, ...] = ()
     tags: tuple[str, ...] = ()
     needed_by: tuple[str, ...] = ()
+    first_tasks: str = ""
 
 
 DEMOTE = "demote"
@@ -173,7 +174,7 @@ PHASES = (
     # the plan has compared only the hosts that have a variable for local networks
     Phase("compare_local_networks", "networks", "compare", follows=("local_networks", "networks")),
     Phase("local_networks", "networks", "local", "networks"),
-    Phase("networks", "networks", "networks", "networks", manager=True),
+    Phase("networks", "networks", "networks", "networks", manager=True, first_tasks="swarm"),
     Phase("absent_local_networks", "networks", "absent_local", follows=("local_networks",)),
     # Docker would create a missing volume without its options
     Phase("volumes", "volumes", "volumes", "volumes", needed_by=("containers", "services", "stacks")),
@@ -204,7 +205,8 @@ def selected(run: Run, phase: Phase) -> bool:
     return phase.role == "live_manager" or (chosen and phase.role not in run.skipped_tags)
 
 
-def includes(planned: Collection[str], changing: Collection[str]) -> list[Json]:
+def includes(planned: Collection[str], changing: Collection[str], new_swarm: bool = False) -> list[Json]:
     """The files of tasks that the run includes, for the phases that are part of the plan, and those of them that have steps."""
     due = [phase for phase in PHASES if phase.name in changing or (phase.name in planned and set(phase.follows) & set(changing))]
-    return [{"role": role, "tasks": tasks} for (role, tasks), _phases in groupby(due, lambda phase: (phase.role, phase.tasks))]
+    files = [(phase.role, (new_swarm and phase.first_tasks) or phase.tasks) for phase in due]
+    return [{"role": role, "tasks": tasks} for (role, tasks), _same in groupby(files)]

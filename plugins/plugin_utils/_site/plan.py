@@ -90,7 +90,7 @@ class SitePlan:
         actions = {change.action for change in self.changes if change.role in ("cluster", "nodes")}
         # the role cluster creates the ingress network of a new swarm
         done = {"ingress"} if "init" in actions else set()
-        return includes(self.phases, {change.phase for change in self.changes} - done | actions)
+        return includes(self.phases, {change.phase for change in self.changes} - done | actions, new_swarm="init" in actions)
 
     def shown(self) -> Json:
         """The plan as JSON."""

@@ -135,4 +135,13 @@ def stacks(run: Run) -> Json | None:
         return None
     options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run)}
     options.update({"_planned": planned_objects(run.own)} if run.check_mode or run.planning else {})
-    return {**options, **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
+    return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
+
+
+def _shown_plans(run: Run) -> Json:
+    """The plans of the stacks that the run has shown, if nothing has run since. They count on the other networks, secrets and configs."""
+    first = run.result("site_plan")["_includes"][0] if run.in_site and not run.planning else {}
+    if first.get("role") != "stacks" or not (run.selects("networks") and run.selects("services")):
+        return {}
+    plans = (run.result("__stacks_plan") if run.selection else run.own.result("site_host_plan")).get("plans", {})
+    return {"_plans": {name: plan for name, plan in plans.items() if plan["phase"] == "stacks"}}

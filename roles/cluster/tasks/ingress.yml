@@ -5,5 +5,5 @@
 - name: Create the ingress network of a new swarm before other hosts join
   ansible.builtin.import_role:
     name: meshwork.swarm.ingress
-    tasks_from: ingress
+    tasks_from: network
     rolespec_validate: false

@@ -2,12 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Create or update the networks of the swarm
-  meshwork.swarm.networks:
-    _phase: networks
-  run_once: true
-  delegate_to: "{{ networks_manager }}"
-  register: networks_result
+- name: Change the networks on the manager
+  ansible.builtin.import_tasks: swarm.yml
 
 - name: Continue the replacement of a network with standalone containers
   ansible.builtin.include_tasks: move.yml

@@ -53,7 +53,7 @@ class Hosts:
             hosts[f"m{number}"] = {
                 "live_manager_info": info,
                 **sent,
-                **({} if planning else {"site_phase": {}, "site_plan": {"roles": []}}),
+                **({} if planning else {"site_phase": {}, "site_plan": {"roles": [], "_includes": [{"role": "cluster"}]}}),
             }
         common = {
             "swarm_address": "wg0",

@@ -22,6 +22,7 @@ def test_one_entry_is_deployed_and_only_one_live_manager_runs_modules(play: Play
     done = play("stack", HOSTS, listing=DEPLOYED, stack="shop", swarm_stacks=[BROKEN, SHOP], site_plan_path="plan.json", **others)
     assert [(call.host, call.module) for call in done.calls] == [("m2", "cluster_info"), ("m2", "host_plan"), ("m2", "stacks")], done.output
     assert (done.returncode, done.of("stacks")["m2"]["stacks"]) == (0, [SHOP])
+    assert [*done.of("stacks")["m2"]["_plans"]] == [entry["name"] for entry in done.of("host_plan")["m2"]["plans"]]
     assert "Plan for stack shop:" in done.text
     plan = json.loads((tmp_path / "plan.json").read_text())
     assert (plan["status"], plan["outcome"], plan["unplanned"]) == ("changes", "applied", [])
@@ -56,6 +57,8 @@ def test_a_service_that_does_not_run_and_does_not_change_is_waited_for_last(play
     assert done.changes == [("m1", "services"), ("m1", "stacks"), ("m1", "services")], done.output
     first, last = (call.options for call in done.calls if call.module == "services")
     assert (first["_only_changed"], last["services"], "_only_changed" in last) == (True, services[:1], False)
+    # the services have changed since the plan
+    assert "_plans" not in done.of("stacks")["m1"]
     assert "wait: service flaky: 0 of 1 tasks running" in done.text
 
 

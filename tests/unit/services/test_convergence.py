@@ -69,6 +69,25 @@ def test_task_counts_after_the_monitor_time() -> None:
     assert progress(monitored, tasks, NODES, clock=NOW).done
 
 
+@pytest.mark.parametrize(
+    ("test", "spec", "fields", "done"),
+    [
+        (["CMD", "true"], {}, {}, True),
+        (["CMD", "true"], {"UpdateConfig": {"Monitor": 5 * 10**9}}, {}, True),
+        (["CMD", "true"], {"UpdateConfig": {"Monitor": 30 * 10**9}}, {}, False),
+        (["CMD", "true"], {}, {"PreviousSpec": {}}, False),
+        (["NONE"], {}, {}, False),
+    ],
+)
+def test_a_new_service_is_not_monitored_after_its_health_check(test, spec, fields, done) -> None:
+    template = {**TEMPLATE, "ContainerSpec": {**TEMPLATE["ContainerSpec"], "Healthcheck": {"Test": test}}}
+    checked = service(desired=1, **fields)
+    checked["Spec"].update(spec, TaskTemplate=template)
+    found = progress(checked, [task("running", 1, Spec=template)], NODES, clock=NOW)
+    assert (found.done, found.monitored) == (done, 0 if done else 1)
+    assert not progress(checked, [task("starting", 1, Spec=template)], NODES, clock=NOW).done
+
+
 def test_service_that_fails_again_and_again_never_counts_as_running() -> None:
     tasks = [task("running", 1), *(task(slot=1, **FAILED) for _time in range(3))]
     found = progress(service(desired=1), tasks, NODES, clock=NOW)
