@@ -2,7 +2,44 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# `make bench`: the same swarm, networks and services with community.docker. It reads the same inventory.
+# `make bench`: the same job with the package `ansible`. It reads the same inventory.
+- name: Prepare the hosts
+  hosts: swarm
+  gather_facts: false
+  become: true
+  tags: [hosts]
+  tasks:
+    - name: Install Docker and its SDK
+      ansible.builtin.apt:
+        name: [docker.io, python3-docker]
+
+    - name: Start Docker, now and at boot
+      ansible.builtin.systemd_service:
+        name: docker
+        enabled: true
+        state: started
+
+    - name: Load the kernel modules at boot
+      ansible.builtin.copy:
+        content: "{{ ['br_netfilter', 'overlay', ''] | join('\n') }}"
+        dest: /etc/modules-load.d/bench.conf
+        mode: "0644"
+
+    - name: Forward and filter the packets of containers
+      ansible.posix.sysctl:
+        name: net.{{ item }}
+        value: "1"
+      loop: [ipv4.ip_forward, bridge.bridge-nf-call-iptables]
+
+    - name: Open the ports of the swarm for its hosts
+      ansible.builtin.iptables:
+        chain: INPUT
+        source: "{{ ansible_host | regex_replace('[0-9]+$', '0/24') }}"
+        protocol: "{{ item.split('/') | last }}"
+        destination_port: "{{ item.split('/') | first }}"
+        jump: ACCEPT
+      loop: [2377/tcp, 7946/tcp, 7946/udp, 4789/udp]
+
 - name: Create the swarm
   hosts: swarm
   gather_facts: false

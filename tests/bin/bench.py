@@ -4,7 +4,8 @@
 """Compares the playbook ``site`` with community.docker, and its controller with two pings: ``make bench``.
 
 For each number of networks and services in ``BENCH_SIZES`` (1,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
-(bench), and then runs again without anything to do. Prints tables, and writes the results to .build/bench/results.json.
+(bench), and then runs again without anything to do: the whole job, and only the networks and services. The playbook ``stack`` is compared
+with ``docker stack deploy``. Prints tables, and writes the results to .build/bench/results.json.
 """
 
 from __future__ import annotations
@@ -42,18 +43,29 @@ RUNS, RUN_SECONDS = 3, 60.0
 """A converged run is repeated up to three times, within a minute. The fastest run counts."""
 REPLAYED = (5, 50, 500)
 """The numbers of hosts whose answers are replayed."""
-LIMITS = {"converged": {1: 1.0, 20: 0.12}, "first": {1: 2.0, 20: 0.7}}
-"""The goals for the seconds of `site` as a share of those of community.docker, by size."""
+LIMITS = {
+    "whole job, first run": (1, "first", "first", 1.3),
+    "whole job, converged": (1, "converged", "converged", 0.25),
+    "only networks and services, converged": (1, "objects", "objects", 1.0),
+    "first run": (20, "first", "first", 0.7),
+    "whole job against the networks and services of the peer, converged": (20, "converged", "objects", 0.12),
+}
+"""The goals: the size, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
+WHOLE_JOB_UP_TO = 1
+"""With more objects, community.docker does not prepare the hosts."""
+DEPLOY_SECONDS = 3.0
+"""How much longer than the docker CLI the playbook `stack` can take."""
+COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
 OUTPUT_LIMITS = {"tasks": 35, "lines": 150, "skipping lines": 10}
 
 
 @dataclass(frozen=True)
 class Tool:
-    """The command that creates the swarm, the networks and the services, and the command that finds them unchanged."""
+    """The command for the whole job, and the tags that select only the networks and the services."""
 
     name: str
-    create: Sequence[str]
-    again: Sequence[str]
+    command: Sequence[str]
+    tags: str
 
 
 def objects(size: int) -> Json:
@@ -67,11 +79,11 @@ def objects(size: int) -> Json:
     }
 
 
-def tools() -> list[Tool]:
+def tools(size: int) -> list[Tool]:
     """All tools. The playbook `site` is the last one, so that its swarm remains."""
     peer = ["env", f"ANSIBLE_COLLECTIONS_PATH={PEER}", f"{PEER}/bin/ansible-playbook", "-i", str(INVENTORY)]
-    community = [*peer, "tests/bench/community_docker.yml"]
-    return [Tool(COMMUNITY, community, [*community, "--tags", "objects"]), Tool(SITE, SITE_COMMAND, SITE_COMMAND)]
+    community = [*peer, "tests/bench/community_docker.yml", *(("--skip-tags", "hosts") if size > WHOLE_JOB_UP_TO else ())]
+    return [Tool(COMMUNITY, community, "objects"), Tool(SITE, SITE_COMMAND, "networks,services")]
 
 
 def environment() -> dict[str, str]:
@@ -106,15 +118,41 @@ def measure(size: int) -> Json:
     write_variables(objects(size))
     all_running = f"""until [ "$({REPLICAS} | grep -cx 1/1)" = {size} ]; do sleep 0.5; done"""
     results = {}
-    for tool in tools():
+    for tool in tools(size):
         name = f"{size}-{tool.name.replace(' ', '-')}"
         new_nodes()
-        create = Phase(f"{tool.name}: create {size} networks and services", tool.create, LOGS / f"{name}-first.log")
+        create = Phase(f"{tool.name}: create {size} networks and services", tool.command, LOGS / f"{name}-first.log")
         wait = Phase("wait until all tasks run", [*MANAGER, f"timeout 600 sh -c {shlex.quote(all_running)}"], LOGS / f"{name}-wait.log")
         perform(create)
         perform(wait)
-        again = Phase(f"{tool.name}: run again", tool.again, LOGS / f"{name}-converged.log")
+        again = Phase(f"{tool.name}: run again", tool.command, LOGS / f"{name}-converged.log")
+        part = Phase(f"{tool.name}: only networks and services", [*tool.command, "--tags", tool.tags], LOGS / f"{name}-objects.log")
         results[tool.name] = {"first": create.seconds + wait.seconds, **converged(again, check_recap=True)}
+        results[tool.name]["objects"] = converged(part, check_recap=True)["converged"]
+    return results
+
+
+def measure_deploys() -> Json:
+    """The seconds until a stack runs another image, with the docker CLI and with the playbook, and a run without a change."""
+    compose = FOLDER / "compose.yml"
+    compose.write_text(COMPOSE)
+    tag = f"for tag in $(seq 0 {RUNS}); do docker tag {IMAGE} meshwork-lab:bench$tag; done; echo {shlex.quote(COMPOSE)} >/root/compose.yml"
+    perform(*(Phase("tag the image", [*shlex.split(LAB), "exec", f"node{n}", "--", tag], LOGS / f"tag-{n}.log") for n in (1, 2, 3)))
+
+    def cli(number: int) -> list[str]:
+        return [*MANAGER, f"TAG=bench{number} docker stack deploy --detach=false --resolve-image never -c /root/compose.yml by-cli"]
+
+    def playbook(number: int) -> list[str]:
+        variables = {"stack": "by-playbook", "file": str(compose), "stack_options": {"env": {"TAG": f"bench{number}"}}}
+        return ["ansible-playbook", "-i", str(INVENTORY), "playbooks/stack.yml", "-e", json.dumps(variables)]
+
+    results = {}
+    for name, command in (("docker", cli), ("stack.yml", playbook)):
+        phases = [Phase(f"{name}: deploy {number}", command(number), LOGS / f"deploy-{name}-{number}.log") for number in range(RUNS + 1)]
+        for phase in phases:
+            perform(phase)
+        results[name] = min(phase.seconds for phase in phases[1:])
+    results["stack.yml, converged"] = converged(phases[-1], check_recap=True)["converged"]
     return results
 
 
@@ -171,7 +209,7 @@ def measure_controller(hosts: int) -> Json:
 
 
 def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
-    """The table of the first or of the converged runs, in seconds and as ratios."""
+    """The table of one kind of run, in seconds and as ratios."""
     rows = []
     for size, results in sizes.items():
         seconds = {name: result[kind] for name, result in results.items()}
@@ -195,9 +233,11 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
     for each in results["controller"]:
         found.append((f"CPU time of the controller with {each['hosts']} hosts, against two pings", each["site"] / each["two pings"], 3))
     found.append(("MiB of the controller", max(each["MiB"] for each in results["controller"]), 1000))
-    for kind, limits in LIMITS.items():
-        shares = {size: sizes[size][SITE][kind] / sizes[size][COMMUNITY][kind] for size in limits if size in sizes}
-        found += [(f"{kind} run with {size} + {size}, against {COMMUNITY}", share, limits[size]) for size, share in shares.items()]
+    for name, (size, own, other, limit) in LIMITS.items():
+        if size in sizes:
+            found.append((f"{size} + {size}: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
+    deploys = results["deploys"]
+    found.append(("seconds that a new image takes more than with the docker CLI", deploys["stack.yml"] - deploys["docker"], DEPLOY_SECONDS))
     found += [(f"{name} in the first run of the demo", results["output"][name], limit) for name, limit in OUTPUT_LIMITS.items()]
     return [
         {"figure": figure, "measured": f"{measured:.2f}", "limit": f"{limit:g}", "reached": measured <= limit}
@@ -209,6 +249,8 @@ def print_report(results: Mapping[str, Any]) -> None:
     """Print all tables."""
     for heading, rows in (
         ("Converged run", comparison(results["sizes"], "converged")),
+        ("Only networks and services, converged", comparison(results["sizes"], "objects")),
+        ("Seconds of a deploy", [{name: f"{seconds:.1f}" for name, seconds in results["deploys"].items()}]),
         ("First run on new nodes, until all tasks run", comparison(results["sizes"], "first")),
         ("Diagnosis of the healthy swarm", results["diagnoses"]),
         ("CPU seconds of the controller in a converged run, with replayed hosts", results["controller"]),
@@ -232,6 +274,8 @@ def main() -> int:
         for size in SIZES:
             results["sizes"][size] = measure(size)
             results["diagnoses"].append(measure_diagnosis(size))
+            if size == SIZES[0]:
+                results["deploys"] = measure_deploys()
             RESULTS.write_text(json.dumps(results, indent=1))
         results["output"] = measure_output()
         perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))

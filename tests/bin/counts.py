@@ -10,6 +10,8 @@ from collections.abc import Iterable
 from dataclasses import astuple, dataclass
 from pathlib import Path
 
+FAILURE_LINES, MESSAGE_LENGTH = 10, 600
+
 
 @dataclass(frozen=True)
 class Counts:
@@ -38,13 +40,27 @@ def read(path: Path) -> Counts:
     return total
 
 
+def failures(path: Path) -> list[str]:
+    """Each test of a file that has failed, with the end of its traceback and the start of its message."""
+    lines = []
+    for case in ET.parse(path).getroot().iter("testcase"):
+        for failure in (*case.iter("failure"), *case.iter("error")):
+            place = (failure.text or "").strip().rpartition("\n")[2]
+            lines += [f"FAILED {case.get('name')} at {place}", f"  {' '.join(failure.get('message', '').split())[:MESSAGE_LENGTH]}"]
+    return lines
+
+
 def report(paths: Iterable[Path]) -> bool:
     """Print the counts. Returns whether each file has passed tests, and no test failed."""
-    total, complete = Counts(), True
+    total, complete, failed = Counts(), True, []
     for path in paths:
         counts = read(path)
         complete = complete and counts.passed > 0
         total += counts
+        failed += failures(path)
         print(f"{path.stem:<24} {counts}")
+    # at the end, since CI can keep only the last lines
+    for line in failed[:FAILURE_LINES]:
+        print(line)
     print(f" {total} ".center(80, "="))
     return complete and total.passed > 0 and not total.failed and not total.errors

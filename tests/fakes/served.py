@@ -25,6 +25,8 @@ def served(engine: FakeEngine) -> Iterator[str]:
 
     class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
+        # else the body of each answer waits 40 ms for the acknowledgement of its header
+        disable_nagle_algorithm = True
 
         def _answer(self) -> None:
             parts = urlsplit(self.path)

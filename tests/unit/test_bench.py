@@ -16,11 +16,14 @@ import bench
 def results(site: dict[int, float], controller: float, lines: int) -> dict[str, Any]:
     """community.docker needs 10 s for each run."""
     sizes = {
-        size: {name: {"first": seconds, "converged": seconds} for name, seconds in ((bench.SITE, own), (bench.COMMUNITY, 10))}
+        size: {
+            name: dict.fromkeys(("first", "converged", "objects"), seconds) for name, seconds in ((bench.SITE, own), (bench.COMMUNITY, 10))
+        }
         for size, own in site.items()
     }
     output = bench.count_output("TASK [read] ***\nskipping: [node1]\n" + "ok: [node1]\n" * (lines - 2))
-    return {"sizes": sizes, "controller": [{"hosts": 50, "site": controller, "two pings": 2, "MiB": 90}], "output": output}
+    replayed = [{"hosts": 50, "site": controller, "two pings": 2, "MiB": 90}]
+    return {"sizes": sizes, "controller": replayed, "output": output, "deploys": {"docker": 10, "stack.yml": 10 + site[1]}}
 
 
 def missed(found: dict[str, Any]) -> list[str]:
@@ -28,15 +31,17 @@ def missed(found: dict[str, Any]) -> list[str]:
 
 
 def test_all_goals_are_reached() -> None:
-    assert missed(results({1: 10, 20: 1}, 6, 150)) == []
+    assert missed(results({1: 2.5, 20: 1}, 6, 150)) == []
 
 
 def test_missed_goals_are_shown_with_their_values() -> None:
-    assert missed(results({1: 15, 20: 8}, 7, 151)) == [
+    assert missed(results({1: 12, 20: 8}, 7, 151)) == [
         "CPU time of the controller with 50 hosts, against two pings: 3.50",
-        "converged run with 1 + 1, against community.docker: 1.50",
-        "converged run with 20 + 20, against community.docker: 0.80",
-        "first run with 20 + 20, against community.docker: 0.80",
+        "1 + 1: whole job, converged: 1.20",
+        "1 + 1: only networks and services, converged: 1.20",
+        "20 + 20: first run: 0.80",
+        "20 + 20: whole job against the networks and services of the peer, converged: 0.80",
+        "seconds that a new image takes more than with the docker CLI: 12.00",
         "lines in the first run of the demo: 151.00",
     ]
 

@@ -9,6 +9,7 @@ import importlib
 import io
 import json
 import subprocess
+import sys
 from pathlib import Path
 
 import counts
@@ -114,6 +115,13 @@ def test_counts_are_added_up(tmp_path: Path, capsys: pytest.CaptureFixture[str])
 @pytest.mark.parametrize("bad", [{"tests": 3, "failures": 1}, {"tests": 3, "errors": 1}, {"tests": 0}, {"tests": 2, "skipped": 2}])
 def test_counts_are_no_success_with_a_failure_or_without_a_test(tmp_path: Path, bad: dict[str, int]) -> None:
     assert not counts.report([junit(tmp_path / "unit.xml", tests=5), junit(tmp_path / "molecule.xml", **bad)])
+
+
+def test_the_last_lines_name_a_failed_test_with_its_place_and_its_message(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (tmp_path / "test_one.py").write_text("def test_good(): pass\ndef test_bad(): raise ValueError('no\\nanswer')\n")
+    subprocess.run([sys.executable, "-m", "pytest", "--junitxml=one.xml"], cwd=tmp_path, capture_output=True, check=False)
+    assert not counts.report([tmp_path / "one.xml"])
+    assert capsys.readouterr().out.splitlines()[-3:-1] == ["FAILED test_bad at test_one.py:2: ValueError", "  ValueError: no answer"]
 
 
 def sleeper(folder: Path, name: str) -> phases.Phase:

@@ -21,6 +21,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._gwbridge.read import read_bridge
+from ansible_collections.meshwork.swarm.plugins.module_utils._kernel import routing
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership import read as read_membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks import read_host_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm import read as read_swarm
@@ -121,6 +122,7 @@ def test_missing_values_cause_no_traceback(name: str, left_out: bool, monkeypatc
     # do not wait for an election
     monkeypatch.setattr(read_membership, "ELECTION", 0)
     monkeypatch.setattr(read_membership, "answering", tuple)
+    monkeypatch.setattr(routing, "routes", list)
     simulate_host(monkeypatch, module, {"eth0": ("10.97.0.11",)})
     seen: set[str] = set()
     failures = {}
