@@ -381,6 +381,122 @@ releases:
 
         '
     release_date: '2026-12-26'
+  1.3.0:
+    changes:
+      bugfixes:
+        - containers - the Engine fails at random to start a container that has an
+          overlay network and a second network. The unit ``meshwork-swarm-containers.service``
+          repeats such a start at once, not after 10 s. ``site`` rewrites the unit.
+        - doctor - a cause names no program or user that the evidence does not show.
+          A route, a routing rule or a filter of tc that can be right is evidence
+          for lost packets (F01), not their cause (F13, F108).
+        - doctor - another default gateway is a finding only if it does not answer,
+          and an address in another subnet only if packets are lost.
+        - doctor - tasks that two restarts of Docker have ended are no longer reported
+          as tasks that end again and again.
+        - membership, reset, remove_node - if Docker keeps port 7946 after a leave,
+          the module restarts Docker as it does for old networks, and does not fail.
+        - preflight - C(PortReachable) fails if the routes of a host do not send container
+          traffic from its data-path address.
+        - readdress - after the only manager has got a new address, a manager that
+          joins no longer costs the swarm its majority.
+        - readdress - container traffic of a moved node no longer leaves with another
+          source address, which the other nodes drop. A second address of an interface
+          gets routes, data-path addresses in unconnected networks are refused, and
+          the run tests the published ports of each moved node.
+        - restore_volume - restoring the output of a command into the same data keeps
+          the origins of its volumes, so that another backup of this service continues
+          its snapshots, and ``doctor`` does not take a moved volume for a new one.
+        - services - a wait for tasks continues until its deadline while the managers
+          are too busy to answer, as when they unpack large images.
+        - site - a host whose join has failed gets the message for this state, not
+          that for a manager with a wrong address.
+        - site - the plan does not warn that a ``pinned`` service can move away from
+          its volume.
+        - verify, trace - a published port that accepts a connection and resets it
+          does not count as an answer.
+      minor_changes:
+        - The example ``inventories/production`` has Traefik with ACME at a floating
+          address, an application with PostgreSQL, nightly backups and alerts.
+        - The playbook and role ``move_volume`` move a service with its local data
+          to another node. ``remove_node`` names it as the fix.
+        - The playbook and role ``restore_volume`` restore a snapshot, also onto another
+          node, and keep the data that they replace.
+        - The schema of the inventory has the variables of the roles and of the playbooks,
+          such as ``scale_services``, ``adopt_path`` and ``site_plan_path``.
+        - The variable ``swarm_backups`` and the role ``volume_backups`` back up volumes,
+          folders and the output of a command with restic and a systemd timer. ``doctor``
+          shows the age of each backup, and fails if one is overdue or has failed.
+        - '``make docs`` renders the manual and the reference of the modules, the
+          roles and the inventory plugin as one site.'
+        - cluster_info, site - reading and planning on a host do not import the Docker
+          SDK, which makes these module runs shorter.
+        - doctor - finds a standalone container of the inventory that does not exist
+          (F128), and a file system that was mounted below the source of a bind mount
+          after the start of its container (F126).
+        - doctor role - ``doctor_metrics_path`` writes the findings, the quorum, the
+          expiry of certificates, free addresses and the age of backups for Prometheus.
+        - firewall - the option ``vrrp`` opens VRRP for the peers, and ``role=edge``
+          is for a host outside of the swarm.
+        - floating - new role for ``swarm_floating_addresses``, which the playbooks
+          ``site`` and ``edge`` apply with keepalived. An address leaves a node before
+          each planned operation, and ``doctor`` finds one that is on no host or on
+          several.
+        - services - the tasks of a new service with a ``healthcheck`` count as soon
+          as they are healthy, unless it sets ``update_config.monitor``.
+        - site - a first run prints fewer tasks that have nothing to do.
+        - stack - a deploy that changes only stacks applies the plan that it has shown,
+          and saves one module run.
+      release_summary: A service with local data waits for its node, and its data
+        can be backed up, restored and moved. One stack or service can be deployed
+        alone, and a failed deploy says why. ``site`` fits networks to tunnels and
+        manages floating addresses, and ``readdress`` repairs a node whose address
+        has changed. Read docs/upgrading.md first.
+    fragments:
+      - busy-managers.yml
+      - container-start.yml
+      - data-paths.yml
+      - doctor.yml
+      - first-run.yml
+      - floating.yml
+      - half-joined.yml
+      - leave.yml
+      - manual.yml
+      - pinned-warning.yml
+      - production.yml
+      - quick-reads.yml
+      - restored-origins.yml
+      - summary.yml
+      - volume-backups.yml
+    modules:
+      - description: 'Internal: Copy, restore and replace the data of a node.'
+        name: _data_node
+        namespace: ''
+      - description: 'Internal: Stop a service, and start it on the node that has
+          its data.'
+        name: _data_service
+        namespace: ''
+      - description: 'Internal: Configure or read the floating addresses of a host.'
+        name: _floating
+        namespace: ''
+      - description: 'Internal: Manage the timers that back up volumes and folders.'
+        name: _volume_backups
+        namespace: ''
+    objects:
+      role:
+        - description: Share floating addresses between the nodes, with keepalived.
+          name: floating
+          namespace: null
+        - description: Move a service with its data to another node.
+          name: move_volume
+          namespace: null
+        - description: Restore a backup of volumes and folders.
+          name: restore_volume
+          namespace: null
+        - description: Back up volumes and folders with restic.
+          name: volume_backups
+          namespace: null
+    release_date: '2026-12-27'
   1.3.0-beta1:
     changes:
       bugfixes:

@@ -29,6 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder i
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply import MARKER, DaemonWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply_start import previous_file, remove_previous
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.read_saved_availability import FILE, read_saved_availability
+from ansible_collections.meshwork.swarm.plugins.module_utils._floating import read as floating
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance import apply_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.hold import released_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.move import original_spec
@@ -167,6 +168,13 @@ def test_the_note_of_a_node_and_the_labels_of_a_pinned_service(stored: Stored, t
         assert step.mesh() == {"problems": [], "waits": waits}
     assert is_pinned({"Labels": {stored["pinned"]["service_label"]: "true"}})
     assert node_label("db") == stored["pinned"]["node_label"]
+
+
+@pytest.mark.parametrize("settings", [each["floating"] for each in SAMPLES.values() if "floating" in each])
+def test_the_settings_of_floating_addresses(settings: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(floating.host_network, "addresses", lambda: ["10.0.0.100"])
+    (found,) = floating.read_floating(Files({"/etc/meshwork-swarm-floating/settings.json": settings})).values()
+    assert (found["hosts"], found["held"]) == (["m1", "w1"], True)
 
 
 def test_a_new_backup_has_its_version(tmp_path: Path) -> None:
