@@ -18,6 +18,7 @@ from stories.playing import Ansible, Run
 
 FILES = Path(__file__).parent / "adopt"
 ON_NODE = "/root/story-adopt"
+UNIT = "meshwork-swarm-containers.service"
 SDK = "/usr/lib/python3/dist-packages/docker"
 STACKS = ("shop", "monitor", "tools")
 OF_HOSTS = {"engine", "host", "firewall"}
@@ -50,6 +51,8 @@ class Adopted:
 @pytest.fixture(scope="module")
 def swarm(bare: None, machines: Machines) -> Iterator[Machines]:
     """Two managers and a worker, with all that adopt/create.sh creates."""
+    # another story can have left the unit, which `site` would remove
+    machines.everywhere(f"systemctl disable --now {UNIT}; rm -f /etc/systemd/system/{UNIT}", check=False)
     address = machines.addresses["node1"]
     machines.shell("node1", f"docker swarm init --advertise-addr {address} --default-addr-pool 10.30.0.0/16")
     for node, role in (("node2", "manager"), ("node3", "worker")):

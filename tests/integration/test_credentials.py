@@ -105,8 +105,8 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     machines.shell(machines.manager, WATCH)
     story("rotate.yml", *options(rotate_secrets=["worker_token", "manager_token", "unlock_key"]))
     story.secrets |= {each.rpartition("-")[2] for each in keys(machines).values()}
-    apart = {"swarm_data_path_addr": f"{{{{ 'eth1' if inventory_hostname == '{EDGE}' else 'eth0' }}}}"}
-    story("readdress.yml", files["inventory"], *options(**apart, readdress_allow_unencrypted=True))
+    allowed = {"readdress_allow_unencrypted": True, "readdress_allow_interruption": True}
+    story("readdress.yml", files["inventory"], *options(swarm_data_path_addr="eth1", **allowed))
     story("remove_node.yml", *options(removal_node=EDGE))
 
 

@@ -22,7 +22,8 @@ services:
     ports: ["8471:8080"]
     deploy: {update_config: {monitor: 1s}}
 """
-FLAKY = {"name": "daily-flaky", "image": "meshwork-lab:1", "command": ["sh", "-c", "exit 3"]}
+FLAKY = {"name": "daily-flaky", "image": "meshwork-lab:1", "command": ["sh", "-c", "exit 3"], "healthcheck": {"test": ["CMD", "false"]}}
+"""Without the health check, each task counts as running for a moment, in which a plan has nothing to wait for."""
 WEB = {"name": "daily-web", "image": "meshwork-lab:1", "configs": ["daily-page"], "update_config": {"monitor": "1s"}}
 MISTAKE = {"name": "daily-mistake", "replicas": "many"}
 

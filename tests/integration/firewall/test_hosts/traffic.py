@@ -26,25 +26,29 @@ ESP = 50
 _LIBC = ctypes.CDLL(None, use_errno=True)
 
 
+def _enter(namespace: str) -> None:
+    """Move the current thread, and no other, into a network namespace."""
+    handle = os.open(f"/run/netns/{namespace}", os.O_RDONLY)
+    try:
+        if _LIBC.setns(handle, CLONE_NEWNET):
+            raise OSError(ctypes.get_errno(), f"cannot enter {namespace}")
+    finally:
+        os.close(handle)
+
+
 def in_namespace(namespace: str, call: Callable[[], Result]) -> Result:
     """Call a function in a network namespace. Its sockets stay in the namespace."""
     results: list[Result] = []
     failures: list[BaseException] = []
 
-    def enter() -> None:
+    def inside() -> None:
         try:
-            handle = os.open(f"/run/netns/{namespace}", os.O_RDONLY)
-            try:
-                if _LIBC.setns(handle, CLONE_NEWNET):
-                    raise OSError(ctypes.get_errno(), f"cannot enter {namespace}")
-            finally:
-                os.close(handle)
+            _enter(namespace)
             results.append(call())
         except OSError as error:
             failures.append(error)
 
-    # setns affects only this thread.
-    thread = threading.Thread(target=enter)
+    thread = threading.Thread(target=inside)
     thread.start()
     thread.join(30)
     if failures:
@@ -62,8 +66,13 @@ class Listeners:
     def __init__(self, namespace: str, ports: list[tuple[str, int]]) -> None:
         self._servers = in_namespace(namespace, lambda: Servers(ports))
         self._ended = threading.Event()
-        self._thread = threading.Thread(target=self._servers.serve, args=(self._ended,), daemon=True)
+        self._thread = threading.Thread(target=self._serve, args=(namespace,), daemon=True)
         self._thread.start()
+
+    def _serve(self, namespace: str) -> None:
+        # tests/conftest.py lets no thread send from the namespace of pytest
+        _enter(namespace)
+        self._servers.serve(self._ended)
 
     def close(self) -> None:
         self._ended.set()
