@@ -398,6 +398,8 @@ releases:
           the module restarts Docker as it does for old networks, and does not fail.
         - preflight - C(PortReachable) fails if the routes of a host do not send container
           traffic from its data-path address.
+        - preflight, site - a new host at the address of a failed node waits for the
+          test packets of slow members, and ``PortReachable`` does not stop the run.
         - readdress - after the only manager has got a new address, a manager that
           joins no longer costs the swarm its majority.
         - readdress - container traffic of a moved node no longer leaves with another

@@ -14,6 +14,7 @@ import socket
 import struct
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from typing import NamedTuple
 
 from .._core.errors import SwarmError
 from .._probe.packets import ETH_P_IP
@@ -31,23 +32,34 @@ from .._probe.read_capture import (
 from .peers import ESP
 
 LENGTH = 64
-"""Bytes of a packet that are read: the headers of IPv4 and of UDP or TCP."""
+"""Bytes of a packet that are read: the headers of IPv4 and of UDP or TCP, and the start of the payload."""
 SO_RCVBUFFORCE, BUFFER_FOR_A_HOST = 33, 64 * 1024
 LOAD_WORD, LONGEST_JUMP = 0x20, 255
-TCP, UDP = socket.IPPROTO_TCP, socket.IPPROTO_UDP
+TCP, UDP, UDP_HEADER = socket.IPPROTO_TCP, socket.IPPROTO_UDP, 8
 
 
-def parse(packet: bytes) -> tuple[str, str, int] | None:
-    """The source address, the port ("7946/udp") and the size of an IPv4 packet. None for other protocols."""
+class Arrival(NamedTuple):
+    """A captured packet. `port` is such as "7946/udp". `payload` is the start of ESP or of the data of UDP, and empty for TCP."""
+
+    source: str
+    port: str
+    size: int
+    payload: bytes
+
+
+def parse(packet: bytes) -> Arrival | None:
+    """An IPv4 packet. None for other protocols than ESP, TCP and UDP."""
     if len(packet) < 20:
         return None
     header, protocol = (packet[0] & 0x0F) * 4, packet[9]
     source, size = socket.inet_ntoa(packet[12:16]), int.from_bytes(packet[2:4], "big")
     if protocol == socket.IPPROTO_ESP:
-        return source, ESP, size
+        return Arrival(source, ESP, size, packet[header:])
     if protocol not in (TCP, UDP) or len(packet) < header + 4:
         return None
-    return source, f"{struct.unpack_from('!H', packet, header + 2)[0]}/{'tcp' if protocol == TCP else 'udp'}", size
+    (number,) = struct.unpack_from("!H", packet, header + 2)
+    name, payload = ("tcp", b"") if protocol == TCP else ("udp", packet[header + UDP_HEADER :])
+    return Arrival(source, f"{number}/{name}", size, payload)
 
 
 def open_capture(sources: Collection[str], ports: Sequence[int]) -> socket.socket:

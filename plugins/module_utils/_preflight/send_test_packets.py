@@ -20,7 +20,7 @@ from .._evidence.send_packets import GOSSIP, MANAGEMENT, UNUSED_SPI
 from .._kernel.host_network import IP_MTU
 from .._probe.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
 from .peers import DENIED, ESP, GOSSIP_UDP, expected, read_peers
-from .read_arrivals import LENGTH, open_capture, parse
+from .read_arrivals import LENGTH, Arrival, open_capture, parse
 
 ROUND_SECONDS = 0.5
 LAST_ROUNDS, ROUNDS_WITH_LOSS = 2, 8
@@ -29,12 +29,13 @@ HEADERS = 28
 """IPv4 and UDP."""
 VXLAN = struct.pack("!BxxxI", 0x08, 0xFFFFFF00)
 """A VXLAN header with the last VNI, which Docker does not use."""
+ESP_HEADER = struct.pack("!II", UNUSED_SPI, 1)
 
 
 def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     """Send to all hosts, and capture their packets, for at most `seconds`. Raises SwarmError without root.
 
-    The hosts start at different times. Each one captures before it sends, so its first packet shows that it gets the next round.
+    The hosts start at different times. Each one captures before it sends, so its first test packet shows that it gets the next round.
     `sent` has the error of each port ("" for none) and the MTU and source of the route, by the name of the peer. `arrived` has the
     size of the largest packet for each port, by the source address.
     """
@@ -42,8 +43,8 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     own = next(peer for peer in peers if peer.name == params["own"])
     others = [peer for peer in peers if peer is not own]
     outgoing = [(peer.name, name, pair) for peer in others for name, pair in expected(own, peer, port, params["encrypted"]).items()]
-    missing = {(pair[0], name): peer for peer in others for name, pair in expected(peer, own, port, params["encrypted"]).items()}
-    silent = set(missing.values())
+    senders = {(pair[0], name): peer for peer in others for name, pair in expected(peer, own, port, params["encrypted"]).items()}
+    missing, silent = set(senders), set(senders.values())
     sent: dict[str, dict[str, Any]] = {peer.name: {} for peer in others}
     arrived: dict[str, dict[str, int]] = {}
     rounds, until = 0, time.monotonic() + float(params["seconds"])
@@ -52,16 +53,19 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
             rounds += not silent
             for host, name, pair in outgoing:
                 sent[host].update(_send(name, *pair))
-            for source, name, size in _captured(capture):
+            for source, name, size, payload in _captured(capture):
                 sizes = arrived.setdefault(source, {})
                 sizes[name] = max(size, sizes.get(name, 0))
-                if (source, name) in missing:
-                    silent.discard(missing.pop((source, name)))
+                missing.discard((source, name))
+                sender = senders.get((source, name))
+                # The Engine of a member keeps calling the address of a node that has failed, and a new host can have this address.
+                if sender and (not sender.member or payload.startswith((VXLAN, ESP_HEADER))):
+                    silent.discard(sender)
     return {"sent": sent, "arrived": arrived}
 
 
-def _captured(capture: socket.socket) -> Iterator[tuple[str, str, int]]:
-    """The source address, the port and the size of each packet of one round."""
+def _captured(capture: socket.socket) -> Iterator[Arrival]:
+    """The packets of one round."""
     until = time.monotonic() + ROUND_SECONDS
     while (left := until - time.monotonic()) > 0 and select.select([capture], [], [], left)[0]:
         found = parse(capture.recv(LENGTH))
@@ -82,7 +86,7 @@ def _send(port: str, source: str, address: str) -> dict[str, Any]:
                     sender.bind((source, 0))
             sender.connect((address, 0 if port == ESP else int(number)))
             if port == ESP:
-                sender.send(struct.pack("!II", UNUSED_SPI, 1) + os.urandom(32))
+                sender.send(ESP_HEADER + os.urandom(32))
             elif protocol == "udp":
                 sender.setsockopt(socket.IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_PROBE)
                 if port != GOSSIP_UDP:

@@ -107,7 +107,7 @@ def port_reachable(preflight: Preflight) -> Iterator[Problem]:
         lost = {pair: ports for pair, ports in lost.items() if worst not in pair}
         others = sorted({host for pair in pairs for host in pair} - {worst})
         ports = sorted({port for each in pairs.values() for port in each})
-        errors = {preflight.facts[pair[0]]["sent"].get(pair[1], {}).get(port) for pair in pairs for port in ports}
+        errors = {preflight.facts[pair[0]]["sent"].get(pair[1], {}).get(port) for pair, each in pairs.items() for port in each}
         reason = next((f" ({error})" for error in sorted(map(str, errors)) if "firewall" in error or "route" in error), "")
         text = f"{', '.join(ports)} between {worst} and {_names(others, len(preflight.peers) - 1, 'other hosts')}: packets are lost{reason}"
         yield Problem(text, "Open these ports in both directions, in each firewall and security group between the hosts")

@@ -5,14 +5,18 @@
 
 from __future__ import annotations
 
+import itertools
 import socket
 import struct
 from collections.abc import Callable
+from contextlib import nullcontext
+from dataclasses import asdict, replace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight import send_test_packets
 from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.peers import DENIED, Peer, expected, list_peers
-from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.read_arrivals import parse
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.read_arrivals import Arrival, parse
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render_preflight
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.checks import CHECKS, Preflight, run_checks, site_messages
 
@@ -166,6 +170,13 @@ def test_a_port_that_the_sender_blocks_is_reported(facts: Facts) -> None:
     assert found.problems[0].text == f"esp between node2 and node1: packets are lost ({DENIED})"
 
 
+def test_the_denied_data_path_is_not_the_reason_for_other_losses(facts: Facts) -> None:
+    facts["node1"]["sent"]["node2"]["4789/udp"] = DENIED
+    del facts["node2"]["arrived"]["10.0.0.1"], facts["node1"]["arrived"]["10.0.0.2"]
+    (found,) = [result for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS)) if result.problems]
+    assert found.problems[0].text.endswith("between node2 and node1: packets are lost")
+
+
 def test_members_are_not_tested_again() -> None:
     members = [Peer(peer.name, peer.address, peer.data_path, peer.manager, member=True) for peer in PEERS]
     assert expected(members[0], members[1], 4789, encrypted=True) == {}
@@ -185,11 +196,30 @@ def test_a_member_keeps_its_addresses() -> None:
 
 
 @pytest.mark.parametrize(
-    ("protocol", "port", "name"), [(socket.IPPROTO_TCP, 2377, "2377/tcp"), (socket.IPPROTO_UDP, 4789, "4789/udp"), (50, 0, "esp")]
+    ("protocol", "port", "name", "payload"),
+    [(socket.IPPROTO_TCP, 2377, "2377/tcp", b""), (socket.IPPROTO_UDP, 4789, "4789/udp", b"data"), (50, 0, "esp", b"SP\0\0\0\0\0\0data")],
 )
-def test_captured_packets(protocol: int, port: int, name: str) -> None:
+def test_captured_packets(protocol: int, port: int, name: str, payload: bytes) -> None:
     header = struct.pack("!BBHHHBBH4s4s", 0x45, 0, 1500, 0, 0, 64, protocol, 0, socket.inet_aton("10.0.0.1"), socket.inet_aton("10.0.0.2"))
-    assert parse(header + struct.pack("!HHI", 40000, port, 0)) == ("10.0.0.1", name, 1500)
+    assert parse(header + struct.pack("!2sHI", b"SP", port, 0) + b"data") == ("10.0.0.1", name, 1500, payload)
+
+
+@pytest.mark.parametrize(("member", "payload", "rounds"), [(True, b"", 22), (True, b"gossip", 22), (False, b"", 9)])
+def test_a_new_host_waits_for_the_test_packets_of_a_late_member(
+    monkeypatch: pytest.MonkeyPatch, member: bool, payload: bytes, rounds: int
+) -> None:
+    """The Engine of a member calls the address of a failed node from the first round, and its test starts in round 20."""
+    own, other = PEERS[1], replace(PEERS[0], member=member)
+    early = [Arrival(other.address, "7946/udp" if payload else "7946/tcp", 60, payload)]
+    late = [Arrival(other.address, port, 60, send_test_packets.VXLAN * port.endswith("udp")) for port in expected(other, own, 4789, False)]
+    count = itertools.count(1)
+    monkeypatch.setattr(send_test_packets, "open_capture", lambda _sources, _ports: nullcontext())
+    monkeypatch.setattr(send_test_packets, "_send", lambda port, _source, _address: {port: ""})
+    monkeypatch.setattr(send_test_packets, "_captured", lambda _capture: early if next(count) < 20 else late)
+    options = {"peers": [asdict(own), asdict(other)], "own": own.name, "data_path_port": 4789, "encrypted": False, "seconds": 60}
+    arrived = send_test_packets.exchange_packets(options)["arrived"]
+    assert next(count) - 1 == rounds
+    assert ("4789/udp" in arrived[other.address]) == member
 
 
 def test_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts) -> None:
