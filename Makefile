@@ -169,7 +169,7 @@ integration: venv lab-up ## run the integration tests on the lab LAB_NAME, witho
 	@pytest tests/integration -m "not matrix" --junitxml=$(RESULTS)/integration.xml
 
 .PHONY: firewall-matrix
-firewall-matrix: venv lab-up ## run the firewall tests with every backend on NODES (3) nodes, and print a table
+firewall-matrix: venv lab-down lab-up ## run the firewall tests with every backend on a new lab with NODES (3) nodes, and print a table
 	@tests/bin/debian-packages.sh firewalld dbus-daemon iptables
 	@mkdir -p $(RESULTS)
 	@.venv/bin/python tests/bin/firewall_matrix.py $(NODES) $(RESULTS)

@@ -161,9 +161,12 @@ def raw_esp() -> socket.socket:
 
 
 def send_esp(namespace: str, source: str, target: str) -> None:
-    with in_namespace(namespace, raw_esp) as sender:
-        sender.bind((source, 0))
-        sender.sendto(b"\0\0\1\0\0\0\0\1" + bytes(16), (target, 0))
+    def send() -> None:
+        with raw_esp() as sender:
+            sender.bind((source, 0))
+            sender.sendto(b"\0\0\1\0\0\0\0\1" + bytes(16), (target, 0))
+
+    in_namespace(namespace, send)
 
 
 def received(receiver: socket.socket, source: str) -> bool:
