@@ -89,3 +89,26 @@ def test_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, an
     assert site.refused().startswith(f"PortReachable: esp between {node} and all other hosts: packets are lost")
     assert state == "inactive"
     assert ignored.succeeded().planned("cluster") == ["join the swarm as a worker"]
+
+
+def test_a_new_host_at_the_address_of_a_failed_node_waits_for_slow_members(cluster: Machines, ansible: Ansible) -> None:
+    """The Engines of the members keep calling this address. Their packets are no sign that the members have started the test."""
+    *members, node = cluster.nodes
+    old = cluster.inspect("node", node)["ID"]
+    cluster.fault("destroy", node)
+    eventually(lambda: cluster.inspect("node", old)["Status"]["State"], "down".__eq__, 120, "the node is down")
+    cluster.shell(cluster.manager, f"docker node rm {old}")
+    cluster.fault("start", node)
+    for member in members:
+        cluster.shell(node, f"timeout 120 tcpdump -c 1 -ni eth0 src {cluster.addresses[member]} and tcp dst port 7946", timeout=130)
+    # the preflight asks dockerd for its version before it sends packets
+    slow = "#!/bin/sh\nsleep 15\necho 'Docker version 26.1.5, build slow'\n"
+    try:
+        for member in members:
+            cluster.shell(member, "cat >/root/slow && chmod +x /root/slow && mount --bind /root/slow $(command -v dockerd)", stdin=slow)
+        done = ansible.playbook("preflight.yml")
+    finally:
+        cluster.everywhere("umount $(command -v dockerd); rm /root/slow", members, check=False)
+    assert re.search(r"^PortReachable +ok", done.succeeded().output, re.MULTILINE)
+    ansible.playbook("site.yml").succeeded()
+    assert cluster.membership()[node] == "active"
