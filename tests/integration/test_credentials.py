@@ -106,7 +106,9 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("rotate.yml", *options(rotate_secrets=["worker_token", "manager_token", "unlock_key"]))
     story.secrets |= {each.rpartition("-")[2] for each in keys(machines).values()}
     allowed = {"readdress_allow_unencrypted": True, "readdress_allow_interruption": True}
-    story("readdress.yml", files["inventory"], *options(swarm_data_path_addr="eth1", **allowed))
+    # in a file, since -vvvv prints the command line
+    Path(files["key"]).write_text(json.dumps({"swarm_unlock_key": keys(machines)["unlock"]}))
+    story("readdress.yml", files["inventory"], f"-e@{files['key']}", *options(swarm_data_path_addr="eth1", **allowed))
     story("remove_node.yml", *options(removal_node=EDGE))
 
 
@@ -138,6 +140,7 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
         (folder / name).write_text(json.dumps(content))
         files[name] = f"-e@{folder / name}"
     files.update(compose=str(folder / "compose.yml"), page=str(folder / "swarm.html"), adopted=str(folder / "adopted"))
+    files["key"] = str(folder / "key")
     Path(files["compose"]).write_text(json.dumps(COMPOSE))
     machines.everywhere(WATCH)
     with pytest.MonkeyPatch.context() as patch:
