@@ -400,6 +400,8 @@ releases:
           traffic from its data-path address.
         - preflight, site - a new host at the address of a failed node waits for the
           test packets of slow members, and ``PortReachable`` does not stop the run.
+        - readdress - asks for a missing unlock key of the only manager before it changes
+          the firewalls.
         - readdress - after the only manager has got a new address, a manager that
           joins no longer costs the swarm its majority.
         - readdress - container traffic of a moved node no longer leaves with another

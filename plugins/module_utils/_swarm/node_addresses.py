@@ -94,9 +94,14 @@ def _problems(requested: RequestedAddresses, found: StoredNode) -> tuple[Problem
     if found.membership.role == "manager" and len(found.membership.managers) > 1:
         return (Problem(ITEM, "this manager is not the only one", "Run the playbook readdress, which lets it join again"),)
     if found.autolock and (found.wrong_key or not requested.unlock_key):
-        reason = f"this manager is locked after a restart, and the unlock key is {'wrong' if requested.unlock_key else 'not set'}"
-        return (Problem(ITEM, reason, "Set swarm_unlock_key. While the manager is unlocked, `docker swarm unlock-key -q` shows it"),)
+        return (key_problem(ITEM, wrong=bool(requested.unlock_key)),)
     return ()
+
+
+def key_problem(item: str, wrong: bool) -> Problem:
+    """The only manager of a swarm with autolock must restart, and no key can unlock it."""
+    reason = f"this manager is locked after a restart, and the unlock key is {'wrong' if wrong else 'not set'}"
+    return Problem(item, reason, "Set swarm_unlock_key. While the manager is unlocked, `docker swarm unlock-key -q` shows it")
 
 
 def _with_addresses(joined: Mapping[str, Any], requested: RequestedAddresses, old: str) -> dict[str, Any]:

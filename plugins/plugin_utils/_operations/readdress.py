@@ -28,6 +28,7 @@ from ...module_utils._membership.addresses import (
 from ...module_utils._membership.model import Addresses, read_addresses, read_interfaces, read_shown_membership
 from ...module_utils._membership.problems import DEMOTE_FIRST, LEAVE, RECOVER_FIRST, own_problem
 from ...module_utils._membership.quorum import arithmetic, majority
+from ...module_utils._swarm.node_addresses import key_problem
 from .._site.cluster import addresses as addresses_of_site
 from .._site.run import Run
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
@@ -365,6 +366,10 @@ def decide_moves(run: Run) -> dict[str, Any]:
     shown["problems"] += [
         f"{each.host}: {never}" for each in plan.restarts if each.impact and run.site[each.host].engine_restart == "never"
     ]
+    # the module refuses it too, but only after the firewalls have changed
+    manager = run.live_manager if any(each.host == run.live_manager for each in plan.restarts) else ""
+    if manager and info.get("swarm", {}).get("autolock_managers") and not run.site[manager].cluster_unlock_key:
+        shown["problems"].append(str(key_problem(manager, wrong=False)))
     batches = [[move["node_id"]] for move in shown["moves"] if move["leaves"]]
     restarted = {run.info_of(each.host)["membership"]["node_id"] for each in plan.restarts if each.impact}
     held = [{"id": node["id"], "_away": "restart"} for node in info.get("nodes", ()) if node["id"] in restarted]

@@ -6,7 +6,7 @@
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
   vars:
-    live_manager_gather: [nodes, services, networks, interfaces, addresses, overlays]
+    live_manager_gather: [swarm, nodes, services, networks, interfaces, addresses, overlays]
     # the firewall of every node must accept the new addresses
     live_manager_needs: "{{ ['swarm', 'nodes'] if readdress_firewall | bool else ['swarm'] }}"
 

@@ -137,6 +137,15 @@ def test_a_separate_data_path_must_be_allowed_with_encrypted_networks(allow: str
     assert len(task.site.warnings) == allow.endswith("apart")
 
 
+@pytest.mark.parametrize(("autolock", "key", "refused"), [(True, "", True), (True, "SWMKEY-1-x", False), (False, "", False)])
+def test_the_plan_asks_for_the_unlock_key_of_the_only_manager(autolock: bool, key: str, refused: bool) -> None:
+    own = {"nodes": [node("m1")], "swarm": {"autolock_managers": autolock}, "interfaces": {"eth0": ["10.0.0.1"], "eth1": ["10.1.0.1"]}}
+    variables = {"swarm_data_path_addr": "eth1", "readdress_allow_interruption": True, **({"swarm_unlock_key": key} if key else {})}
+    plan = readdress.decide_moves(run({"m1": {**info("m1", data_path_addr="10.0.0.1"), **own}, "m2": None, "w1": None}, **variables))
+    assert [each["host"] for each in plan["restarts"]] == ["m1"]
+    assert [problem.startswith("m1: ") and "Set swarm_unlock_key" in problem for problem in plan["problems"]] == [True] * refused
+
+
 @pytest.mark.parametrize(("text", "warnings"), [("remove the swarm", 0), ("end the swarm", 1)])
 def test_a_reset_is_confirmed_with_the_text_of_any_release(text: str, warnings: int) -> None:
     task = run(reset_confirmation=text)
