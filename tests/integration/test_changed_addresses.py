@@ -110,6 +110,12 @@ def test_the_only_manager_moves_and_data_stays_on_its_node(swarm: Machines, ansi
 
 def test_a_locked_manager_needs_its_key(swarm: Machines, ansible: Ansible) -> None:
     key = swarm.shell("node1", "docker swarm update --autolock >/dev/null; sleep 5; docker swarm unlock-key -q").strip()
+    swarm.shell("node1", "ip address add 10.97.1.61/24 dev eth1")
+    address = "swarm_address={{ '10.97.1.61' if inventory_hostname == 'node1' else 'eth1' }}"
+    peers = swarm.everywhere("ipset save | sort")
+    assert "Set swarm_unlock_key" in play(ansible, "readdress", "-e", address, "-e", "readdress_allow_interruption=true").refused()
+    assert swarm.everywhere("ipset save | sort") == peers
+
     change_address(swarm, "node1", "10.97.1.31")
     assert "Set swarm_unlock_key" in play(ansible, "readdress", "--check").refused()
     assert key not in play(ansible, "readdress", "-e", f"swarm_unlock_key={key}").succeeded().output
