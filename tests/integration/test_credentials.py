@@ -118,14 +118,16 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     Without autolock, since these nodes do not have the libraries that decrypt the state.
     """
     first, second = machines.nodes[:2]
-    story("site.yml", files["changed"], *options(swarm_settings={"autolock_managers": False}), managers=2)
+    # since readdress
+    moved = options(swarm_data_path_addr="eth1")
+    story("site.yml", files["changed"], *moved, *options(swarm_settings={"autolock_managers": False}), managers=2)
     story("backup.yml", *options(backup_folder=str(archives), backup_manager=first, backup_allow_interruption=True), managers=2)
     (archive,) = archives.glob("*.tar.gz")
     # a part of the archive as Ansible would print it: 3 bytes are 4 characters in base64
     story.secrets.add(base64.b64encode(archive.read_bytes()[3000:3060]).decode())
     machines.shell(second, "systemctl stop docker.socket docker.service", timeout=180)
     confirmed = options(recover_host=first, recover_confirmation="force a new cluster", recover_leader_timeout=5)
-    story("recover.yml", *confirmed, "--limit", first, managers=2)
+    story("recover.yml", *moved, *confirmed, "--limit", first, managers=2)
     machines.shell(second, "systemctl start docker.service", timeout=180)
     story("reset.yml", *options(reset_confirmation="remove the swarm"))
     story("restore.yml", *options(restore_host=first, restore_archive=str(archive)))
