@@ -18,6 +18,7 @@ from typing import Any
 
 import pytest
 from stories.machines import CHECKOUT, Machines
+from stories.packages import offer
 from stories.playing import Ansible, Run
 
 EDGE = "node3"
@@ -37,6 +38,16 @@ SERVICE = {
     "logging": {"driver": "json-file", "options": {"labels": "planted-log", "max-size": "1m"}},
     "mounts": [MOUNT],
 }
+DATABASE = {"name": "story-db", "image": "meshwork-lab:1", "env": {"PASSWORD": "planted-db"}, "mounts": ["story-db:/data"], "pinned": True}
+REPOSITORY = "/var/tmp/story-repository"
+BACKUP = {
+    "name": "story-db",
+    "service": "story-db",
+    "volumes": ["story-db"],
+    "repository": REPOSITORY,
+    "password": "planted-restic",
+    "env": {"TOKEN": "planted-storage"},
+}
 INVENTORY: dict[str, Any] = {
     "engine_daemon": {"proxies": {"http-proxy": "http://story:planted-proxy@proxy.example.org:3128", "no-proxy": "*"}},
     "swarm_settings": {"autolock_managers": True},
@@ -44,15 +55,19 @@ INVENTORY: dict[str, Any] = {
     "swarm_registries": [{"server": "registry.example.org", "username": "story", "password": "planted-registry"}],
     "swarm_secrets": [{"name": "story-key", "content": "planted-secret"}],
     "swarm_configs": [{"name": "story-site", "content": "planted-config"}],
-    "swarm_services": [SERVICE],
+    "swarm_services": [SERVICE, DATABASE],
+    "swarm_backups": [BACKUP],
 }
-CHANGED = {**INVENTORY, "swarm_services": [{**SERVICE, "env": {"DB_PASSWORD": "planted-other", "LEVEL": "info"}}]}
+CHANGED = {**INVENTORY, "swarm_services": [{**SERVICE, "env": {"DB_PASSWORD": "planted-other", "LEVEL": "info"}}, DATABASE]}
 COMPOSE = {"services": {"job": {"image": "meshwork-lab:1", "environment": {"PASSWORD": "planted-compose"}}}}
 WATCH = "systemd-run --quiet --unit=story-processes /bin/sh -c 'while sleep 1; do ps -eww -o args; done >/run/story-processes'"
+REMOVE_DATA = f"""systemctl disable --now meshwork-backup-story-db.timer; docker volume rm story-db
+rm -rf /etc/systemd/system/meshwork-backup-story-db.* {{/etc,/var/lib}}/meshwork-swarm/backups/story-db* {REPOSITORY}"""
 JOURNAL, PROCESSES = "journalctl --no-pager --output verbose", "sort -u /run/story-processes"
 # not /var/lib/docker and /run, where Docker stores them itself
 FOLDERS = "/root /home /tmp /var/tmp /etc /run/meshwork-swarm /var/lib/meshwork-swarm"
-DAEMON = "/etc/docker/daemon.json"
+# dockerd and the timer of the backup read their credentials from these files
+DAEMON, BACKUP_SETTINGS = "/etc/docker/daemon.json", "/etc/meshwork-swarm/backups/story-db.json"
 
 
 @dataclass
@@ -84,6 +99,16 @@ def options(**values: Any) -> tuple[str, str]:
     return "-e", json.dumps(values)
 
 
+def restore_and_move_data(machines: Machines, story: Story, inventory: str) -> None:
+    """Back up the volume of the database, restore it, and move it to a node that stays in the swarm."""
+    (node,) = machines.tasks("story-db").values()
+    machines.shell(node, "echo row >/var/lib/docker/volumes/story-db/_data/rows; systemctl start meshwork-backup-story-db", timeout=240)
+    story("restore_volume.yml", inventory, *options(restore_volume_backup="story-db"))
+    other = next(each for each in machines.nodes if each not in (node, EDGE))
+    story("move_volume.yml", inventory, *options(move_volume_service="story-db", move_volume_node=other))
+    assert list(machines.tasks("story-db").values()) == [other]
+
+
 def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     """Run the playbooks that change a running swarm."""
     story("verify.yml")
@@ -92,6 +117,7 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("mend.yml", files["inventory"])
     story("trace.yml", files["inventory"], *options(to="8101", trace_fail=False))
     story("stack.yml", files["inventory"], *options(stack="story", file=files["compose"]))
+    assert story("service.yml", files["inventory"], *options(service="story-shop")).shows("update service story-shop")
     story("scale.yml", *options(scale_services={"story-shop": 1}))
     story("edge.yml")
     story("report.yml", files["inventory"], *options(report_path=files["page"], report_verify=False))
@@ -135,7 +161,8 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
 
 @pytest.fixture(scope="module")
 def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Story]:
-    """Run every playbook. Afterwards, remove the swarm and the proxy."""
+    """Run every playbook. Afterwards, remove the swarm, the backup and the proxy."""
+    offer(machines, "restic")
     folder = tmp_path_factory.mktemp("secrets")
     files = {}
     for name, content in (("inventory", INVENTORY), ("changed", CHANGED)):
@@ -154,12 +181,14 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
             story("site.yml", files["inventory"])
             story.secrets |= {each.rpartition("-")[2] for each in keys(machines).values()}
             story("site.yml", files["changed"])
+            restore_and_move_data(machines, story, files["changed"])
             day_two(machines, story, files)
             remove_and_restore(machines, story, files, folder / "archives")
             yield story
         finally:
             machines.everywhere("systemctl stop story-processes; rm -f /run/story-processes")
             ansible.playbook("reset.yml", *options(reset_confirmation="remove the swarm"), timeout=TIMEOUT)
+            machines.everywhere(REMOVE_DATA, check=False)
             ansible.module("swarm", "daemon_config", {"settings": {"proxies": None}, "restart": True})
 
 
@@ -200,8 +229,8 @@ def test_no_credential_is_on_a_node_after_the_runs(machines: Machines, played: S
         assert "python" in machines.shell(node, PROCESSES)
         assert not machines.shell(node, "grep -F -f /dev/stdin /run/story-processes || true", stdin=patterns), f"processes of {node}"
         left = machines.shell(node, f"grep -rlF -f /dev/stdin {FOLDERS} 2>/dev/null || true", stdin=patterns)
-        assert left.split() in ([], [DAEMON]), f"files of {node}"
-        assert machines.shell(node, f"stat -c %a {DAEMON}").strip() == "600"
+        assert set(left.split()) <= {DAEMON, BACKUP_SETTINGS}, f"files of {node}"
+        assert set(machines.shell(node, f"stat -c '%U %a' {DAEMON} {' '.join(left.split())}").splitlines()) == {"root 600"}
 
 
 def test_the_temporary_folder_of_the_controller_is_empty(ansible: Ansible, played: Story) -> None:
