@@ -384,6 +384,9 @@ releases:
   1.3.0:
     changes:
       bugfixes:
+        - backup, reboot, upgrade, doctor - after demotions, the only manager can stay
+          outside the gossip when it restarts. The demotion warns, the restart fails,
+          and F46 names the workers as the nodes to restart.
         - containers - the Engine fails at random to start a container that has an
           overlay network and a second network. The unit ``meshwork-swarm-containers.service``
           repeats such a start at once, not after 10 s. ``site`` rewrites the unit.

@@ -114,7 +114,7 @@ def building(machines: Machines, ansible: Ansible) -> list[Run]:
 @pytest.fixture(scope="session")
 def cluster(machines: Machines, ansible: Ansible) -> Machines:
     """The machines, with the cluster of inventories/lab. Creates the cluster if an earlier run has not left it."""
-    if not machines.serve_as_defined():
+    if not (machines.serve_as_defined() and machines.a_worker_calls_the_manager()):
         reset(machines, ansible)
         ansible.playbook("site.yml").succeeded()
     return machines

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from functools import partial
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -118,6 +120,33 @@ def test_hosts_move_between_the_groups_of_managers_and_workers(cluster: Machines
     assert "Reachable" not in cluster.shell(stopped, "docker node ls --format '{{.ManagerStatus}}'")
     assert open_for_managers() == {cluster.manager}
     assert set(cluster.membership().values()) == {"active"}
+
+
+def test_a_last_manager_that_the_workers_do_not_call_is_named(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
+    def peers() -> set[str]:
+        return {peer["IP"] for peer in cluster.inspect("network", "ingress")["Peers"]}
+
+    def restart(node: str) -> None:
+        cluster.shell(node, "systemctl restart docker", timeout=180)
+        eventually(lambda: peers() == set(cluster.addresses.values()), bool, 180, "all nodes are in the gossip")
+
+    ansible.playbook("site.yml", managers=3).succeeded()
+    for node in cluster.workers:
+        restart(node)
+        line = "docker node ls --format '{{.ManagerStatus}}' | grep -c 'Leader\\|Reachable'"
+        eventually(partial(cluster.shell, node, line, check=False), "3\n".__eq__, 120, "all managers are reachable")
+    assert ansible.playbook("site.yml").succeeded().shows("restart Docker on one worker")
+
+    backup = ("backup.yml", "-e", json.dumps({"backup_folder": str(tmp_path), "backup_allow_interruption": True}))
+    assert "it has no gossip with any other node" in ansible.playbook(*backup, timeout=600).refused()
+    assert peers() == {cluster.addresses[cluster.manager]}
+    doctor = ansible.playbook("doctor.yml")
+    assert doctor.shows(f"F46 {cluster.manager}") and doctor.shows("restart Docker on the workers, one at a time"), doctor.output
+
+    restart(cluster.workers[0])
+    # the other worker still has its old list of managers
+    ansible.playbook(*backup, timeout=600).succeeded()
+    eventually(lambda: all(cluster.curl(f"http://{at}:8080") for at in cluster.addresses.values()), bool, 120, "web answers on every node")
 
 
 @pytest.mark.usefixtures("unchanged")

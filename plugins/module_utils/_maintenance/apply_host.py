@@ -30,7 +30,7 @@ from .._kernel.host_network import source_address
 from .._networks.model import TASK_LABEL
 from .._system.host import Host
 from .read_storage import read_storage
-from .send_traffic import answering, mesh_problems
+from .send_traffic import answering, has_peers, mesh_problems
 from .standalone import Document, is_stopped, missing_containers, note_container, returns
 
 NOTE = "/var/lib/meshwork-swarm/running"
@@ -74,7 +74,7 @@ class HostStep:
             found: dict[str, Any] = {"containers": [], "ports": []}
             with suppress(EngineUnreachable):
                 engine = reading_engine(params)
-                found = {"containers": _note_containers(engine), "ports": answering(engine, params["ports"])}
+                found = {"containers": _note_containers(engine), "ports": answering(engine, params["ports"]), "peers": has_peers(engine)}
             files[NOTE] = write_json("note", {**found, "node_id": params["node_id"], "services": params["services"]})
         if params["availability"]:
             files[FILE] = write_words("availability", (params["availability"], params["node_id"]))
@@ -111,7 +111,7 @@ class HostStep:
         return {"problems": problems, "waits": waits}
 
     def back(self) -> Mapping[str, Any]:
-        """Wait for the containers and the ports of the note. Without the option `containers`, it starts those that Docker has given up."""
+        """Wait for what the note has. Without the option `containers`, it starts the containers that Docker has given up."""
         params, engine = self._params, connect(self._params)
         note = self._stored() if params["containers"] is None else {"containers": params["containers"]}
         noted, ports = note.get("containers", ()), [port for port in note.get("ports", ()) if port in params["ports"]]
@@ -123,7 +123,11 @@ class HostStep:
                     engine, [current[each["name"]] for each in noted if each["name"] in current and returns(each, params["availability"])]
                 )
             closed = sorted(set(ports) - set(answering(engine, ports)))
-            return [*missing_containers(noted, current, params["availability"]), *(f"port {port}/tcp does not answer" for port in closed)]
+            return [
+                *missing_containers(noted, current, params["availability"]),
+                *(["it has no gossip with any other node"] if note.get("peers") and not has_peers(engine) else ()),
+                *(f"port {port}/tcp does not answer" for port in closed),
+            ]
 
         problems = look_until(look, lambda found: not found, params["seconds"])
         return {"acted": bool(self._starts), "problems": problems, "services": note.get("services", {})}

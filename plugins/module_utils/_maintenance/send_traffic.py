@@ -55,6 +55,13 @@ def answering(engine: Engine, ports: Sequence[int]) -> list[int]:
     return [port for port, connection in connections.items() if connection.answer.is_open]
 
 
+def has_peers(engine: Engine) -> bool:
+    """Whether the gossip of this node has reached another one. Every node is on the ingress network."""
+    networks = engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ()
+    peers = [peer for each in networks if each.get("Ingress") for peer in engine.get(f"/networks/{each['Id']}").get("Peers") or ()]
+    return bool(peers) and bool({peer["IP"] for peer in peers} - {_own_address(engine)})
+
+
 def mesh_problems(engine: Engine, expected: Mapping[str, Any]) -> list[str]:
     """What does not answer on this node, of what `working` has found on a manager."""
     if expected["ingress"] and not has_namespace(INGRESS_SANDBOX):

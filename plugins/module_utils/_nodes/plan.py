@@ -23,6 +23,10 @@ EMPTY = "empty:"
 RELEASED = "released:"
 DOWN = "down:"
 DEMOTED = "demoted:"
+LAST_MANAGER = (
+    "One manager remains. After its next restart, the workers may not find it: they call only the managers that they knew at their own "
+    "start. Before that, restart Docker on one worker, for example with the playbook reboot and --limit."
+)
 ACTIONS = {"manager": "promote", "worker": "demote", None: "update"}
 
 
@@ -102,7 +106,8 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     changed_nodes = {change.node.id: _after(change) for change in changes}
     after = tuple(changed_nodes.get(node.id, node) for node in found if node.id not in removed_ids)
     zones = [str(node.values["labels"].get(requested.zone_label) or "") for node in after if node.values["role"] == "manager"]
-    return Plan(found, after, tuple(steps), tuple(problems), spread(zones))
+    last = (LAST_MANAGER,) if demoting and len(zones) == 1 < len(after) else ()
+    return Plan(found, after, tuple(steps), tuple(problems), (*spread(zones), *last))
 
 
 def joining_node(entry: Mapping[str, Any]) -> Item:

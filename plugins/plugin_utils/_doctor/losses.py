@@ -20,6 +20,14 @@ from .model import UNKNOWN, Finding, listed
 LARGE = "large packets"
 ANSWERS: Mapping[str, str] = {"small": "ping", "full": "large ping", "tcp": "TCP", "udp": "UDP"}
 MAX_PAIRS = 4
+FORGOTTEN = (
+    "{manager} is the only manager, so it calls no other node when Docker starts. The workers call only the managers that they knew at "
+    "their own start, and only if they see none of them"
+)
+RESTART_WORKERS = (
+    "Wait two minutes. If the problem remains, restart Docker on the workers, one at a time and former managers first, until it is gone: "
+    "the playbook reboot with --limit drains them first. A restart of the manager does not help"
+)
 
 
 def losses(cluster: Cluster, symptoms: Sequence[Case]) -> list[Case]:
@@ -73,8 +81,11 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
         fix=_fix(where, between),
         evidence=(*_directions(cluster, host, others), *where.lines),
     )
-    if ports == {GOSSIP_UDP} and not where.between and _was_interrupted(cluster, [host, *others]):
-        finding = _interruption(finding, shown)
+    if ports == {GOSSIP_UDP} and not where.between:
+        if not where.fix and (manager := _forgotten_manager(cluster, [host, *others])):
+            finding = replace(_interruption(finding, shown), cause=FORGOTTEN.format(manager=manager), fix=RESTART_WORKERS)
+        elif _was_interrupted(cluster, [host, *others]):
+            finding = _interruption(finding, shown)
     scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)
     return Case(finding, CONNECT, frozenset((host,)), causes=UNDERLAY, scopes=scopes, peers=tuple(others))
 
@@ -140,6 +151,16 @@ def _was_interrupted(cluster: Cluster, names: Sequence[str]) -> bool:
     hosts = [cluster.by_name[name] for name in names]
     suspected = any("gossip_lost" in (host.evidence.get("journal") or {}) for host in hosts)
     return suspected and not any(case for host in hosts for case in failed_probes(cluster, host))
+
+
+def _forgotten_manager(cluster: Cluster, names: Sequence[str]) -> str:
+    """The only manager, if it is one of these hosts, has no peer on any network, and no probe of the gossip fails. Otherwise ""."""
+    managers = [cluster.by_node.get(node["id"]) for node in cluster.nodes if node["role"] == "manager"]
+    manager = managers[0] if len(managers) == 1 else None
+    if not manager or manager.name not in names or any(case for name in names for case in failed_probes(cluster, cluster.by_name[name])):
+        return ""
+    peers = {address for _name, network in manager.overlay_networks for address in network["peers"].values()}
+    return manager.name if peers == {manager.address} else ""
 
 
 def _interruption(finding: Finding, others: str) -> Finding:

@@ -122,6 +122,11 @@ class Machines:
         expected = [f"{node} Ready Active {'Leader' if node == self.manager else ''}".strip() for node in self.nodes]
         return sorted(line.strip() for line in found.splitlines()) == sorted(expected + SERVICES)
 
+    def a_worker_calls_the_manager(self) -> bool:
+        """Whether the gossip of a worker has started from the manager alone. Otherwise the manager can stay alone after its restart."""
+        line = "journalctl --unit docker --boot --output cat | grep 'The new bootstrap node list' | tail -1"
+        return any(f"[{self.addresses[self.manager]}]" in found for found in self.everywhere(line, self.workers).values())
+
     def rules(self) -> dict[str, list[str]]:
         """The rules and IP sets of this collection on each node. Rules of ip6tables start with "ip6 "."""
         found = self.everywhere("iptables -S; ip6tables -S | sed 's/^/ip6 /'; ipset list -n")

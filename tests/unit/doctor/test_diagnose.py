@@ -693,6 +693,17 @@ def test_docker_is_not_restarted_for_rules_that_it_is_told_not_to_create(hosts: 
     assert "iptables: null" in finding.fix
 
 
+def test_the_only_manager_without_peers_needs_a_restart_of_the_workers(hosts: Hosts) -> None:
+    own = hosts["node1"]["membership"]["node_addr"]
+    for name, host in hosts.items():
+        host["journal"] = {}
+        for each in host["networks"].values():
+            each["peers"] = {peer: at for peer, at in each["peers"].items() if (at == own) == (name == "node1")}
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.host) == ("F46", "node1")
+    assert finding.cause.startswith("node1 is the only manager") and "restart Docker on the workers" in finding.fix
+
+
 def test_a_node_that_was_briefly_unreachable_has_no_closed_port(hosts: Hosts) -> None:
     peers = hosts["node1"]["networks"]["ingress"]["peers"]
     (name,) = (name for name, address in peers.items() if address == hosts["node2"]["membership"]["node_addr"])

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import read_saved_availability
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance import apply_host
 from fakes import containers
@@ -56,6 +57,19 @@ def test_the_note_of_an_interrupted_run_stays_and_belongs_to_its_node(run_module
     found = step(run_module, engine, "read")
     assert (found["noted"], found["saved_availability"]) == (True, "")
     assert not step(run_module, engine, "read", node_id="n2")["noted"]
+
+
+def test_a_node_is_not_back_without_the_gossip_that_it_had(run_module: Runner, engine: FakeEngine) -> None:
+    engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
+    step(run_module, engine, "save")
+    assert step(run_module, engine, "back", seconds=0)["problems"] == [], "a swarm of one node"
+    step(run_module, engine, "forget")
+    nodes = engine.managed().nodes
+    nodes["n2"] = {**engine.node, "ID": "n2", "Status": {"Addr": "192.0.2.99"}}
+    step(run_module, engine, "save")
+    assert step(run_module, engine, "back", seconds=0)["problems"] == []
+    del nodes["n2"]
+    assert step(run_module, engine, "back", seconds=0)["problems"] == ["it has no gossip with any other node"]
 
 
 def test_the_password_of_a_volume_stays_on_its_host(run_module: Runner, engine: FakeEngine) -> None:

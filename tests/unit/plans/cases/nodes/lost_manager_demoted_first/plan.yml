@@ -20,6 +20,9 @@ steps:
       Role: worker
       Availability: active
     awaits: demoted:4g5lpt1ajdmvh5cvtbx2gc8sr
+warnings:
+  - 'One manager remains. After its next restart, the workers may not find it: they call only the managers that they knew at their own
+    start. Before that, restart Docker on one worker, for example with the playbook reboot and --limit.'
 gone: []
 after:
   node2:
