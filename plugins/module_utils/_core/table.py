@@ -22,6 +22,8 @@ from .errors import InvalidOption, OptionErrors, SwarmError
 from .wording import describe_change, value_text
 
 Json = dict[str, Any]
+Document = Mapping[str, Any]
+"""JSON that is only read, such as an answer of the Engine."""
 Values = Mapping[str, Any]
 Path = tuple[str, ...]
 ENGINES: Mapping[tuple[int, int], str] = {

@@ -10,12 +10,11 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
 
 from .._core.clocks import clock_skews
+from .._core.table import Document
 from .._membership.ports import DATA_PATH_PORT
 
-Document = Mapping[str, Any]
 GWBRIDGE = "docker_gwbridge"
 DEFAULT_ROUTE = "0.0.0.0/0"
 SETTLED_SECONDS = 30.0

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from .._core.item import STACK_LABEL, Item
-from .._core.table import dig
+from .._core.table import Document, dig
 from .._engine.client import Engine
 from .._membership.model import instant
 from .._networks.access import TEAM_LABEL
@@ -34,7 +34,6 @@ from .read_host import STOPPED, process_state
 from .read_mounts import FileSystems
 from .read_tasks import TASK, covered_mounts, full_mounts, read_program_ports
 
-Document = Mapping[str, Any]
 Shown = dict[str, Any]
 SERVICE = "com.docker.swarm.service.name"
 MASQUERADE_OPTION = "com.docker.network.bridge.enable_ip_masquerade"

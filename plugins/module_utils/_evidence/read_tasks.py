@@ -9,12 +9,12 @@ from __future__ import annotations
 import os
 import re
 from collections import Counter
-from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import PurePosixPath
 from typing import Any
 
 from .._core.errors import EngineError, SwarmError
+from .._core.table import Document
 from .._data.apply_backup import ORIGIN
 from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
@@ -22,7 +22,6 @@ from .errors import shortened, without_credentials
 from .read_mounts import FileSystems, covering, read_mounts, unseen_below
 from .read_namespaces import program_ports
 
-Document = Mapping[str, Any]
 Shown = dict[str, Any]
 TASK_ID, TASK = "com.docker.swarm.task.id", "com.docker.swarm.task.name"
 MAX_ENDED, FOR_EACH_SLOT = 48, 2

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from typing import Any
 
+from .._core.table import Document
 from .._kernel.namespaces import Namespace
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._nodes.windows import WINDOWS
@@ -22,7 +23,6 @@ from .._probe.send_loop import Request
 from .._probe.send_requests import DEADLINE, RESEND_SECONDS, TcpConnection
 from .send_packets import CONNECT_SECONDS, run_requests
 
-Document = Mapping[str, Any]
 Shown = dict[str, Any]
 CLIENTS = 2
 """How many other nodes test the routing mesh of each node."""

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from .._core.table import Document
 from .._engine.client import Engine
 from .._networks.model import Networks, networks_of, read_network
 from .._networks.pools import read_default_pools
@@ -22,8 +23,6 @@ from .._services.model import is_job
 from .model import Bypass, Ingress
 from .names import LABEL
 from .plan import read_publisher
-
-Document = Mapping[str, Any]
 
 
 def read_ingress(engine: Engine) -> Ingress:

@@ -21,6 +21,7 @@ from .._core.formats import read_json, write_json, write_words
 from .._core.plan import Call
 from .._core.reconcile import look_until
 from .._core.renames import stored_names
+from .._core.table import Document
 from .._daemon.read_saved_availability import FILE, read_saved_availability
 from .._engine.client import Engine, connect
 from .._engine.plain import reading_engine
@@ -31,7 +32,7 @@ from .._networks.model import TASK_LABEL
 from .._system.host import Host
 from .read_storage import read_storage
 from .send_traffic import answering, has_peers, mesh_problems
-from .standalone import Document, is_stopped, missing_containers, note_container, returns
+from .standalone import is_stopped, missing_containers, note_container, returns
 
 NOTE = "/var/lib/meshwork-swarm/running"
 NOTE_SECONDS = 24 * 3600

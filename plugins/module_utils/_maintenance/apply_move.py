@@ -14,10 +14,10 @@ from dataclasses import replace
 from .._core.errors import NotReady, OutOfSequence
 from .._core.plan import Call
 from .._core.reconcile import despite_elections, look_until
+from .._core.table import Document
 from .._engine.client import Engine
 from .move import (
     LABEL,
-    Document,
     Move,
     added_replicas,
     is_running,

@@ -11,12 +11,13 @@ from typing import Any
 
 from .._core.errors import EngineError
 from .._core.plan import Plan, Step
+from .._core.table import Document
 from .._membership.apply_manager import ManagerWork
 from .._nodes.model import Nodes
 from .._nodes.read import list_nodes
 from .._services.traefik import traefik_gap
 from .apply_move import apply_move, list_moving
-from .move import Document, interrupted
+from .move import interrupted
 from .read_storage import list_services
 from .rebalance import plan_rebalance
 from .workload import Service

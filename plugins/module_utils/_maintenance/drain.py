@@ -12,12 +12,13 @@ from dataclasses import dataclass, replace
 
 from .._core.item import Item
 from .._core.plan import Plan, Step
+from .._core.table import Document
 from .._membership.model import instant
 from .._nodes.model import Nodes, hostname, ready
 from .._nodes.plan import UpdateNode
 from .._services.traefik import traefik_gap
 from .data import REMOVAL, RESTART, RETURNING, Away, needed_hold
-from .move import SECOND, Document, Move
+from .move import SECOND, Move
 from .workload import Scheduler, Service
 
 DEFAULT_GRACE, LEAVING_SECONDS = 10, 2

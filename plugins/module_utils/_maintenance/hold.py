@@ -16,8 +16,9 @@ from typing import Any
 
 from .._core.errors import SwarmError
 from .._core.formats import read_json, write_json
+from .._core.table import Document
 from .._services.local_data import HOLD_LABEL as LABEL
-from .move import Document, constraints, placement, with_placement
+from .move import constraints, placement, with_placement
 
 
 @dataclass(frozen=True)

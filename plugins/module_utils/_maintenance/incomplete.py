@@ -10,11 +10,11 @@ from collections.abc import Collection, Iterator, Sequence
 
 from .._core.item import OUR_LABELS, Item
 from .._core.plan import Problem
+from .._core.table import Document
 from .._networks.parallel import BYPASS_LABEL, PARALLEL_LABEL
 from .._nodes.model import hostname
 from .._services.suspended_ports import has_suspended_ports
 from .data import REJOIN, REMOVAL, is_waiting
-from .move import Document
 from .workload import Service
 
 READDRESS_LABEL = OUR_LABELS + "readdress"

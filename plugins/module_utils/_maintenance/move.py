@@ -18,15 +18,15 @@ During the move, a label of the service has what was changed, so that the next r
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from .._core.errors import SwarmError
 from .._core.formats import read_json, write_json
 from .._core.plan import Step
+from .._core.table import Document
 
-Document = Mapping[str, Any]
 LABEL = "io.meshwork.swarm.move"
 SECOND = 10**9
 NO_PLATFORM = {"OS": "none"}

@@ -11,11 +11,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from .._core.item import Item
+from .._core.table import Document
 from .._nodes.model import hostname, ready, takes_tasks
 from .._services.convergence import progress
 from .data import REMOVAL, Away, is_waiting, needed_hold
 from .drain import effects
-from .move import Document, replicas
+from .move import replicas
 from .workload import Service
 
 

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-Document = Mapping[str, Any]
+from .._core.table import Document
+
 RESTARTED = ("always", "unless-stopped")
 """A container with another restart policy can be a job, which must not run twice."""
 

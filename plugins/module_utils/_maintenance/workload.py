@@ -13,7 +13,7 @@ from functools import cached_property
 from typing import Any
 
 from .._core.item import Item
-from .._core.table import dig
+from .._core.table import Document, dig
 from .._nodes.model import takes_tasks
 from .._services.convergence import tasks_by_service
 from .._services.local_data import LocalData, Storage, local_data
@@ -21,7 +21,6 @@ from .._services.placement import has_platform, meets
 from .hold import read_hold, released_spec
 from .move import is_running, original_spec
 
-Document = Mapping[str, Any]
 RESOURCES = ("NanoCPUs", "MemoryBytes")
 BUSY_UPDATES = ("updating", "paused", "rollback_started", "rollback_paused")
 

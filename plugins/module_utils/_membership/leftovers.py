@@ -11,14 +11,14 @@ these networks, but a restart of Docker does.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from .._core.commands import Command
 from .._core.plan import Problem, Step
+from .._core.table import Document
 from .ports import GOSSIP_PORT
 
-Document = Mapping[str, Any]
 RESTART = Command(("systemctl", "restart", "docker.service"))
 NEVER = "With engine_restart: never, the collection does not restart it"
 NODE_LABEL, TASK_LABEL = "com.docker.swarm.node.id", "com.docker.swarm.task.id"

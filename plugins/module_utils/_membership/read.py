@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from .._core.reconcile import ELECTION, look_until
+from .._core.table import Document
 from .._engine.client import Engine
 from .._kernel.ports import answering
 from .certificate import FILE, Certificate, read_certificate
@@ -21,7 +21,6 @@ from .leftovers import held
 from .model import Membership, read_membership
 from .problems import can_elect, leaderless, restarts
 
-Document = Mapping[str, Any]
 DETACHED = "docker-state.json.before"
 """The name of docker-state.json after a recovery has restarted the Engine outside of its swarm. It stays until the host leaves a swarm."""
 

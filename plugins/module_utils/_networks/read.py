@@ -6,10 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from .._core.errors import EngineError
+from .._core.table import Document
 from .._engine.client import Engine
 from .._nodes.model import hostname, platform
 from .._nodes.read import list_nodes
@@ -17,7 +17,6 @@ from .model import Networks, networks_of, read_network
 from .pools import read_default_pools
 from .read_containers import attached_containers, container_name, network_ids
 
-Document = Mapping[str, Any]
 NOT_FOUND = 404
 
 

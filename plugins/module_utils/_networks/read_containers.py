@@ -11,10 +11,10 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from .._core.table import Document
 from .._engine.client import Engine
 from .model import SHORT_ID, TASK_LABEL
 
-Document = Mapping[str, Any]
 ATTACHMENTS = {"runtime": ["attachment"]}
 """The filter of GET /tasks for the attachments of containers. Without it, the list omits them (moby daemon/cluster/tasks.go)."""
 

@@ -10,9 +10,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from .._core.item import Item
+from .._core.table import Document
 from .._engine.client import Engine
 from .._networks.model import Networks, networks_of
-from .._networks.read import Document
 from .._networks.read_containers import show_attachments
 from .._nodes.model import hostname, paused, takes_tasks
 from .._nodes.read import HELD_STATES, is_up, list_nodes

@@ -10,8 +10,9 @@ import time
 from collections.abc import Iterator, Sequence
 
 from .._core.reconcile import look_until
+from .._core.table import Document
 from .._engine.client import Engine
-from .._evidence.cluster import SETTLED_SECONDS, WAITING_SECONDS, Document
+from .._evidence.cluster import SETTLED_SECONDS, WAITING_SECONDS
 from .._membership.model import instant
 
 SECONDS = 90.0

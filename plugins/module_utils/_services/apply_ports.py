@@ -15,13 +15,13 @@ from typing import Any
 from .._core.errors import NotReady, OutOfSequence
 from .._core.plan import Call, Step
 from .._core.reconcile import look_until
-from .._core.table import Json, dig
+from .._core.table import Document, Json, dig
 from .._engine.client import Engine
 from .convergence import Progress
 from .port_change import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
 from .ports import ranges
 from .suspended_ports import hold_tasks, holds_tasks, restore_ports
-from .tasks import Document, health_check
+from .tasks import health_check
 
 ATTEMPTS = 5
 ALLOCATION_SECONDS = 20.0

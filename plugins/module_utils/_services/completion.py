@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from .._core.table import dig
+from .._core.table import Document, dig
 from .._membership.model import instant
 from .model import is_job
-from .tasks import Document, created, health_check, last_created, of_iteration, of_template, slot, slots, stays_ended
+from .tasks import created, health_check, last_created, of_iteration, of_template, slot, slots, stays_ended
 
 ONE_SHOT_SECONDS = {"none": 3600, "command": 60, "image": 15}
 """A server also exits with 0 when it gets SIGTERM, so only its time tells it from a one-shot service. The more its spec looks like one,

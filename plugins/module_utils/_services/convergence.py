@@ -15,6 +15,7 @@ from typing import Any
 
 from .._core.errors import NotReady
 from .._core.item import Item
+from .._core.table import Document
 from .._membership.model import instant
 from .._secrets.use import IN_PROGRESS
 from .completion import completed_tasks
@@ -36,7 +37,6 @@ from .tasks import (
     slots,
 )
 
-Document = Mapping[str, Any]
 ENDED_STATES = FAILED_STATES | {"complete", "shutdown", "remove"}
 STOPPED_UPDATES = frozenset({"paused", "rollback_paused"})
 SECOND = 10**9

@@ -14,12 +14,10 @@ import posixpath
 import re
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 from .._core.item import OUR_LABELS, STACK_LABEL
-from .._core.table import dig
+from .._core.table import Document, dig
 
-Document = Mapping[str, Any]
 DISPOSABLE_LABEL = "meshwork.swarm.disposable"
 """Mounts whose data may be lost, such as a cache. The value has volume names and paths, separated by commas."""
 SHARED_LABEL = "meshwork.swarm.shared"

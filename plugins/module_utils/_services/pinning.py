@@ -16,7 +16,7 @@ from typing import Any
 
 from .._core.item import Item
 from .._core.plan import Call, Problem, Step
-from .._core.table import dig, read
+from .._core.table import Document, dig, read
 from .._nodes.model import hostname
 from .._nodes.plan import DATA_LABELS
 from .local_data import DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, STOPPED_LABEL, local_data, unknown_declarations
@@ -25,7 +25,6 @@ from .placement import meets
 from .scheduling import Candidates
 from .tasks import created, is_running
 
-Document = Mapping[str, Any]
 CONSTRAINTS = "placement.constraints"
 _HELD = (CONSTRAINTS, "placement.replicas_max_per_node")
 ONE_NODE = ("node.hostname == ", "node.id == ")

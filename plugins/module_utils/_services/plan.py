@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from .._core.item import Item, owned
 from .._core.plan import Call, Plan, Problem, Step, Wait, empty_exclusive_list
 from .._core.stack import stack_problems, stack_warnings
-from .._core.table import Difference, Json, differences, dig, merged
+from .._core.table import Difference, Document, Json, differences, dig, merged
 from .._networks.capacity import NetworkSpace, check_capacity, takes_addresses
 from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
@@ -40,7 +40,6 @@ from .references import with_ids, with_names
 from .scheduling import Candidates, check_placement, depends_on_nodes, task_count
 from .spec import all_options, exact_spec, predicted_service, service_from_spec, service_spec, updated_spec, without_old_platforms
 from .suspended_ports import has_suspended_ports
-from .tasks import Document
 from .traefik import traefik_gap
 from .windows import check_windows
 

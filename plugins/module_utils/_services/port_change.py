@@ -17,12 +17,12 @@ from dataclasses import dataclass, replace
 
 from .._core.item import Item
 from .._core.plan import Call
-from .._core.table import Json, dig
+from .._core.table import Document, Json, dig
 from .convergence import Progress, ingress_networks
 from .model import forced_updates, is_job, with_forced
 from .ports import ranges, read_ports
 from .suspended_ports import has_suspended_ports, mesh_ports
-from .tasks import Document, moved_tasks
+from .tasks import moved_tasks
 
 OPEN, REFUSED, SILENT = "open", "refused", "silent"
 Answers = Mapping[str, Mapping[int, str]]

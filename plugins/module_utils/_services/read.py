@@ -10,13 +10,12 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
-from typing import Any
 
 from .._core.errors import SwarmError
 from .._core.item import Item
 from .._core.plan import Call
 from .._core.private import HIDDEN
-from .._core.table import dig, read
+from .._core.table import Document, dig, read
 from .._engine.client import Engine
 from .._networks.capacity import NetworkSpace
 from .._networks.model import ENCRYPTED_OPTION, Networks, read_network
@@ -35,7 +34,6 @@ from .references import config_names, secret_names, with_names
 from .scheduling import Candidates
 from .suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
 
-Document = Mapping[str, Any]
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
 PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))

@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from .._core.table import dig
+from .._core.table import Document, dig
 from .._membership.model import instant
 
-Document = Mapping[str, Any]
 FAILED_STATES = frozenset({"failed", "rejected", "orphaned"})
 
 

@@ -9,11 +9,10 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
-from typing import Any
 
 from .._core.errors import SwarmError
 from .._core.item import owned
-from .._core.table import Json
+from .._core.table import Document, Json
 from .._engine.client import Engine
 from .._kernel.namespaces import Namespace
 from .._kernel.ports import listening
@@ -24,7 +23,6 @@ GATEWAY = "docker_gwbridge"
 MODE_OPTION = "com.docker.network.bridge.gateway_mode_ipv4"
 INSPECTED = 50
 """Each container needs a call of its own for its namespace. So only the ports of this many are read."""
-Document = Mapping[str, Any]
 
 
 def read_endpoints(engine: Engine) -> Json:

@@ -12,7 +12,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
-from .document import Document, Node, read_document, within, without
+from ...module_utils._core.table import Document
+from .document import Node, read_document, within, without
 from .env_file import parse_env_file, parse_raw_file, parse_short_file
 from .limits import MAX_LEVELS, OverLimit, Tally
 from .model import Json, Place

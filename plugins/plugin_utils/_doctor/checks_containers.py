@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import ip_interface
 
-from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, Document, HostState, addresses_of
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, SETTLED_SECONDS, Cluster, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .cases import INTERFACE, PATH, PORT, SIZE, TASKS, Case
 from .checks_overlay import short_name

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...module_utils._evidence.cluster import Cluster, Document, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._services.local_data import DISPOSABLE_LABEL
 from .cases import TASKS, Case
 from .model import Finding, duration, listed

@@ -10,7 +10,8 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from ...module_utils._evidence.cluster import Cluster, Document
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import Cluster
 from .model import UNKNOWN
 
 MOVED = "assigned node no longer meets constraints"

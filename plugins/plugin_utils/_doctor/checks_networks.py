@@ -10,7 +10,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, Document, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from ...module_utils._ingress.names import NAME as BYPASS
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._membership.leftovers import leftovers

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from ...module_utils._evidence.cluster import Cluster, Document, Endpoint, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import Cluster, Endpoint, HostState
 from ...module_utils._membership.addresses import overlap
 from .cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
 from .model import Finding, observed

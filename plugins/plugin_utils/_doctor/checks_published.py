@@ -11,7 +11,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from ...module_utils._evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, Document, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState
 from ...module_utils._secrets.use import IN_PROGRESS
 from .cases import BALANCER, REQUEST, RULES, TASKS, Case
 from .checks_hosts import is_ours, removal_fix

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from ...module_utils._evidence.cluster import CURRENT, ENDED, WAITING_SECONDS, Cluster, Document, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import CURRENT, ENDED, WAITING_SECONDS, Cluster, HostState
 from ...module_utils._evidence.errors import pattern_of, shortened
 from .cases import TASKS, Case
 from .checks_engines import has_full_disk

@@ -10,7 +10,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ...module_utils._evidence.cluster import Cluster, Document, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._evidence.counted import INSIDE
 from .cases import Case
 from .differences import state_of

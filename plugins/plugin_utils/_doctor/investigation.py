@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from ...module_utils._evidence.cluster import Cluster, Document, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._evidence.errors import pattern_of
 from .cases import NODE, TASKS, Case
 from .differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of

@@ -8,12 +8,11 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Mapping, Sequence
-from typing import Any
 
+from ...module_utils._core.table import Document
 from ...module_utils._membership.addresses import host_part, is_address, resolved
 from ...module_utils._networks.address_plan import list_names
 
-Document = Mapping[str, Any]
 NOT_FOR_NODES = ("lo", "docker", "br-", "veth", "virbr", "vx-")
 """Interfaces that lead to no other host begin with these letters."""
 

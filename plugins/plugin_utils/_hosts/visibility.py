@@ -13,14 +13,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from ...module_utils._core.table import Document
 from ...module_utils._membership.addresses import host_part, is_address
 from .reported import Cluster, ReportedHost, read_host
 from .states import IN_ANOTHER_SWARM, MANAGERS_UNREACHABLE, hosts_of_other_swarms
 
 MAX_NAMES = 10
 """A message has at most so many host names, and the number of the others."""
-
-Document = Mapping[str, Any]
 
 
 @dataclass(frozen=True)

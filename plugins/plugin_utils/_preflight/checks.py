@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 from ...module_utils._core.clocks import clock_skews
 from ...module_utils._core.errors import SwarmError
+from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import engine_version
 from ...module_utils._host.model import FEATURES
 from ...module_utils._membership.addresses import overlap
@@ -21,7 +21,6 @@ from ...module_utils._networks.model import DEFAULT_MTU, container_mtu, is_encry
 from ...module_utils._preflight.peers import DENIED, Peer, expected
 from .._hosts.engine_versions import has_other_spi
 
-Document = Mapping[str, Any]
 CLOCK_WARNING, CLOCK_ERROR = 60.0, 3600.0
 FREE_PERCENT = 10.0
 MAX_MANAGERS = 7

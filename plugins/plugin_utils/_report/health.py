@@ -10,10 +10,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timezone
 
+from ...module_utils._core.table import Document
 from ...module_utils._membership.quorum import arithmetic, majority, spread
 from ...module_utils._networks.capacity import NEARLY_FULL
 from .picture import Network, Picture, natural
-from .sources import BAD, GOOD, UNKNOWN, WARNING, Document, Sources, count
+from .sources import BAD, GOOD, UNKNOWN, WARNING, Sources, count
 
 DAY = 86_400
 RENEWED_BEFORE = 0.15

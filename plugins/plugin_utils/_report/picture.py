@@ -14,7 +14,8 @@ from itertools import groupby
 from typing import Any
 
 from ...module_utils._core.item import of_users
-from .sources import BAD, GOOD, UNKNOWN, WARNING, Document, Sources
+from ...module_utils._core.table import Document
+from .sources import BAD, GOOD, UNKNOWN, WARNING, Sources
 
 COLORS = 8
 """The style sheet has so many colors for networks."""

@@ -11,10 +11,10 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
+from ...module_utils._core.table import Document
 from .._evidence import VARIABLE as EVIDENCE
 from .._site.run import Run
 
-Document = Mapping[str, Any]
 GOOD, WARNING, BAD, UNKNOWN = "good", "warning", "bad", "unknown"
 """The states of what the page shows. Each is a class of its style sheet."""
 

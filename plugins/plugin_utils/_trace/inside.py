@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from ...module_utils._evidence.cluster import Cluster, Document, HostState, addresses_of
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import Cluster, HostState, addresses_of
 from ...module_utils._membership.addresses import overlap
 from .._doctor.cases import BALANCER, INTERFACE, TASKS
 from .._doctor.repairs import RESTART_FIX

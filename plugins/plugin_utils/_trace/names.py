@@ -10,7 +10,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
 from ...module_utils._core.errors import SwarmError
-from ...module_utils._evidence.cluster import Cluster, Document, HostState
+from ...module_utils._core.table import Document
+from ...module_utils._evidence.cluster import Cluster, HostState
 from .._doctor.checks_overlay import short_name
 
 CLIENT = "client"

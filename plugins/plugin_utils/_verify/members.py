@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from ...module_utils._core.table import Document
 from ...module_utils._networks.model import SHORT_ID
 from ...module_utils._probe.model import Cluster
 
 GATEWAY, DEFAULT_BRIDGE = "docker_gwbridge", "bridge"
-Document = Mapping[str, Any]
 
 
 class Address(NamedTuple):
