@@ -45,8 +45,8 @@ def write_disk(lab: Lab) -> None:
     fresh.rename(disk(lab))
 
 
-def install(lab: Lab, timeout: float) -> None:
-    """Switch all nodes to the Engine of the disk. Nodes that already use it stay as they are."""
+def install(lab: Lab, names: list[str], timeout: float) -> None:
+    """Switch these nodes to the Engine of the disk. Nodes that already use it stay as they are."""
     line = f"cat >{_ON_NODE} && chmod 755 {_ON_NODE} && {_ON_NODE} install"
-    with ThreadPoolExecutor(len(lab.nodes)) as pool:
-        list(pool.map(lambda node: run(access.command(lab, node, [line]), stdin=SCRIPT.read_text(), timeout=timeout), lab.nodes))
+    with ThreadPoolExecutor(len(names)) as pool:
+        list(pool.map(lambda node: run(access.command(lab, node, [line]), stdin=SCRIPT.read_text(), timeout=timeout), names))

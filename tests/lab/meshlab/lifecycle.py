@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -49,13 +50,15 @@ def up(name: str, nodes: int | None, requested: dict[str, Any], timeout: float, 
             engine.write_disk(lab)
         _bring_up(lab, count, timeout, report)
         if options.engine:
-            engine.install(lab, timeout)
+            engine.install(lab, list(lab.nodes), timeout)
     return lab
 
 
 def _options(lab: Lab | None, requested: dict[str, Any]) -> Options:
     if lab is None:
-        return replace(Options(), **requested)
+        folder = os.environ.get("LAB_ENGINE")
+        defaults = Options(engine=os.path.abspath(folder)) if folder else Options()
+        return replace(defaults, **requested)
     for key, value in requested.items():
         if getattr(lab.options, key) != value:
             raise LabError(
@@ -103,6 +106,9 @@ def start(lab: Lab, names: Sequence[str], timeout: float, report: Report) -> Non
         node.boot(lab, name)
         to_boot.append(name)
     node.wait_ready(lab, to_boot, timeout, report)
+    if lab.options.engine and to_boot:
+        # a destroyed node starts from the image, which has the Engine of Debian
+        engine.install(lab, to_boot, timeout)
 
 
 def stop(lab: Lab, name: str) -> bool:

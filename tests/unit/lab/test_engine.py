@@ -9,7 +9,7 @@ import shutil
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.tests.lab.meshlab import engine, node, state
+from ansible_collections.meshwork.swarm.tests.lab.meshlab import engine, lifecycle, node, state
 from ansible_collections.meshwork.swarm.tests.lab.meshlab.command import run
 from ansible_collections.meshwork.swarm.tests.lab.meshlab.errors import LabError
 
@@ -37,3 +37,22 @@ def test_the_disk_has_the_content_of_linked_programs(tmp_path: Path, monkeypatch
     (tmp_path / "docker/dockerd").symlink_to(tmp_path / "dockerd-29")
     engine.write_disk(lab)
     assert run(["debugfs", "-R", "cat dockerd", str(engine.disk(lab))]) == "the program"
+
+
+@pytest.mark.parametrize(("folder", "installed"), [("/opt/docker", [["node2"]]), ("", [])])
+def test_a_destroyed_node_returns_with_the_engine_of_the_lab(folder, installed, monkeypatch):
+    lab = state.Lab("one", state.Options(engine=folder), "", {})
+    lab.nodes.update(node1=state.Node(), node2=state.Node())
+    for module, name in ((lifecycle, "stop"), (node, "boot"), (node, "wait_ready")):
+        monkeypatch.setattr(module, name, lambda *_arguments: None)
+    calls = []
+    monkeypatch.setattr(engine, "install", lambda _lab, names, _timeout: calls.append(names))
+    lifecycle.start(lab, ["node2"], 10, print)
+    assert calls == installed
+
+
+def test_the_environment_chooses_the_engine_of_a_new_lab_only(monkeypatch):
+    monkeypatch.setenv("LAB_ENGINE", "/opt/docker")
+    assert lifecycle._options(None, {}).engine == "/opt/docker"
+    assert lifecycle._options(None, {"engine": "/opt/other"}).engine == "/opt/other"
+    assert lifecycle._options(state.Lab("one", state.Options(), "", {}), {}).engine == ""
