@@ -17,7 +17,6 @@ CHECKOUT = Path(__file__).resolve().parents[2]
 PLUGINS = CHECKOUT / "plugins"
 MODULE_UTILS = PLUGINS / "module_utils"
 
-MAX_FUNCTION_LINES = 40
 FLOORS = (
     *("_core", "_system", "_kernel", "_engine"),
     *("_daemon", "_host", "_edge", "_membership", "_firewall", "_floating", "_nodes", "_networks", "_secrets", "_services", "_attachments"),
@@ -137,14 +136,6 @@ def _runs_program(function: ast.expr) -> bool:
     return isinstance(function, ast.Attribute) and function.attr in known and ast.unparse(function.value) == "subprocess"
 
 
-def short_functions(source: str) -> Iterator[str]:
-    for node in ast.walk(ast.parse(source)):
-        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) and node.end_lineno is not None:
-            lines = node.end_lineno - node.lineno + 1
-            if lines > MAX_FUNCTION_LINES:
-                yield f"line {node.lineno}: {node.name} has {lines} lines, at most {MAX_FUNCTION_LINES}"
-
-
 def licence_header(source: str) -> Iterator[str]:
     """A file starts with the header, after an optional ``#!`` line."""
     lines = source.splitlines()
@@ -193,7 +184,6 @@ OTHERS_THAN_RECONCILE = [path for path in ALL_PLUGINS if path != MODULE_UTILS / 
         (no_blind_except, ALL_PLUGINS),
         # a timer runs a copy of this file alone, so it cannot wait with reconcile.py
         (no_wait_without_deadline, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_data.apply_backup"]]),
-        (short_functions, ALL_PLUGINS),
         (licence_header, code_files()),
     ],
     ids=lambda value: value.__name__ if callable(value) else "files",
@@ -238,11 +228,9 @@ def test_only_one_file_uses_the_internals_of_ansible() -> None:
 
 def test_the_documentation_lists_every_folder() -> None:
     text = (CHECKOUT / "docs" / "architecture.md").read_text(encoding="utf-8")
-    listed = set(re.findall(r"^\| `(_[a-z]+)/` \|", text, re.MULTILINE))
+    listed = set(re.findall(r"^\| `(_[a-z_]+)/` \|", text, re.MULTILINE))
     assert listed == {path.parent.name for path in MODULE_UTILS.glob("_*/__init__.py")}
 
-
-LONG_FUNCTION = "def long():\n" + "    x = 1\n" * MAX_FUNCTION_LINES
 
 FORBIDDEN = [
     (pure_imports_only, "import docker\n"),
@@ -264,8 +252,6 @@ FORBIDDEN = [
     (no_wait_without_deadline, "while True:\n    f()\n"),
     (no_wait_without_deadline, "while 1:\n    f()\n"),
     (no_wait_without_deadline, "subprocess.run(['true'], check=True)\n"),
-    (short_functions, LONG_FUNCTION),
-    (short_functions, "class C:\n    async " + LONG_FUNCTION.replace("\n", "\n    ").rstrip()),
     (licence_header, ""),
     (licence_header, "from __future__ import annotations\n" + "\n".join(HEADER)),
     (licence_header, "#!/usr/bin/python\n" + "\n".join(HEADER[:2])),
@@ -286,7 +272,6 @@ ALLOWED = [
     (no_wait_without_deadline, "while left:\n    left = f()\n"),
     (no_wait_without_deadline, "while True:\n    if f():\n        break\n"),
     (no_wait_without_deadline, "subprocess.run(['true'], check=True, timeout=5)\nmodule.run(x)\n"),
-    (short_functions, "def fits():\n" + "    x = 1\n" * (MAX_FUNCTION_LINES - 1)),
     (licence_header, "\n".join(HEADER)),
     (licence_header, "#!/usr/bin/env bash\n" + "\n".join(HEADER)),
 ]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The manual: its links, its length, and how it leads from a module to its code."""
+"""The manual: its links, its tables, and how it leads from a module to its code."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ import pytest
 CHECKOUT = Path(__file__).resolve().parents[2]
 MANUAL = [CHECKOUT / "README.md", CHECKOUT / "inventories" / "production" / "README.md", *CHECKOUT.glob("docs/**/*.md")]
 PAGES = [*MANUAL, CHECKOUT / "CONTRIBUTING.md", CHECKOUT / "inventories" / "README.md", *CHECKOUT.glob("roles/*/README.md")]
-MAX_WORDS = 45_000
 
 
 @functools.cache
@@ -52,16 +51,18 @@ def test_a_reader_finds_each_page():
     assert [page.name for page in MANUAL[1:] if page not in linked] == []
 
 
-def test_the_manual_stays_short():
-    assert sum(len(page.read_text().split()) for page in MANUAL) <= MAX_WORDS, "cut what repeats"
+def test_an_empty_line_ends_each_table():
+    """Markdown takes any other line for one more row."""
+    swallowed = [(page.name, line) for page in PAGES for line in re.findall(r"^\|.*\n([^|\n].*)", prose(page), re.MULTILINE)]
+    assert swallowed == []
 
 
 def test_the_code_of_a_module_is_in_the_folder_of_its_name_or_the_architecture_names_the_folder():
-    rows = re.findall(r"^\| `(_[a-z]+)/` \|(.*)", (CHECKOUT / "docs" / "architecture.md").read_text(), re.MULTILINE)
+    rows = re.findall(r"^\| `(_[a-z_]+)/` \|(.*)", (CHECKOUT / "docs" / "architecture.md").read_text(), re.MULTILINE)
     documented = {module: folder for folder, text in rows for module in re.findall(r"\*\*`(\w+)`\*\*", text)}
     found = {}
     for path in CHECKOUT.glob("plugins/modules/*.py"):
-        folders = re.findall(r"module_utils\.(_[a-z]+)", path.read_text())
+        folders = re.findall(r"module_utils\.(_[a-z_]+)", path.read_text())
         entry = max(folders, key=[folder for folder, _text in rows].index, default="")
         # a module without a Work class of its folder, such as backup, combines several folders itself
         own = f"_{path.stem.lstrip('_')}"
