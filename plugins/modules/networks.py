@@ -77,6 +77,9 @@ options:
         description:
           - The subnets of the network, in any order. If set, the network has exactly these subnets.
           - A container on an overlay network with several subnets has an address in one of them, and can reach the others.
+          - On such a network, the virtual IP of a service does not answer on a node whose load balancer has an address in another subnet.
+            Use one larger subnet, or the endpoint mode V(dnsrr).
+          - Docker 27 to 29 cannot allocate an overlay network with an IPv6 subnet, so the module refuses to create one there.
         type: list
         elements: dict
         suboptions:
@@ -110,8 +113,8 @@ options:
         type: bool
       enable_ipv6:
         description:
-          - Whether containers get IPv6 addresses. Requires an IPv6 subnet in O(networks[].subnets). A network with such a subnet requires
-            this option.
+          - Whether containers get IPv6 addresses. A network with an IPv6 subnet in O(networks[].subnets) requires this option.
+          - Before Docker 27, an overlay network with this option requires an IPv6 subnet. Later versions use only IPv4 between nodes.
         type: bool
       attachable:
         description:

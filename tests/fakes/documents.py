@@ -150,7 +150,7 @@ def info(engine: FakeEngine) -> Json:
             swarm.update(ControlAvailable=True, Nodes=len(nodes), Managers=len(managers), Cluster=shown)
         if control and engine.swarm.electing:
             swarm.update(Error=NO_LEADER, Nodes=0, Managers=0, Cluster={"ID": ""})
-    return {"Name": engine.hostname, "ServerVersion": "20.10.24+dfsg1", "Swarm": swarm}
+    return {"Name": engine.hostname, "ServerVersion": engine.version, "DockerRootDir": engine.data_root, "Swarm": swarm}
 
 
 def network(body: Mapping[str, Any]) -> Json:

@@ -169,9 +169,16 @@ class FakeEngine:
     images: dict[str, Json] = field(default_factory=dict)
     volumes: dict[str, Json] = field(default_factory=dict)
     log: list[bytes] = field(default_factory=list)
+    version: str = "20.10.24+dfsg1"
+    data_root: str = "/var/lib/docker"
 
     def __post_init__(self) -> None:
         self.hosts[self.address] = self
+
+    @property
+    def major(self) -> int:
+        """The major version, on which some answers depend."""
+        return int(self.version.partition(".")[0])
 
     @property
     def services_api(self) -> tuple[int, int]:
@@ -238,7 +245,8 @@ class FakeEngine:
         if path == "/info":
             return documents.info(self)
         if path == "/networks":
-            return [each for each in self._networks() if all(each[_FIELDS[name]] in requested for name, requested in filters.items())]
+            listed = [networks.listed(each, self.major) for each in self._networks()]
+            return [each for each in listed if all(each[_FIELDS[name]] in requested for name, requested in filters.items())]
         if path.startswith(("/containers/", "/images/", "/volumes")):
             return containers.read(self, path)
         if path.startswith("/networks/"):
@@ -403,7 +411,7 @@ class FakeEngine:
         swarm = self.managed()
         whole = documents.network(body)
         others = [*swarm.networks.values(), *(each for _due, each in swarm.hidden.values())]
-        possible = networks.allocate_swarm_wide(whole, swarm.cluster, swarm.subnets, others)
+        possible = networks.can_allocate(whole, self.major) and networks.allocate_swarm_wide(whole, swarm.cluster, swarm.subnets, others)
         at_once = possible and whole["Driver"] != "overlay"
         swarm.networks[whole["Id"]] = whole if at_once else networks.unallocated(whole)
         if possible and not at_once:

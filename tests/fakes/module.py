@@ -62,11 +62,16 @@ class Clock:
 
 
 class Runner:
-    """Runs modules by name. They use `clock`, unless `real_time` is set. Results have only today's names, until `with_old_names`."""
+    """Runs modules by name. They use `clock`, unless `real_time` is set. Results have only today's names, until `with_old_names`.
+
+    `warnings` has those of the last run.
+    """
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, real_time: bool = False) -> None:
         self._monkeypatch = monkeypatch
         self.clock = Clock()
+        self.warnings: list[str] = []
+        monkeypatch.setattr(basic.AnsibleModule, "warn", lambda _module, warning: self.warnings.append(warning))
         if not real_time:
             monkeypatch.setattr(reconcile.time, "sleep", self.clock.sleep)
             monkeypatch.setattr(reconcile, "monotonic", self.clock)
@@ -89,6 +94,7 @@ class Runner:
         """The same without another Engine."""
         module = importlib.import_module(MODULES + name)
         arguments = {**options, "_ansible_check_mode": check, "_ansible_diff": True, "_ansible_module_name": f"meshwork.swarm.{name}"}
+        self.warnings = []
         with patch_module_args(arguments), pytest.raises(Ended) as ended:
             module.main()
         result: dict[str, Any] = ended.value.result

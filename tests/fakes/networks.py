@@ -65,6 +65,18 @@ def new_network(body: Mapping[str, Any], identity: str, created: str) -> Json:
     }
 
 
+def listed(network: Json, major: int) -> Json:
+    """A network as the API shows it. Engine 29 leaves out the subnets of a config-only network."""
+    if major >= 29 and network["ConfigOnly"]:
+        return {**network, "IPAM": {**network["IPAM"], "Config": None}}
+    return network
+
+
+def can_allocate(network: Json, major: int) -> bool:
+    """Since Engine 27, the leader fails on an IPv6 subnet."""
+    return major < 27 or all(subnet_of(entry["Subnet"]).version == 4 for entry in network["IPAM"]["Config"])
+
+
 def allocate_local(network: Json, existing: Iterable[Mapping[str, Any]]) -> None:
     """Allocate the addresses of a local network, from its config-only network or from the pool of the Engine."""
     others = list(existing)

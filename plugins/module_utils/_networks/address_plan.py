@@ -72,6 +72,7 @@ class HostAddresses:
 
     In `site`, the plan also needs what the run will have created before: the `new_pools` of a swarm that does not exist yet, and the
     `networks` of the inventory, by name with their requested subnets. `ingress_subnet` is the one that was chosen for a new swarm.
+    `config_only` has the names of the config-only networks in the inventory of the manager.
     """
 
     used_subnets: tuple[UsedSubnet, ...] = ()
@@ -79,6 +80,7 @@ class HostAddresses:
     new_pools: DefaultPools | None = None
     networks: Mapping[str, Sequence[str]] = field(default_factory=dict)
     ingress_subnet: str = ""
+    config_only: Sequence[str] = ()
 
     @cached_property
     def smallest_underlay(self) -> Underlay | None:
@@ -102,7 +104,9 @@ def parse_host_addresses(options: Mapping[str, Any]) -> HostAddresses:
             raise InvalidOption(f"used_subnets[{index}].subnet", str(error), entry["subnet"]) from None
     underlays = (Underlay(str(each["host"]), str(each["interface"]), int(each["mtu"]), bool(each.get("ipv6"))) for each in underlay)
     pools = DefaultPools(tuple(site["pools"]), int(site["size"])) if site.get("pools") else None
-    return HostAddresses(tuple(used), tuple(underlays), pools, dict(site.get("networks") or ()), site.get("ingress_subnet", ""))
+    return HostAddresses(
+        tuple(used), tuple(underlays), pools, dict(site.get("networks") or ()), site.get("ingress_subnet", ""), site.get("config_only", ())
+    )
 
 
 def with_chosen_mtu(item: Item, hosts: HostAddresses) -> Item:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from .._core.item import Item
@@ -14,12 +15,23 @@ from .model import shared_vnis, subnets_of
 from .pools import DefaultPools
 
 
-def describe_missing_subnet(requested: Item, current: Item, items: Sequence[Item], pools: DefaultPools | None) -> str:
-    """What a network without a subnet waits for. Names the cause if the other networks of the swarm (`items`) show it."""
+def describe_missing_subnet(requested: Item, current: Item, items: Sequence[Item], pools: DefaultPools | None, logged: str) -> str:
+    """What a network without a subnet waits for. Names the cause if the other networks of the swarm (`items`) or the log show it."""
     others = [item for item in items if item.id != current.id and item.values["scope"] == "swarm"]
     cause = _conflict(requested, others) or _pool_fault(requested, others, pools)
+    if logged and not cause:
+        cause = f'Docker reports "{logged}". Correct its entry, and remove it with `docker network rm {current.name}`'
     hint = f'search the log of the leader for "Failed allocation for network {current.id}"'
     return f"network {current.name} has no subnet yet: {cause or hint}"
+
+
+def logged_reason(journal: str, network_id: str) -> str:
+    """The newest error of the allocator for a network in the log of dockerd, or ""."""
+    for line in reversed(journal.splitlines()):
+        error = re.search(r'error="((?:[^"\\]|\\.)*)"', line)
+        if error and network_id in line and "allocat" in line:
+            return error[1].replace('\\"', '"')
+    return ""
 
 
 def _conflict(requested: Item, others: Sequence[Item]) -> str:

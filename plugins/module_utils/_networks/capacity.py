@@ -112,17 +112,18 @@ class NetworkSpace:
 class Demand:
     """The addresses that services need on one network. `extra` are the additional ones during updates."""
 
-    vips: int = 0
     tasks: int = 0
     extra: int = 0
     constrained: bool = False
     services: list[str] = field(default_factory=list)
+    with_vip: list[str] = field(default_factory=list)
 
     def add(self, item: Item, tasks: int) -> None:
         """Add a service."""
         values = item.values
         self.services.append(item.name)
-        self.vips += values.get("endpoint_mode") != "dnsrr"
+        if values.get("endpoint_mode") != "dnsrr":
+            self.with_vip.append(item.name)
         self.tasks += tasks
         self.constrained = self.constrained or bool(values.get("placement.constraints"))
         if values.get("update_config.order") == "start-first":
@@ -136,7 +137,7 @@ class Demand:
         """
         containers = self.tasks + space.containers
         nodes_with_tasks = space.nodes or min(1 if self.constrained else nodes, containers)
-        return count_gateways(space.pools) + self.vips + containers + nodes_with_tasks
+        return count_gateways(space.pools) + len(self.with_vip) + containers + nodes_with_tasks
 
 
 def check_capacity(
@@ -166,7 +167,24 @@ def check_capacity(
             )
         elif needed >= size * NEARLY_FULL:
             warnings.append(f"network {name}: {shown}. It is nearly full: use a larger network before you add tasks.")
+        if changed_names.intersection(demand.services):
+            warnings += _several_subnets(name, networks[name], demand)
     return problems, warnings
+
+
+def _several_subnets(name: str, space: NetworkSpace, demand: Demand) -> list[str]:
+    """A warning for virtual IPs on a network with several subnets.
+
+    A virtual IP answers on a node only if it is in the subnet of that node's load balancer. Docker takes each address from any subnet
+    with room (moby cnmallocator: allocateVIP), so this can happen before the first subnet is full.
+    """
+    subnets = [pool for pool in space.pools if ipaddress.ip_network(pool.subnet).version == 4]
+    if len(subnets) < 2 or not demand.with_vip:
+        return []
+    return [
+        f"network {name}: it has several subnets, so the virtual IP of {list_names(demand.with_vip)} does not answer on a node whose "
+        "load balancer gets an address in another subnet. Use one larger subnet, or set `endpoint_mode: dnsrr`."
+    ]
 
 
 def takes_addresses(values: Mapping[str, Any]) -> bool:

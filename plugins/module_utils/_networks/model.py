@@ -216,7 +216,8 @@ class Networks:
     `users` has the names of the services (or, for local networks, of the containers: `user_kind`) that use a network, by its ID.
     `containers` has the standalone containers on each network of a swarm ("db on node2"), by its ID. `default_pools` are those of the
     swarm. `windows_nodes` is only read if a VNI is too low for Windows. `interfaces` are those of the host, None if they cannot be read.
-    `former` has the networks that this run recreates, by name, as it has found them.
+    `former` has the networks that this run recreates, by name, as it has found them. `engine_major` is the major version of the Engine,
+    0 if it is not known.
     """
 
     items: tuple[Item, ...] = ()
@@ -227,6 +228,7 @@ class Networks:
     windows_nodes: tuple[str, ...] = ()
     interfaces: frozenset[str] | None = None
     former: Mapping[str, Item] = field(default_factory=dict)
+    engine_major: int = 0
 
 
 @dataclass(frozen=True)
@@ -336,7 +338,8 @@ def _check_subnets(item: Item) -> None:
     versions = [ipaddress.ip_network(own).version for own in subnets]
     if 6 in versions and not item.values.get("enable_ipv6"):
         raise SwarmError(f"{item.where}.enable_ipv6: the network has an IPv6 subnet. Set `enable_ipv6: true`.")
-    if item.values.get("enable_ipv6") and 6 not in versions and (subnets or item.values.get("scope") == "swarm"):
+    # for an overlay network, this depends on the Engine
+    if item.values.get("enable_ipv6") and 6 not in versions and subnets and requested_driver(item) != "overlay":
         raise SwarmError(f"{where}: enable_ipv6 is true, but there is no IPv6 subnet. Add one, such as fd00:20::/64.")
     if subnets and 4 not in versions and item.values.get("scope") == "local" and item.values.get("enable_ipv4", True):
         raise SwarmError(f"{where}: there is no IPv4 subnet, so Docker would add one from its own pool. Add an IPv4 subnet.")
@@ -347,6 +350,11 @@ def _check_subnets(item: Item) -> None:
 def read_network(document: Mapping[str, Any]) -> Item:
     """A network from an entry of GET /networks."""
     return Item(name=str(document["Name"]), values=read(NETWORK, document), id=str(document["Id"]), document=document)
+
+
+def hides_subnets(document: Mapping[str, Any]) -> bool:
+    """Whether this is a config-only network whose subnets are not known, because the Engine does not show them."""
+    return bool(document.get("ConfigOnly")) and "Id" in document and document["IPAM"].get("Config") is None
 
 
 def subnets_of(item: Item) -> tuple[str, ...]:

@@ -13,8 +13,16 @@ from .._core.item import Item, owned
 from .._core.plan import Plan, Problem, empty_exclusive_list
 from .address_plan import HostAddresses, check_host_addresses, with_chosen_mtu
 from .free_subnets import pool_problems, with_chosen_subnets
+from .ipv6 import check_ipv6
 from .model import Networks, RequestedNetworks, subnets_of
-from .problems import change_problems, creation_problems, missing_config_warnings, overlap_problems, removal_problems
+from .problems import (
+    change_problems,
+    creation_problems,
+    hidden_subnet_warnings,
+    missing_config_warnings,
+    overlap_problems,
+    removal_problems,
+)
 from .steps import create_step, network_body, predicted_network, remove_step
 
 
@@ -53,7 +61,8 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
 
     address_problems, warnings = _check_addresses(requested, current, after, host_addresses)
     if requested.scope == "swarm":
-        warnings = [*missing_config_warnings(missing, networks), *warnings]
+        warnings = [*missing_config_warnings(missing, networks, host_addresses.config_only), *warnings]
+    warnings += hidden_subnet_warnings(present, existing)
     steps = (*removals, *recreated.steps, *creations)
     return Plan(current, after, steps, (*problems, *address_problems), (*recreated.warnings, *warnings))
 
@@ -78,10 +87,11 @@ def _unlisted(requested: RequestedNetworks, existing: dict[str, Item]) -> list[I
 def _check_addresses(
     requested: RequestedNetworks, current: Networks, after: Networks, host_addresses: HostAddresses
 ) -> tuple[Sequence[Problem], list[str]]:
-    """Compare the networks of the plan with the hosts and with the default address pools."""
+    """Compare the networks of the plan with the hosts, the default address pools and the version of the Engine."""
     ids = {item.id for item in current.items}
     where = {item.name: item.where for item in requested.items}
     new = {where.get(item.name) or f"network {item.name}": item for item in after.items if item.id not in ids}
     kept = [item for item in after.items if item.id in ids]
     problems, warnings = check_host_addresses(new, kept, requested.items, host_addresses)
-    return [*problems, *pool_problems(new, kept, after.default_pools, host_addresses)], warnings
+    ipv6_problems, ipv6_warnings = check_ipv6(new, current.engine_major)
+    return [*problems, *pool_problems(new, kept, after.default_pools, host_addresses), *ipv6_problems], [*warnings, *ipv6_warnings]

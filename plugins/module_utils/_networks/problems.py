@@ -6,14 +6,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from .._core.item import Item
 from .._core.plan import Problem
 from .._core.table import differences
 from .._membership.addresses import overlaps
 from .address_plan import overlap_problem
-from .model import NETWORK, Networks, RequestedNetworks, align_vnis, is_allocated, parent_of, requested_driver, shared_vnis, subnets_of
+from .model import (
+    NETWORK,
+    Networks,
+    RequestedNetworks,
+    align_vnis,
+    hides_subnets,
+    is_allocated,
+    parent_of,
+    requested_driver,
+    shared_vnis,
+    subnets_of,
+)
 
 MIN_WINDOWS_VNI = 4096
 """The lowest VNI that Windows nodes support (Microsoft HNS)."""
@@ -41,6 +52,8 @@ def removal_problems(network: Item, current: Networks, remaining: Sequence[Item]
 def change_problems(requested: Item, existing: Item, current: Networks) -> list[Problem]:
     """The differences of an existing network, which Docker cannot change, with the ways to resolve them."""
     changes = differences(NETWORK, align_vnis(requested, existing).values, existing.values)
+    if hides_subnets(existing.document):
+        changes = tuple(change for change in changes if change.option != "subnets")
     # a network without an ID is only planned, and was checked with that plan
     if not changes or not is_allocated(existing) or "Id" not in existing.document:
         return []
@@ -56,6 +69,18 @@ def change_problems(requested: Item, existing: Item, current: Networks) -> list[
     else:
         fix = "Restore the old value, or set `replace: unused` to recreate it"
     return [Problem(requested.where, f"{shown}. Docker cannot change an existing network", fix)]
+
+
+def hidden_subnet_warnings(requested: Sequence[Item], existing: Mapping[str, Item]) -> list[str]:
+    """Warnings for requested subnets that cannot be compared with the existing ones."""
+    warnings = []
+    for network in requested:
+        if subnets_of(network) and network.name in existing and hides_subnets(existing[network.name].document):
+            warnings.append(
+                f"{network.where}: this Engine does not show the subnets of a config-only network, so they are not compared. "
+                "Run the module as root on the host of the Engine, where it reads them from the files of Docker."
+            )
+    return warnings
 
 
 def creation_problems(network: Item, requested: RequestedNetworks, current: Networks) -> list[Problem]:
@@ -110,12 +135,12 @@ def _config_problems(network: Item, requested: RequestedNetworks, current: Netwo
     ]
 
 
-def missing_config_warnings(missing: Sequence[Item], current: Networks) -> tuple[str, ...]:
-    """Config-only networks that this manager does not have.
+def missing_config_warnings(missing: Sequence[Item], current: Networks, planned: Collection[str]) -> tuple[str, ...]:
+    """Config-only networks that this manager does not have, and that the run does not create before (`planned`).
 
     This is no error, because a manager can be drained. The role networks checks all hosts.
     """
-    existing = _config_only_names(current.items)
+    existing = _config_only_names(current.items).union(planned)
     names = [(item.where, item.values.get("config_from")) for item in missing]
     return tuple(
         f"{where}: there is no config-only network {name} on this manager. Nodes without it reject the tasks."

@@ -15,6 +15,7 @@ from .._nodes.model import hostname, platform
 from .._nodes.read import list_nodes
 from .model import Networks, networks_of, read_network
 from .pools import read_default_pools
+from .read_config_only import with_stored_subnets
 from .read_containers import attached_containers, container_name, network_ids
 
 NOT_FOUND = 404
@@ -25,18 +26,26 @@ def list_networks(engine: Engine, windows: bool = False) -> Networks:
 
     With `windows`, also reads the names of the Windows nodes.
     """
+    info = engine.get("/info")
     return Networks(
         tuple(read_network(document) for document in engine.get("/networks") or ()),
         _users(engine.get("/services") or ()),
         containers=attached_containers(engine),
-        default_pools=read_default_pools(engine.get("/info")["Swarm"].get("Cluster") or {}),
+        default_pools=read_default_pools(info["Swarm"].get("Cluster") or {}),
         windows_nodes=tuple(hostname(node) for node in list_nodes(engine) if platform(node) == "windows") if windows else (),
+        engine_major=major_version(info),
     )
+
+
+def major_version(info: Document) -> int:
+    """The major version of the Engine in its answer to GET /info, 0 if it has none."""
+    major = str(info.get("ServerVersion") or "").partition(".")[0]
+    return int(major) if major.isdigit() else 0
 
 
 def list_local_networks(engine: Engine, interfaces: frozenset[str] | None) -> Networks:
     """All networks that the Engine of this host lists, with their running and stopped containers."""
-    items = tuple(read_network(document) for document in engine.get("/networks") or ())
+    items = tuple(read_network(document) for document in with_stored_subnets(engine, engine.get("/networks") or ()))
     users: dict[str, list[str]] = {}
     for container in engine.get("/containers/json", {"all": "true"}) or ():
         for network in network_ids(container):

@@ -33,6 +33,7 @@ from .model import (
 T = TypeVar("T")
 # A node sends at most this many probes of a kind. In larger clusters, the nodes share the probes.
 LIMIT = 200
+DISCARD_PORT = 9
 CONNECTIONS_LIMIT = 10
 LOOPBACK = "127.0.0.1"
 
@@ -62,7 +63,10 @@ class DnsProbe:
 
 @dataclass(frozen=True)
 class VipProbe:
-    """TCP connections from a task to the VIP of a service. `backends` are the addresses of its tasks, each with the task's label."""
+    """TCP connections from a task to the VIP of a service. `backends` are the addresses of its tasks, each with the task's label.
+
+    Without `listening`, no port of the service is known. Then a refusal also proves that the VIP can be reached.
+    """
 
     source: Source
     network: str
@@ -72,6 +76,7 @@ class VipProbe:
     port: int
     backends: tuple[tuple[str, str], ...]
     connections: int
+    listening: bool = True
 
 
 @dataclass(frozen=True)
@@ -213,6 +218,8 @@ def _dns_records(cluster: Cluster) -> dict[tuple[str, str], set[str]]:
 
 def _vips(cluster: Cluster, sources: Mapping[str, tuple[Source, Task]], tcp_ports: Mapping[str, Sequence[int]]) -> list[VipProbe]:
     ids = {network.name: network.id for network in cluster.networks}
+    # there, Docker can give a service a VIP that the load balancer of a node does not answer for
+    several_subnets = {network.name for network in cluster.networks if len(network.vnis) > 1}
     probes = []
     for service in cluster.services:
         for network, address in service.vips:
@@ -222,9 +229,12 @@ def _vips(cluster: Cluster, sources: Mapping[str, tuple[Source, Task]], tcp_port
             if network not in sources or not backends or ":" in address or service.endpoint_mode != "vip":
                 continue
             connections = min(2 * len(backends), CONNECTIONS_LIMIT)
-            for port in known_tcp_ports(service, tcp_ports):
-                source = sources[network][0]
+            source = sources[network][0]
+            ports = known_tcp_ports(service, tcp_ports)
+            for port in ports:
                 probes.append(VipProbe(source, network, ids[network], service.name, address, port, backends, connections))
+            if not ports and network in several_subnets:
+                probes.append(VipProbe(source, network, ids[network], service.name, address, DISCARD_PORT, backends, 1, listening=False))
     return probes
 
 

@@ -73,6 +73,8 @@ def vip_result(probe: VipProbe, answers: Sequence[ConnectAnswer], backends: Mapp
     tasks = dict(probe.backends)
     chosen = Counter(backends[answer.local] for answer in answers if answer.local in backends)
     failed = [answer for answer in answers if not answer.is_open]
+    if not probe.listening:
+        failed = [answer for answer in failed if answer.outcome != REFUSED]
     unknown = sorted(set(chosen) - set(tasks))
     subject = f"{probe.service} on {probe.network}"
     target = f"{probe.address}:{probe.port}"
@@ -91,6 +93,8 @@ def vip_result(probe: VipProbe, answers: Sequence[ConnectAnswer], backends: Mapp
 
 
 def _vip_fix(probe: VipProbe, failed: Sequence[ConnectAnswer]) -> str:
+    if not probe.listening:
+        return f"Network {probe.network} has several subnets, where a VIP can be unreachable. Use one subnet, or `endpoint_mode: dnsrr`."
     if all(answer.outcome == TIMED_OUT for answer in failed):
         return f"Packets to these tasks or their replies are lost: see the ping results of network {probe.network}."
     return f"Check that the tasks listen on {probe.port}/tcp."

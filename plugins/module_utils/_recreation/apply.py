@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import takewhile
@@ -24,12 +25,14 @@ from .._networks.address_plan import parse_host_addresses
 from .._networks.allocation import describe_missing_subnet
 from .._networks.model import NETWORK, POLICY, Networks, RequestedNetworks, check_network, is_allocated
 from .._networks.problems import MIN_WINDOWS_VNI
-from .._networks.read import list_local_networks, list_networks
+from .._networks.read import list_local_networks, list_networks, major_version
 from .containers import ContainerMove
 from .model import UsedNetworks
 from .plan import UPDATED, describe_wait, find_replacements, is_settled, plan_networks
 from .read import read_network_service, read_used_networks
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
+
+READS_BEFORE_JOURNAL = 5
 
 
 class NetworksWork(ManagerWork[Networks]):
@@ -48,6 +51,8 @@ class NetworksWork(ManagerWork[Networks]):
         self._updated_earlier = frozenset(module.params["services_updated_earlier"] if module.check_mode else ())
         nodes = module.params["_container_nodes"]
         self._container_nodes = None if nodes is None else frozenset(nodes)
+        self._unallocated_reads: Counter[str] = Counter()
+        self._reasons: dict[str, str] = {}
         self._move: ContainerMove | None = None
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
         self._host_addresses = parse_host_addresses(module.params)
@@ -59,7 +64,7 @@ class NetworksWork(ManagerWork[Networks]):
         if self.requested.scope == "local":
             return list_local_networks(self.engine, interface_names() if self.engine.on_this_host else None)
         if not self.on_manager():
-            return Networks(default_pools=self._host_addresses.new_pools)
+            return Networks(default_pools=self._host_addresses.new_pools, engine_major=major_version(self.engine.get("/info")))
         found = list_networks(self.engine, windows=self._low_vnis)
         if self._updated_earlier:
             users = {network: tuple(name for name in names if name not in self._updated_earlier) for network, names in found.users.items()}
@@ -107,11 +112,21 @@ class NetworksWork(ManagerWork[Networks]):
 
     def pending(self, found: Networks) -> Sequence[str]:
         requested = {item.name: item for item in self.requested.items}
-        return [
-            describe_missing_subnet(requested[item.name], item, found.items, found.default_pools)
-            for item in self._in_scope(found)
-            if item.name in requested and not is_allocated(item)
-        ]
+        waiting = []
+        for item in self._in_scope(found):
+            if item.name in requested and not is_allocated(item):
+                logged = self._logged_reason(item)
+                waiting.append(describe_missing_subnet(requested[item.name], item, found.items, found.default_pools, logged))
+        return waiting
+
+    def _logged_reason(self, network: Item) -> str:
+        """Why Docker has not allocated a network. Most networks only need a moment, so the first reads do not ask the journal."""
+        self._unallocated_reads[network.id] += 1
+        if self._unallocated_reads[network.id] == READS_BEFORE_JOURNAL and self.engine.on_this_host:
+            from .._networks.read_allocation import read_reason
+
+            self._reasons[network.id] = read_reason(network.id)
+        return self._reasons.get(network.id, "")
 
     def show(self, state: Networks) -> Mapping[str, Any]:
         return {item.name: show(NETWORK, item.values) for item in self._in_scope(state)}

@@ -115,7 +115,7 @@ def capacity_problems(
         )
     services = [current.services[service.name] for service in stage.services]
     demand = Demand(
-        vips=sum(service.vip for service in stage.services),
+        with_vip=[service.name for service in stage.services if service.vip],
         tasks=sum(service.progress.requested for service in services) + len(stage.on_network | stage.on_parallel),
         extra=max(0 if stops_first(service.spec) else service.parallelism for service in services),
         constrained=any((service.spec["TaskTemplate"].get("Placement") or {}).get("Constraints") for service in services),

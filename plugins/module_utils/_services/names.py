@@ -29,7 +29,7 @@ class SharedName:
     @property
     def fix(self) -> str:
         return (
-            f"Rename one of them or its alias, or remove it from network {self.network}. "
+            f"A client that asks for {self.name} there reaches any of them. If one does, let it use a name that only one service has. "
             "A stack gives each service its short name as an alias on all its networks"
         )
 

@@ -40,7 +40,7 @@ from .references import with_ids, with_names
 from .scheduling import Candidates, check_placement, depends_on_nodes, task_count
 from .spec import all_options, exact_spec, predicted_service, service_from_spec, service_spec, updated_spec, without_old_platforms
 from .suspended_ports import has_suspended_ports
-from .traefik import traefik_gap
+from .traefik import traefik_gap, unreachable_by_traefik
 from .windows import check_windows
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
@@ -181,9 +181,8 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     by_name = {item.name: item for item in found.items}
     draft.problems += option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
     draft.problems += ports_of_several_services(draft.after)
-    problems, warnings = names_of_several_services(by_name, draft.after, draft.changed)
-    draft.problems += problems
-    draft.warnings += warnings
+    draft.warnings += names_of_several_services(draft.after, draft.changed)
+    draft.warnings += unreachable_by_traefik(draft.after, draft.changed)
     draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout)
     draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
     unchanged = [draft.after[item.name] for item in present if item.name not in draft.changed and item.name not in draft.resent]

@@ -16,7 +16,7 @@ from .._core.wording import value_text
 from .check import conflicts
 from .impact import tasks_text
 from .model import JOBS, MONITOR, PREDEFINED, SECOND
-from .names import Aliases, SharedName, shared_names
+from .names import Aliases, shared_names
 from .ports import ranges, with_chosen
 from .references import config_names, secret_names
 
@@ -113,26 +113,16 @@ def ports_of_several_services(services: Mapping[str, Item]) -> list[Problem]:
     ]
 
 
-def names_of_several_services(before: Mapping[str, Item], after: Mapping[str, Item], changed: set[str]) -> tuple[list[Problem], list[str]]:
-    """Problems for names that the plan gives to a second service on a network, and warnings for those of `changed` services.
+def names_of_several_services(services: Mapping[str, Item], changed: set[str]) -> list[str]:
+    """Warnings for the names that a `changed` service shares with another one on a network.
 
-    It is only a warning if the names can be meant so: an alias that each service has asked for, or services that Traefik reaches.
+    This is no problem: it is usual on the network of a proxy, where no client asks for the short name.
     """
-    known = shared_names(_aliases(before))
-    problems, warnings = [], []
-    for each in shared_names(_aliases(after)):
-        problem = Problem(f"network {each.network}", each.reason, each.fix)
-        asked = not any(name.lower() == each.name or name.lower().endswith(f"_{each.name}") for name in each.services)
-        routed = all(any(label.startswith("traefik.") for label in after[name].values["labels"]) for name in each.services)
-        if not any(_within(each, other) for other in known) and not asked and not routed:
-            problems.append(problem)
-        elif changed.intersection(each.services):
-            warnings.append(str(problem))
-    return problems, warnings
-
-
-def _within(name: SharedName, other: SharedName) -> bool:
-    return (name.network, name.name) == (other.network, other.name) and set(name.services) <= set(other.services)
+    warnings = []
+    for shared in shared_names(_aliases(services)):
+        if changed.intersection(shared.services):
+            warnings.append(str(Problem(f"network {shared.network}", shared.reason, shared.fix)))
+    return warnings
 
 
 def _aliases(services: Mapping[str, Item]) -> dict[str, Aliases]:

@@ -113,6 +113,8 @@ def _read_part(engine: Engine, part: str) -> Any:
 
 
 def _local_networks(engine: Engine) -> list[Shown]:
+    from .._networks.read_config_only import with_stored_subnets
     from .read_objects import show_network
 
-    return [show_network(document) for document in engine.get("/networks", {"filters": {"scope": ["local"]}}) or ()]
+    listed = engine.get("/networks", {"filters": {"scope": ["local"]}}) or ()
+    return [show_network(document) for document in with_stored_subnets(engine, listed)]

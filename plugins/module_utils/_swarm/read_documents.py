@@ -22,6 +22,7 @@ from .._membership.model import read_membership
 from .._membership.read import joined_with
 from .._networks.model import TASK_LABEL
 from .._networks.read import NOT_FOUND, network_names
+from .._networks.read_config_only import with_stored_subnets
 from .._networks.read_containers import without_automatic_addresses
 
 JOINED_WITH, NETWORK_SPECS = "joined with", "network specs"
@@ -48,6 +49,7 @@ def read_documents(engine: Engine) -> Json:
     info = engine.get("/info")
     found: Json = {"/info": {key: info.get(key) for key in ("Swarm", "Name", "LoggingDriver")}, JOINED_WITH: joined_with(info)}
     found.update({path: engine.get(path) for path in ("/networks", "/volumes")}, **_containers(engine))
+    found["/networks"] = with_stored_subnets(engine, found["/networks"] or ())
     found[DEFAULTS] = read_defaults() if engine.on_this_host else {}
     if not read_membership(info).live_manager:
         return found

@@ -91,7 +91,13 @@ def _earlier_phases(run: Run) -> Json:
     reserved = [(each["name"], defined_network(each)["subnets"]) for each in (*requested_ingress(own), *overlays)]
     # only a network that the run creates without a subnet of its own takes one from the end of the pools
     networks = [[name, subnets] for name, subnets in reserved if subnets or (name in names(overlays) and run.selects("networks"))]
-    return {"networks": networks, **({} if run.live_manager else _new_pools(own))}
+    earlier: Json = {"networks": networks}
+    if not run.live_manager:
+        earlier.update(_new_pools(own))
+    config_only = [network for network in present(requested_local(own)) if network.get("config_only")]
+    if config_only:
+        earlier["config_only"] = names(config_only)
+    return earlier
 
 
 def _new_pools(own: Variables) -> Json:

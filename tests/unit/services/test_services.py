@@ -507,18 +507,6 @@ def test_only_tasks_are_read_during_the_monitor_time(run_module: Runner, monkeyp
     assert paths.count("/services") <= 4 < paths.count("/tasks")
 
 
-def test_name_for_a_second_service_on_a_network_is_refused(run_module: Runner) -> None:
-    engine = new_swarm()
-    engine.do(Call("POST", "/networks/create", body={"Name": "front", "Driver": "overlay"}))
-
-    def planned(alias: str, **options: Any) -> dict[str, Any]:
-        shared = {"image": "db:1", "networks": [{"name": "front", "aliases": [alias]}], **options}
-        return run_module("services", engine, {"services": [{"name": name, **shared} for name in ("prod_db", "test_db")]}, check=True)
-
-    assert "the name db leads to the services prod_db and test_db on network front" in planned("db")["msg"]
-    assert not planned("pool")["failed"] and not planned("db", labels={"traefik.enable": "true"})["failed"]
-
-
 def without_placement(engine: FakeEngine, spec: str = "Spec") -> dict[str, Any]:
     """The service as version 1.2.1 has created it."""
     (service,) = engine.managed().services.values()

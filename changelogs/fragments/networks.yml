@@ -1,0 +1,11 @@
+---
+bugfixes:
+  - services, stacks - two services with the same short name on a network, such as ``app`` of two stacks behind one proxy, get a warning
+    and are deployed. 1.3.0 refused them.
+  - networks - on Engine 29, each run after the first failed for a config-only network with a subnet, and ``adopt`` left the subnet out.
+  - networks - the plan refuses an overlay network with an IPv6 subnet on Engines 27 to 29, which never allocate it. If Docker does not
+    allocate a network for another reason, a run on the leader shows the reason from its journal.
+  - site - the plan does not warn about a missing config-only network that the same run creates.
+minor_changes:
+  - services - the plan warns about a service with labels for Traefik that shares no network with Traefik.
+  - services, verify - the plan warns about virtual IPs on a network with several subnets, and ``verify`` tests them also without a known port.
