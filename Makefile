@@ -19,6 +19,7 @@ SOAK_LAB := $(or $(LAB_NAME),soak)
 LAB_NAME ?= main
 NODES ?= 3
 NICS ?= 2
+LABS ?= 2
 LAB := $(PYTHON) tests/lab/lab --name $(LAB_NAME)
 
 # The names of the stamp files contain a hash of the Python version and the requirements. If it changes, .venv is recreated.
@@ -93,6 +94,10 @@ lint: venv ## run ruff, mypy, shellcheck, yamllint and ansible-lint, and check t
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@tests/bin/lint.sh
 
+.PHONY: lint-quick
+lint-quick: venv ## run ruff and mypy only
+	@tests/bin/lint.sh --quick
+
 .PHONY: format
 format: venv ## fix style, imports and old syntax with ruff
 	@ruff check --fix-only --quiet .
@@ -109,9 +114,14 @@ sanity-all: venv ## as sanity, with all versions of Python in pyenv
 	@.venv/bin/python tests/bin/sanity.py --every-python
 
 .PHONY: unit
-unit: venv ## run the tests that need neither Docker nor a lab
+unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
+	@command -v restic >/dev/null || tests/bin/debian-packages.sh restic
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
-	@pytest tests/unit tests/integration/contract -m "not lab" --junitxml=$(RESULTS)/unit.xml
+	@pytest tests/unit tests/integration/contract -m "not lab and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
+
+.PHONY: unit-playbooks
+unit-playbooks: venv ## run the other tests of playbooks and roles, with simulated hosts
+	@pytest tests/unit -m "playbook and not daily" --junitxml=$(RESULTS)/unit-playbooks.xml
 
 .PHONY: unit-newest
 unit-newest: venv ## run the unit tests of the controller with the newest ansible-core, if a Python for it is installed
@@ -131,7 +141,12 @@ fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED re
 	@PYTHONPATH=tests:.build/collections python -m fuzz.parsers $(or $(FUZZ_SECONDS),60) $(SEED)
 
 .PHONY: test-quick
-test-quick: unit lint ## run unit and lint, before each commit
+test-quick: lint-quick unit ## run lint-quick and unit, before each commit
+
+.PHONY: check
+check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, unit-newest and docs
+	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
+	@.venv/bin/python tests/bin/suite.py check
 
 .PHONY: build
 build: venv ## build the archive of the collection in .build/
@@ -202,15 +217,15 @@ molecule-ha: venv lab-down ## run molecule/ha on a lab with five nodes: failures
 	    molecule test --scenario-name ha
 
 .PHONY: test
-test: venv system ## run the tests of CI: lint, sanity, unit, molecule and the daily integration tests
+test: venv system ## run the tests of CI: lint-quick, unit, molecule and the story of a swarm's life
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
 	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
 
 .PHONY: test-all
-test-all: venv system ## run all tests on three labs; a second run continues with those that have not passed
-	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-all
-	@for lab in $(TEST_LAB)-{1,2,3}; do $(LAB) --name $$lab down; done
+test-all: venv system ## run all tests, or PARTS, on LABS (2) labs; a second run continues with those that have not passed
+	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-all --labs $(LABS) $(PARTS)
+	@for lab in $(TEST_LAB)-{1..$(LABS)}; do $(LAB) --name $$lab down; done
 
 .PHONY: demo
 demo: ## create and test a swarm on three virtual machines; the lab keeps running

@@ -16,8 +16,12 @@ tags:
   - infrastructure
 dependencies: {}
 repository: https://github.com/meshwork/swarm
+documentation: https://github.com/meshwork/swarm/tree/main/docs
+homepage: https://github.com/meshwork/swarm
+issues: https://github.com/meshwork/swarm/issues
 build_ignore:
   - .git
+  - .github
   - .venv
   - .build
   - .cache

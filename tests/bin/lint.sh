@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Runs all linters, also if one of them fails.
+# Runs all linters, also if one of them fails. With --quick, it runs only ruff and mypy.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 1
 
@@ -30,14 +30,16 @@ scripts() {
     git -c 'safe.directory=*' grep -lzIE --untracked '^#!.*/(env )?(ba)?sh\b' -- ':!*.py' ':!*.md' ':!*.yml' ':!*.j2' | xargs -0 shellcheck
 }
 
-run shellcheck scripts
 run ruff ruff check --quiet --output-format concise .
 run "ruff format" ruff format --check --output-format concise .
 run mypy types
-run yamllint yamllint --strict .
-run ansible-lint ansible-lint --offline --nocolor -q
-run antsibull-changelog antsibull-changelog lint
-run antsibull-docs antsibull-docs lint-collection-docs --plugin-docs --skip-rstcheck --validate-collection-refs=self --disallow-unknown-collection-refs .
+if [ "${1:-}" != --quick ]; then
+    run shellcheck scripts
+    run yamllint yamllint --strict .
+    run ansible-lint ansible-lint --offline --nocolor -q
+    run antsibull-changelog antsibull-changelog lint
+    run antsibull-docs antsibull-docs lint-collection-docs --plugin-docs --skip-rstcheck --validate-collection-refs=self --disallow-unknown-collection-refs .
+fi
 
 if [ ${#failed[@]} -gt 0 ]; then
     echo "Failed: ${failed[*]}. \`make format\` fixes what ruff can fix." >&2

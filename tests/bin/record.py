@@ -8,17 +8,30 @@ from __future__ import annotations
 import json
 import shutil
 from collections.abc import Iterable
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """One run of a part. ``version`` is a hash of its files, and ``log`` the copy of the log of a failure."""
+    """One run of a part. ``version`` is a hash of its files, and ``log`` the copy of the log of a failure.
+
+    A part is ``skipped`` if none of its tests has run. ``engine`` has the versions of Docker on the lab of a story.
+    """
 
     version: str
     failed: bool
-    log: str
+    log: str = ""
+    skipped: bool = False
+    seconds: float = 0.0
+    commit: str = ""
+    engine: str = ""
+
+    @property
+    def result(self) -> str:
+        if self.failed:
+            return "failed"
+        return "skipped" if self.skipped else "passed"
 
 
 @dataclass(frozen=True)
@@ -31,16 +44,22 @@ class Record:
         path = self.folder / f"{part}.jsonl"
         return [Outcome(**json.loads(line)) for line in path.read_text().splitlines()] if path.exists() else []
 
-    def add(self, part: str, version: str, failed: bool, log: Path) -> None:
+    def add(self, part: str, outcome: Outcome, log: Path) -> None:
         self.folder.mkdir(parents=True, exist_ok=True)
         # the next run of the part overwrites its log
-        kept = shutil.copy(log, self.folder / f"{part}-{len(self.outcomes(part)) + 1}.log") if failed else ""
+        kept = shutil.copy(log, self.folder / f"{part}-{len(self.outcomes(part)) + 1}.log") if outcome.failed else ""
         with (self.folder / f"{part}.jsonl").open("a") as lines:
-            print(json.dumps(asdict(Outcome(version, failed, str(kept)))), file=lines)
+            print(json.dumps(asdict(replace(outcome, log=str(kept)))), file=lines)
 
     def has_passed(self, part: str, version: str) -> bool:
         """Whether the last run with these files has passed."""
-        return [each.failed for each in self.outcomes(part) if each.version == version][-1:] == [False]
+        outcomes = [outcome for outcome in self.outcomes(part) if outcome.version == version]
+        return bool(outcomes) and outcomes[-1].result == "passed"
+
+    def last_run(self, part: str) -> str:
+        """A line with the result, the duration, the commit and the Engine of the last run of a part."""
+        last = self.outcomes(part)[-1]
+        return f"{part:<28} {last.result:<8}{last.seconds:6.0f} s  {last.commit}  {last.engine}".rstrip()
 
     def failures(self, parts: Iterable[str]) -> list[str]:
         """A line for each part that has ever failed."""

@@ -34,7 +34,7 @@ Specs = Mapping[str, Mapping[str, Any]]
 INVENTORY = CHECKOUT / "docs" / "inventory.md"
 ROWS = r"(?:\|.*\n)"
 IN_README = re.compile(rf"(^## Variables\n(?:[^|#\n].*\n|\n)*){ROWS}+", re.MULTILINE)
-IN_PAGE = re.compile(rf"(^<!-- variables: (.+) -->\n\n){ROWS}*", re.MULTILINE)
+IN_PAGE = re.compile(rf"(^<!-- variables: (.+) -->\n\n){ROWS}*\n?", re.MULTILINE)
 MARKUP = re.compile(r"\b(?:RV|[CEMOPV])\(([^()]*)\)")
 DEFAULT = re.compile(r"(?<=\.) (?:From|By default,?|Default is|The default is|The default are) (.+?)\.(?= |$)")
 """The sentence of a description that belongs in the column "Default". A spec cannot have a default that depends on other values."""
@@ -114,7 +114,9 @@ def current(page: Path) -> str:
 
     def of_page(found: re.Match[str]) -> str:
         specs = {name: spec for source in found[2].split() for name, spec in specs_of(source).items()}
-        return found[1] + (inventory_table(page) if found[2] == "inventory" else table(specs, page))
+        rows = inventory_table(page) if found[2] == "inventory" else table(specs, page)
+        # without an empty line, Markdown takes the next paragraph for a row
+        return found[1] + rows + ("\n" if found.end() < len(found.string) else "")
 
     if page.parent.parent.name == "roles":
         return IN_README.sub(lambda found: found[1] + table(role_specs(page.parent.name), page), page.read_text(), count=1)

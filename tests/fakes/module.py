@@ -71,7 +71,13 @@ class Runner:
         self._monkeypatch = monkeypatch
         self.clock = Clock()
         self.warnings: list[str] = []
-        monkeypatch.setattr(basic.AnsibleModule, "warn", lambda _module, warning: self.warnings.append(warning))
+        warn = basic.AnsibleModule.warn
+
+        def keep_warning(module: Any, warning: str) -> None:
+            self.warnings.append(warning)
+            warn(module, warning)
+
+        monkeypatch.setattr(basic.AnsibleModule, "warn", keep_warning)
         if not real_time:
             monkeypatch.setattr(reconcile.time, "sleep", self.clock.sleep)
             monkeypatch.setattr(reconcile, "monotonic", self.clock)

@@ -10,7 +10,7 @@ that use this cluster. Each test restores the state of the cluster.
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
@@ -26,6 +26,8 @@ FIGURES = pytest.StashKey[list[str]]()
 RECORD = CHECKOUT / ".build" / "results" / f"stories-{LAB_NAME}.txt"
 FIRST = ("bare_hosts", "bare", "building")
 """The fixtures that remove the cluster."""
+REPAIRS: list[str] = []
+"""What the fixtures had to do again. It can hide a fault of the collection, so each run prints it."""
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -58,6 +60,10 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: p
         terminalreporter.section("measured values")
         for line in figures:
             terminalreporter.line(line)
+    if REPAIRS:
+        terminalreporter.section(f"repairs by the fixtures: {len(REPAIRS)}")
+        for line in REPAIRS:
+            terminalreporter.line(line)
     seconds: dict[str, float] = {}
     for reports in terminalreporter.stats.values():
         for report in reports:
@@ -74,10 +80,12 @@ def figures(request: pytest.FixtureRequest) -> list[str]:
 
 
 @pytest.fixture(scope="session")
-def machines() -> Machines:
+def machines(record_testsuite_property: Callable[[str, object], None]) -> Iterator[Machines]:
     """The machines of the lab LAB_NAME (main). Starts them if they are not running."""
     run([str(LAB), "--name", LAB_NAME, "up", "--nodes", str(NODES), "--nics", str(NICS)], timeout=1200)
-    return Machines(LAB_NAME)
+    yield Machines(LAB_NAME)
+    for repair in REPAIRS:
+        record_testsuite_property("repair", repair)
 
 
 @pytest.fixture(scope="session")
@@ -88,7 +96,10 @@ def ansible(machines: Machines) -> Ansible:
 def reset(machines: Machines, ansible: Ansible) -> None:
     """Remove the swarm and the firewall rules. The machines keep running. Restarts Docker if an earlier leave blocks it."""
     words = ("reset.yml", "-e", "{reset_confirmation: remove the swarm}")
-    if ansible.playbook(*words).returncode:
+    first = ansible.playbook(*words)
+    if first.returncode:
+        errors = "; ".join(f"{failure.host}: {failure.message}" for failure in first.failures)
+        REPAIRS.append(f"reset failed, and ran again after a restart of Docker: {errors}")
         machines.everywhere("systemctl restart docker")
         # A failed test can leave several swarms, and the playbook refuses these.
         machines.leave()
@@ -115,6 +126,8 @@ def building(machines: Machines, ansible: Ansible) -> list[Run]:
 def cluster(machines: Machines, ansible: Ansible) -> Machines:
     """The machines, with the cluster of inventories/lab. Creates the cluster if an earlier run has not left it."""
     if not (machines.serve_as_defined() and machines.a_worker_calls_the_manager()):
+        if set(machines.membership().values()) != {"inactive"}:
+            REPAIRS.append("the cluster was rebuilt, because an earlier story has left another one")
         reset(machines, ansible)
         ansible.playbook("site.yml").succeeded()
     return machines
@@ -122,10 +135,12 @@ def cluster(machines: Machines, ansible: Ansible) -> Machines:
 
 @pytest.fixture(autouse=True)
 def record_nodes(request: pytest.FixtureRequest) -> Iterator[None]:
-    """Record the nodes after each test that uses the machines."""
+    """Record the nodes and their Engines after each test that uses the machines."""
     yield
     if "machines" in request.fixturenames:
         machines = request.getfixturevalue("machines")
+        for version in machines.engine_versions():
+            request.node.user_properties.append(("engine", version))
         listed = (machines.shell(node, "docker node ls 2>/dev/null", check=False) for node in machines.nodes)
         with RECORD.open("a") as lines:
             lines.write(f"{request.node.name}\n{next(filter(None, listed), 'no manager answers')}\n")

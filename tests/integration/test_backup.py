@@ -91,7 +91,6 @@ def test_a_backup_without_a_majority_must_be_allowed(cluster: Machines, ansible:
     assert "this is the only manager" in message and "allow_interruption: true" in message
 
 
-@pytest.mark.daily
 def test_an_archive_is_private_and_has_a_checksum(cluster: Machines, archive: Path) -> None:
     digest = hashlib.sha256(archive.read_bytes()).hexdigest()
     assert archive.with_name(archive.name + ".sha256").read_text() == f"{digest}  {archive.name}\n"

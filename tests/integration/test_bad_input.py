@@ -145,7 +145,6 @@ def test_invalid_input(cluster: Machines, ansible: Ansible, mistake: Mistake) ->
         assert re.search(pattern, message), message
 
 
-@pytest.mark.daily
 @pytest.mark.usefixtures("unchanged")
 def test_one_run_reports_the_mistakes_of_all_areas_and_changes_nothing(cluster: Machines, ansible: Ansible) -> None:
     before = cluster.everywhere(STATE)

@@ -18,7 +18,6 @@ def hostnames(cluster: Machines) -> list[str]:
     return sorted(cluster.shell(cluster.manager, "docker node ls --format '{{.Hostname}}'").split())
 
 
-@pytest.mark.daily
 def test_only_the_requested_join_token_is_rotated(cluster: Machines, ansible: Ansible) -> None:
     before = tokens(cluster)
     run = ansible.playbook("rotate.yml", "-vvvv", "-e", '{"rotate_secrets": ["worker_token"]}').succeeded()
@@ -35,7 +34,6 @@ def test_without_autolock_there_is_no_unlock_key_to_rotate(cluster: Machines, an
     assert message.startswith("swarm: there is no unlock key to rotate, because autolock_managers is false")
 
 
-@pytest.mark.daily
 def test_scale_changes_only_the_replicas(cluster: Machines, ansible: Ansible) -> None:
     before = cluster.inspect("service", "api")["Spec"]
     ansible.playbook("scale.yml", "-e", '{"scale_services": {"api": 3}}').succeeded()

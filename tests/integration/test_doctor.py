@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import re
 
-import pytest
 from stories.machines import Machines, eventually
 from stories.playing import Ansible
 
@@ -37,7 +36,6 @@ def test_doctor_finds_nothing_on_a_healthy_cluster_and_changes_nothing(cluster: 
         assert after[node].splitlines() == before[node].splitlines()
 
 
-@pytest.mark.daily
 def test_verify_shows_the_cause_of_its_failures(cluster: Machines, ansible: Ansible) -> None:
     node = cluster.workers[0]
     cluster.shell(node, "sysctl -w net.ipv4.ip_forward=0")

@@ -93,7 +93,6 @@ def servers(cluster: Machines) -> Mapping[str, set[str]]:
     return found
 
 
-@pytest.mark.daily
 def test_host_names_and_paths_lead_to_their_services(cluster: Machines, edge: str) -> None:
     for host, path, service in (
         ("shop.test", "/", "story-shop"),

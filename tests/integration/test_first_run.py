@@ -26,7 +26,6 @@ def test_an_interrupted_run_is_completed_by_the_next_one(building: list[Run], fi
     figures.extend(f"  {result.seconds:.1f} s  {result.action} on {result.host}" for result in slowest)
 
 
-@pytest.mark.daily
 def test_all_nodes_are_ready_with_their_roles(cluster: Machines) -> None:
     text = cluster.shell(cluster.manager, "docker node ls --format '{{.Hostname}} {{.Status}} {{.Availability}} {{.ManagerStatus}}'")
     rows = {line.split()[0]: line.split()[1:] for line in text.splitlines()}
@@ -107,7 +106,6 @@ def test_no_output_contains_a_join_token(cluster: Machines, building: list[Run])
         assert not left.split(), f"files of {node}"
 
 
-@pytest.mark.daily
 def test_a_second_run_only_reads_each_host_and_changes_nothing(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
     before = cluster.swarm_objects()
     since = cluster.shell(cluster.manager, "sleep 1; date +%s").strip()

@@ -68,7 +68,6 @@ def test_second_run_changes_nothing(cluster: Machines, ansible: Ansible, node: s
     assert sysctl(cluster, node, "net.ipv4.ip_forward", "net.bridge.bridge-nf-call-iptables", IPV6_NEIGHBORS) == ["1", "1", "65536"]
 
 
-@pytest.mark.daily
 def test_manual_changes_are_reverted(cluster: Machines, ansible: Ansible, node: str) -> None:
     is_module = "esp6" in cluster.shell(node, "lsmod").split()
     cluster.shell(

@@ -14,7 +14,6 @@ def overlay_names(cluster: Machines) -> set[str]:
     return set(cluster.shell(cluster.manager, "docker network ls --filter driver=overlay --format '{{.Name}}'").split())
 
 
-@pytest.mark.daily
 @pytest.mark.usefixtures("unchanged")
 def test_a_difference_is_refused_with_the_services_on_the_network(cluster: Machines, ansible: Ansible) -> None:
     requested = [{"name": "front", "subnets": [{"subnet": "10.20.9.0/24"}], "attachable": True}, {"name": "back", "encrypted": False}]
@@ -41,7 +40,6 @@ def test_the_ingress_network_is_not_replaced_while_services_publish_ports(cluste
     assert "agent" not in message, "agent publishes its port in host mode"
 
 
-@pytest.mark.daily
 def test_an_unused_network_is_created_removed_and_created_again(cluster: Machines, ansible: Ansible) -> None:
     def networks(check: bool = False, **options: object) -> bool:
         requested = {"networks": [{"name": "story", **options}]}

@@ -30,7 +30,6 @@ def set_node(cluster: Machines, ansible: Ansible, node: str, options: Mapping[st
     return ansible.module(cluster.manager, "nodes", requested).succeeded().only.changed
 
 
-@pytest.mark.daily
 def test_labels_are_merged_or_exact(cluster: Machines, ansible: Ansible) -> None:
     worker = cluster.workers[0]
     cluster.shell(cluster.manager, f"docker node update --label-add rack=r1 {worker}")

@@ -26,7 +26,6 @@ def removed(cluster: Machines) -> Iterator[None]:
     cluster.shell(cluster.manager, "docker service rm $(docker service ls --quiet --filter name=story-) || true")
 
 
-@pytest.mark.daily
 @pytest.mark.usefixtures("removed")
 def test_options_that_are_not_set_survive_an_update(cluster: Machines, ansible: Ansible) -> None:
     service = {"name": "story-kept", "image": IMAGE, "replicas": 1, "networks": [{"name": "front", "aliases": ["kept"]}]}
@@ -65,7 +64,6 @@ def test_swarm_setting_that_is_not_set_survives(cluster: Machines, ansible: Ansi
         cluster.shell(cluster.manager, f"docker swarm update --task-history-limit {kept} --snapshot-interval 10000")
 
 
-@pytest.mark.daily
 @pytest.mark.usefixtures("removed")
 def test_failure_shows_the_error_and_the_node_of_the_task(cluster: Machines, ansible: Ansible) -> None:
     services = [

@@ -77,7 +77,6 @@ def restored_settings(cluster: Machines, ansible: Ansible) -> Iterator[None]:
     assert after == before
 
 
-@pytest.mark.daily
 def test_one_setting_changes_and_all_others_stay(cluster: Machines, ansible: Ansible) -> None:
     before = swarm_of(cluster)
     requested = {"labels": {"story": "settings", "tier": 1}, "dispatcher_heartbeat_period": "7s"}

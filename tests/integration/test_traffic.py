@@ -30,7 +30,6 @@ def task_addresses(cluster: Machines, service: str, network: str) -> set[str]:
     return found
 
 
-@pytest.mark.daily
 def test_dns_on_the_unencrypted_network(cluster: Machines) -> None:
     node, container = cluster.container("agent")
     vip = virtual_ip(cluster, "web", "front")
@@ -47,7 +46,6 @@ def test_dnsrr_returns_the_addresses_of_the_tasks(cluster: Machines) -> None:
     assert cluster.lookup(node, container, "api") == task_addresses(cluster, "api", "back")
 
 
-@pytest.mark.daily
 def test_routing_mesh_answers_on_every_node_from_every_node(cluster: Machines) -> None:
     containers = {container for node in cluster.nodes for container in cluster.containers("web", node)}
     for source in (None, *cluster.nodes):
@@ -68,7 +66,6 @@ def test_port_in_host_mode_answers_only_on_nodes_with_a_task(cluster: Machines) 
         assert cluster.curl(f"http://{address}:9100/") == expected
 
 
-@pytest.mark.daily
 @pytest.mark.parametrize("network", ["back", "front"])
 def test_only_encrypted_networks_use_esp(cluster: Machines, tmp_path: Path, network: str) -> None:
     number = int(cluster.inspect("network", network)["Options"]["com.docker.network.driver.overlay.vxlanid_list"])
@@ -90,7 +87,6 @@ def test_only_encrypted_networks_use_esp(cluster: Machines, tmp_path: Path, netw
         assert capture.count(vni(number)) > 0
 
 
-@pytest.mark.daily
 def test_verify_reports_what_it_tested_and_changes_nothing(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
     report = tmp_path / "report.json"
     before = cluster.swarm_objects()

@@ -24,3 +24,9 @@ def ansible(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ansible]:
     running = Ansible(tmp_path_factory.mktemp("ansible"))
     yield running
     running.end()
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Mark the tests that run playbooks. They are few, and take most of the time."""
+    if "ansible" in getattr(item, "fixturenames", ()):
+        item.add_marker(pytest.mark.playbook)

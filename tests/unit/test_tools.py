@@ -143,10 +143,11 @@ def test_a_second_run_continues_with_the_phases_that_have_not_passed(tmp_path: P
     (checkout / "docs").mkdir(parents=True)
     subprocess.run(["git", "init", "--quiet", str(checkout)], check=True)
     monkeypatch.setattr(suite, "CHECKOUT", checkout)
+    suite.git("-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "--allow-empty", "--message=first")
     all_phases = [phases.Phase(name, ["make", name], tmp_path / f"{name}.log") for name in ("molecule", "lint", "new")]
     for phase in all_phases:
         phase.log.touch()
-        suite.RECORD.add(phase.title, suite.version(phase.command), phase.title == "new", phase.log)
+        suite.RECORD.add(phase.title, record.Outcome(suite.version(phase.command), phase.title == "new"), phase.log)
     assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["new"]
     (checkout / "docs" / "page.md").touch()
     assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["lint", "new"]
@@ -159,12 +160,24 @@ def test_a_part_that_has_passed_in_the_end_still_shows_its_failures(tmp_path: Pa
     for version, failed in (("old", True), ("old", False), ("new", False), ("new", True)):
         assert runs.has_passed("reboot", version) == (version == "new" and failed)
         log.write_text(f"lost requests in {version}")
-        runs.add("reboot", version, failed, log)
-        runs.add("lint", version, False, log)
+        runs.add("reboot", record.Outcome(version, failed), log)
+        runs.add("lint", record.Outcome(version, False), log)
     assert not runs.has_passed("reboot", "new")
     (line,) = runs.failures(["lint", "reboot", "never"])
     assert line.split()[:8] == ["reboot", "2", "of", "4", "runs,", "last", "log:", str(tmp_path / "runs" / "reboot-4.log")]
     assert (tmp_path / "runs" / "reboot-1.log").read_text() == "lost requests in old"
+
+
+@pytest.mark.parametrize(("skipped", "result"), [(2, "skipped"), (0, "passed")])
+def test_the_record_has_the_commit_and_the_engine_and_a_skipped_part_has_not_passed(tmp_path, skipped, result):
+    engine = '<properties><property name="engine" value="29.7.2"/></properties>'
+    (tmp_path / "story.xml").write_text(f'<testsuites><testsuite tests="2" skipped="{skipped}">{engine}</testsuite></testsuites>')
+    (phase,) = phases.run(io.StringIO(), phases.Track([phases.Phase("story", ["true"], tmp_path / "story.log")], PATH))
+    phase.seconds = 75
+    runs = record.Record(tmp_path / "runs")
+    runs.add("story", suite.outcome_of(phase, record.Outcome("files", False, commit="abc123")), phase.log)
+    assert runs.last_run("story").split() == ["story", result, "75", "s", "abc123", "29.7.2"]
+    assert runs.has_passed("story", "files") == (result == "passed")
 
 
 def test_a_changed_integration_test_is_the_only_one_that_runs_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

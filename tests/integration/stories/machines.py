@@ -111,6 +111,13 @@ class Machines:
         """The swarm state of each node from `docker info`: active, inactive ..."""
         return self.everywhere_stripped("docker info --format '{{.Swarm.LocalNodeState}}'")
 
+    def engine_versions(self) -> list[str]:
+        """The versions of the Engines that answer. curl starts much faster than the docker CLI."""
+        line = "curl --silent --max-time 5 --head --unix-socket /run/docker.sock http://docker/_ping"
+        # a request would start an Engine that a test has stopped
+        answers = self.everywhere(f"test -e /run/docker.pid && {line}", check=False)
+        return sorted(set(re.findall(r"Server: Docker/(\S+)", "".join(answers.values()))))
+
     def everywhere_stripped(self, line: str, nodes: Iterable[str] | None = None) -> dict[str, str]:
         return {node: text.strip() for node, text in self.everywhere(line, nodes).items()}
 
