@@ -32,7 +32,7 @@ SEVERAL_ENDPOINTS = (1, 44)
 """Before this API version, a new container can have only one network."""
 
 
-@dataclass
+@dataclass(eq=False)
 class _Trial:
     """A change that can be rolled back. `started` is the ID of its container, which has `existed` before or is new.
 
@@ -52,7 +52,9 @@ class Changes:
     """
 
     def __init__(self, engine: Engine, containers: ContainerReader, deadline: float) -> None:
-        self._engine, self._containers, self._deadline = engine, containers, deadline
+        self._engine = engine
+        self._containers = containers
+        self._deadline = deadline
         self.displaced: dict[str, Item] = {}
         self._trials: list[_Trial] = []
 
@@ -67,39 +69,61 @@ class Changes:
             raise SwarmError(" ".join([sentence(cause), *self._roll_back(step.name)])) from None
 
     def _change(self, action: str, change: Change) -> None:
-        entry, old = change.entry, change.old
+        old = change.old
         if old and action not in ("start", "wait"):
             self._stop(old)
         if action == "remove":
             self._engine.do(change)
         elif old and change.displaced:
             self.displaced[old.id] = old
-        elif entry and old and action != "replace":
-            with self._trial(change, _Trial(entry, change.previous, old.id, existed=not change.previous)):
-                if action != "wait":
-                    self._reconnect(old, change.stale)
-                    self._start(old.id)
-                self._await(old.id, entry)
-        elif entry:
-            with self._trial(change, _Trial(entry, old)) as trial:
-                if old and old.name == entry.name:
-                    self._post(old.id, "rename", name=aside(entry.name, REPLACED, old.id))
-                    trial.previous = replace(old, name=aside(entry.name, REPLACED, old.id))
-                self._create(change, trial)
+        elif change.entry and old and action != "replace":
+            self._run_existing(change, change.entry, old, start=action != "wait")
+        elif change.entry:
+            self._run_new(change, change.entry, old)
+
+    def _run_existing(self, change: Change, entry: Item, container: Item, start: bool) -> None:
+        """Wait until an existing container is healthy. It has a previous one if an interrupted run has created it."""
+        trial = _Trial(entry, change.previous, container.id, existed=not change.previous)
+        with self._on_trial(change, trial):
+            if start:
+                self._reconnect(container, change.stale)
+                self._start(container.id)
+            self._await(container.id, entry)
+
+    def _run_new(self, change: Change, entry: Item, old: Item | None) -> None:
+        """Create a container. The old one gets another name first, and stays for a rollback."""
+        trial = _Trial(entry, old)
+        with self._on_trial(change, trial):
+            if old and old.name == entry.name:
+                other_name = aside(entry.name, REPLACED, old.id)
+                self._post(old.id, "rename", name=other_name)
+                trial.previous = replace(old, name=other_name)
+            self._create(change, trial)
 
     @contextmanager
-    def _trial(self, change: Change, trial: _Trial) -> Iterator[_Trial]:
-        """The previous container stays until the block has succeeded, and as long as a displaced one can need its rollback."""
-        involved = bool(trial.previous and self.displaced.pop(trial.previous.id, None)) or change.displaces
-        earlier = self._trials
-        self._trials = [*earlier, trial] if involved or trial.previous else earlier
-        yield trial
-        ended, self._trials = ([], self._trials) if involved else ([trial], earlier)
+    def _on_trial(self, change: Change, trial: _Trial) -> Iterator[None]:
+        """Keep the previous container until the block has succeeded, and as long as a displaced one can need its rollback."""
+        involves_displaced = change.displaces
+        if trial.previous and trial.previous.id in self.displaced:
+            del self.displaced[trial.previous.id]
+            involves_displaced = True
+        if involves_displaced or trial.previous:
+            self._trials.append(trial)
+
+        yield
+
         if not self.displaced:
-            ended, self._trials = [*ended, *self._trials], []
-        for each in ended:
-            if each.previous:
-                self._engine.do(Call("DELETE", f"/containers/{each.previous.id}"))
+            self._accept(self._trials)
+        elif not involves_displaced:
+            self._accept([trial])
+
+    def _accept(self, accepted: list[_Trial]) -> None:
+        """Delete the previous containers of these changes."""
+        # first, so that a failed deletion does not roll back to a container that is gone
+        self._trials = [trial for trial in self._trials if trial not in accepted]
+        for trial in accepted:
+            if trial.previous:
+                self._engine.do(Call("DELETE", f"/containers/{trial.previous.id}"))
 
     def _roll_back(self, failed: str) -> list[str]:
         """Stop the new containers, which frees their ports, and start the previous ones. Returns the results as sentences."""
@@ -125,7 +149,7 @@ class Changes:
         return results
 
     def _withdraw(self, trial: _Trial) -> None:
-        """A new container stays for its log, until the next run."""
+        """Stop the container of a change. A new one stays for its log, until the next run."""
         if trial.started:
             # Docker can refuse to update a container while it restarts it
             self._stop(self._containers.one(trial.started, trial.entry))
@@ -134,19 +158,30 @@ class Changes:
             self._post(trial.started, "rename", name=aside(trial.entry.name, FAILED, trial.started))
 
     def _restore(self, previous: Item, entry: Item) -> None:
-        """It also starts if it was not running, since an interrupted run can have stopped it."""
+        """Bring back a previous container. It also starts if it was not running, since an interrupted run can have stopped it."""
         if previous.name != entry.name:
             self._post(previous.id, "rename", name=entry.name)
         if entry.state == "present" or previous.document["State"].get("Running"):
             self._start(previous.id)
 
     def _create(self, change: Change, trial: _Trial) -> None:
-        """Docker keeps a fixed MAC address only from the request that creates the container, so these networks are part of it."""
-        entry, endpoints, host = trial.entry, dict(dig(change.body, ENDPOINTS)), change.body["HostConfig"]
-        first = host["NetworkMode"] if host["NetworkMode"] in endpoints else next(iter(endpoints), host["NetworkMode"])
-        several = self._engine.api >= SEVERAL_ENDPOINTS
-        at_once = {name: each for name, each in endpoints.items() if name == first or (several and each.get("MacAddress"))}
-        body = {**change.body["Config"], "HostConfig": {**host, "NetworkMode": first}, "NetworkingConfig": {"EndpointsConfig": at_once}}
+        """Create a container, connect its networks, and start it."""
+        entry = trial.entry
+        endpoints = dict(dig(change.body, ENDPOINTS))
+        first = change.body["HostConfig"]["NetworkMode"]
+        if endpoints and first not in endpoints:
+            first = next(iter(endpoints))
+        at_once = {}
+        for network, settings in endpoints.items():
+            # Docker keeps a fixed MAC address only from the request that creates the container
+            keeps_mac_address = self._engine.api >= SEVERAL_ENDPOINTS and settings.get("MacAddress")
+            if network == first or keeps_mac_address:
+                at_once[network] = settings
+        body = {
+            **change.body["Config"],
+            "HostConfig": {**change.body["HostConfig"], "NetworkMode": first},
+            "NetworkingConfig": {"EndpointsConfig": at_once},
+        }
         answer = self._engine.do(replace(change, body=body))
         trial.started = answer["Id"]
         for network, settings in endpoints.items():
@@ -155,8 +190,10 @@ class Changes:
         if entry.state == "present":
             self._start(trial.started)
             self._await(trial.started, entry)
-        for ignored in differences(CONTAINER, entry.values, self._containers.one(trial.started, entry).values):
-            raise SwarmError(" ".join([f"{entry.where}: Docker has ignored an option: {ignored}.", *(answer.get("Warnings") or ())]))
+        ignored = differences(CONTAINER, entry.values, self._containers.one(trial.started, entry).values)
+        if ignored:
+            warnings = answer.get("Warnings") or ()
+            raise SwarmError(" ".join([f"{entry.where}: Docker has ignored an option: {ignored[0]}.", *warnings]))
 
     def _reconnect(self, old: Item, networks: tuple[str, ...]) -> None:
         for network in networks:
@@ -170,7 +207,7 @@ class Changes:
         self._engine.do(Call("POST", f"/containers/{identity}/{action}", query))
 
     def _stop(self, container: Item) -> None:
-        """Docker answers when the container has stopped."""
+        """Stop a container. Docker answers when it has stopped."""
         self._engine.raw(Call("POST", f"/containers/{container.id}/stop"), container.values["stop_grace_period"] / SECOND + self._deadline)
 
     def _await(self, identity: str, entry: Item) -> None:
@@ -183,11 +220,13 @@ class Changes:
         fault = look_until(look, lambda seen: seen not in ("", starting), MONITOR_SECONDS)
         if fault == starting:
             fault = look_until(look, lambda seen: seen != starting, self._deadline)
+        if fault == starting:
+            raise NotReady(f"Timed out after {self._deadline:g} s: {fault}.")
         if fault:
-            raise NotReady(f"Timed out after {self._deadline:g} s: {fault}." if fault == starting else sentence(fault))
+            raise NotReady(sentence(fault))
 
     def _start(self, identity: str) -> None:
-        """The Engine waits 20 s for a network of the swarm, and a busy node can need longer. So the module tries until the deadline."""
+        """Start a container, with attempts until the deadline. The Engine waits only 20 s for a network, and a busy node needs longer."""
         errors: list[EngineError] = []
 
         def attempt(action: str) -> bool:
@@ -209,7 +248,7 @@ class Changes:
 
 @contextmanager
 def _reported(results: list[str], failure: str) -> Iterator[None]:
-    """An error becomes one of the results, so that the other containers are still restored."""
+    """Add an error to the results, so that the other containers are still restored."""
     try:
         yield
     except SwarmError as error:

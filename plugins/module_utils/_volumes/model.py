@@ -21,6 +21,8 @@ from .._services.file_mode import FILE_MODE
 from .._services.model import SERVICE
 
 _NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]+")
+_TEMPLATE = re.compile(r"({{.*?}})")
+_OF_ONE_TASK = re.compile(r"\.Task\.(ID|Name)\b")
 DRIVER = replace(TEXT, same=lambda requested, found: requested.removesuffix(":latest") == str(found).removesuffix(":latest"))
 
 VOLUME: Table = (
@@ -39,37 +41,61 @@ def read_volume(document: Mapping[str, Any]) -> Item:
 
 def parse_volumes(entries: Sequence[Mapping[str, Any]]) -> tuple[tuple[Item, ...], tuple[Item, ...]]:
     """The requested volumes, and the folders with their path as the name. Raises SwarmError for all entries that are not valid."""
-    named = [{**entry, "name": entry.get("name") or (entry.get("path") and posixpath.normpath(entry["path"]))} for entry in entries]
-    items, errors = parse_items((*VOLUME, *FOLDER), named, "volumes"), OptionErrors()
-    for entry, item in zip(entries, items):
+    named = []
+    for entry in entries:
+        name = entry.get("name")
+        if not name and entry.get("path"):
+            name = posixpath.normpath(entry["path"])
+        named.append({**entry, "name": name})
+
+    volumes = []
+    folders = []
+    errors = OptionErrors()
+    for entry, item in zip(entries, parse_items((*VOLUME, *FOLDER), named, "volumes")):
         with errors.collect():
-            _check(entry, item)
+            if bool(entry.get("name")) == bool(entry.get("path")):
+                raise SwarmError(f"{item.where}: an entry is a volume or a folder. Set either name or path.")
+            if entry.get("path"):
+                _check_folder(item, entry["path"])
+                folders.append(item)
+            else:
+                _check_volume(item)
+                volumes.append(item)
     errors.check()
-    return tuple(each for each in items if each.name[0] != "/"), tuple(each for each in items if each.name[0] == "/")
+    return tuple(volumes), tuple(folders)
 
 
-def _check(entry: Mapping[str, Any], item: Item) -> None:
-    if bool(entry.get("name")) == bool(entry.get("path")):
-        raise SwarmError(f"{item.where}: an entry is a volume or a folder. Set either name or path.")
-    for row in VOLUME if entry.get("path") else FOLDER:
-        if row.option in item.values:
-            kind = "volumes, which have a name" if entry.get("path") else "folders, which have a path"
-            raise SwarmError(f"{item.where}.{row.option}: this option is only for {kind}. Remove it.")
-    if entry.get("name") and not _NAME.fullmatch(item.name):
+def _check_volume(item: Item) -> None:
+    _refuse_options(item, FOLDER, "folders, which have a path")
+    if not _NAME.fullmatch(item.name):
         raise InvalidOption(f"{item.where}.name", "two or more letters, digits, _, . or -. For a folder, use path", item.name)
-    if entry.get("path") and (not item.name.startswith("/") or "\0" in item.name):
-        raise InvalidOption(f"{item.where}.path", "an absolute path", entry["path"])
-    if entry.get("path") and item.state == "absent":
-        raise SwarmError(f"{item.where}.state: no run removes a folder. Delete this entry, and remove the folder on the host.")
     check_labels(item)
+
+
+def _check_folder(item: Item, path: str) -> None:
+    _refuse_options(item, VOLUME, "volumes, which have a name")
+    if not item.name.startswith("/") or "\0" in item.name:
+        raise InvalidOption(f"{item.where}.path", "an absolute path", path)
+    if item.state == "absent":
+        raise SwarmError(f"{item.where}.state: no run removes a folder. Delete this entry, and remove the folder on the host.")
+
+
+def _refuse_options(item: Item, options: Table, kind: str) -> None:
+    for row in options:
+        if row.option in item.values:
+            raise SwarmError(f"{item.where}.{row.option}: this option is only for {kind}. Remove it.")
 
 
 @dataclass(frozen=True)
 class User:
-    """A service or a container ("service web") with the options of OF_USER."""
+    """A service or a container with the options of OF_USER.
+
+    `name` is for messages ("service web"), and `service_name` for the templates in its mounts.
+    """
 
     name: str
     values: Mapping[str, Any]
+    service_name: str = ""
 
 
 def parse_users(entries: Sequence[Mapping[str, Any]]) -> list[User]:
@@ -77,7 +103,7 @@ def parse_users(entries: Sequence[Mapping[str, Any]]) -> list[User]:
     users = []
     for entry in entries:
         try:
-            users.append(User(str(entry["name"]), parse(OF_USER, entry, "")))
+            users.append(User(str(entry["name"]), parse(OF_USER, entry, ""), entry.get("service_name", "")))
         except SwarmError:
             continue
     return users
@@ -85,20 +111,40 @@ def parse_users(entries: Sequence[Mapping[str, Any]]) -> list[User]:
 
 def service_user(service: Mapping[str, Any]) -> dict[str, Any]:
     """The entry for `parse_users` of a service in the long form. It has only what decides where its tasks need which volume."""
-    volumes = [each for each in service.get("mounts") or () if each.get("type", "volume") == "volume" and each.get("source")]
-    placement = {option: (service.get("placement") or {}).get(option) for option in ("constraints", "platforms")}
-    mounts = [{"source": each["source"], "target": f"/{index}"} for index, each in enumerate(volumes)]
-    return {"name": f"service {service['name']}", "mounts": mounts, "placement": placement}
+    mounts: list[dict[str, str]] = []
+    for mount in service.get("mounts") or ():
+        if mount.get("type", "volume") == "volume" and mount.get("source"):
+            mounts.append({"source": mount["source"], "target": f"/{len(mounts)}"})
+    placement = service.get("placement") or {}
+    return {
+        "name": f"service {service['name']}",
+        "service_name": service["name"],
+        "mounts": mounts,
+        "placement": {"constraints": placement.get("constraints"), "platforms": placement.get("platforms")},
+    }
 
 
 def mounts_volume(service: User, name: str) -> bool:
-    """Whether a task of a service can mount a volume. A template can stand for any text, but no later task has the ID of an earlier one."""
+    """Whether a task of a service can mount a volume."""
     for mount in service.values.get("mounts") or ():
-        source = re.sub(r"{{\s*\.Service\.Name\s*}}", service.name.partition(" ")[2], mount["source"])
-        pattern = ".*".join(map(re.escape, re.split("{{.*?}}", re.sub(r"{{\s*\.Task\.Slot\s*}}", "\0", source))))
-        if not re.search(r"\.Task\.(ID|Name)\b", source) and re.fullmatch(pattern.replace("\0", "[0-9]+"), name):
+        # no later task has the ID of an earlier one
+        if _OF_ONE_TASK.search(mount["source"]):
+            continue
+        if re.fullmatch(_source_pattern(mount["source"], service.service_name), name):
             return True
     return False
+
+
+def _source_pattern(source: str, service_name: str) -> str:
+    """A regular expression for the volumes that the source of a mount can name. An unknown template can stand for any text."""
+    known = {".Service.Name": re.escape(service_name), ".Task.Slot": "[0-9]+"}
+    pattern = ""
+    for part in _TEMPLATE.split(source):
+        if _TEMPLATE.fullmatch(part):
+            pattern += known.get(part.strip("{} \t"), ".*")
+        else:
+            pattern += re.escape(part)
+    return pattern
 
 
 def volume_of(mount: Mapping[str, Any]) -> dict[str, Any]:
