@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_data_node`. Its code is in module_utils/_transfer."""
+"""The module `_data_node`. Its code is in module_utils/_volume_transfer."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
-from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.apply_node import NodeWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.apply_node import NodeWork, options
 
 
 def main() -> None:

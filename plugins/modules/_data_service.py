@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_data_service`. Its code is in module_utils/_transfer."""
+"""The module `_data_service`. Its code is in module_utils/_volume_transfer."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
-from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.apply_service import ServiceWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.apply_service import ServiceWork, options
 
 
 def main() -> None:

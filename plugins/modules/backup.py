@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `backup`. Its code is in module_utils/_backup, and its options are in model.py there."""
+"""The module `backup`. Its code is in module_utils/_swarm_archives, and its options are in model.py there."""
 
 from __future__ import annotations
 
@@ -102,9 +102,6 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.apply import write_archive
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import Manifest, describe_state, show_manifest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.plan import Source, plan_backup
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call, Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
@@ -115,6 +112,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._engine import clie
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read import own_membership, state_folder
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.read import list_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.model import read_swarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.apply import write_archive
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import Manifest, describe_state, show_manifest
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.plan import Source, plan_backup
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 
 

@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `restore`. Its code is in module_utils/_backup."""
+"""The module `restore`. Its code is in module_utils/_swarm_archives."""
 
 from __future__ import annotations
 
@@ -109,9 +109,6 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.apply import StateFolder, check_archive_key, checksum, read_archive
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import show_manifest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.plan import RequestedState, Target, plan_restore
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
@@ -120,6 +117,14 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import appl
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import show_membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read import own_membership, state_folder
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.apply import (
+    StateFolder,
+    check_archive_key,
+    checksum,
+    read_archive,
+)
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import show_manifest
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.plan import RequestedState, Target, plan_restore
 
 
 class RestoreWork(Reconciliation[Target]):

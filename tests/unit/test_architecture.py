@@ -20,8 +20,20 @@ MODULE_UTILS = PLUGINS / "module_utils"
 FLOORS = (
     *("_core", "_system", "_kernel", "_engine"),
     *("_daemon", "_host", "_edge", "_membership", "_firewall", "_floating", "_nodes", "_networks", "_secrets", "_services", "_attachments"),
-    *("_images", "_volumes", "_containers", "_gwbridge", "_recreation", "_rotation", "_ingress", "_backup", "_data", "_swarm"),
-    *("_probe", "_evidence", "_preflight", "_trace", "_repair", "_maintenance", "_transfer", "_site"),
+    *(
+        "_images",
+        "_volumes",
+        "_containers",
+        "_gwbridge",
+        "_recreation",
+        "_rotation",
+        "_ingress",
+        "_swarm_archives",
+        "_backup_program",
+        "_volume_backups",
+        "_swarm",
+    ),
+    *("_probe", "_evidence", "_preflight", "_trace", "_repair", "_maintenance", "_volume_transfer", "_site"),
 )
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""
 CONTROLLER_FLOORS = (
@@ -183,7 +195,7 @@ OTHERS_THAN_RECONCILE = [path for path in ALL_PLUGINS if path != MODULE_UTILS / 
         (no_assert, ALL_PLUGINS),
         (no_blind_except, ALL_PLUGINS),
         # a timer runs a copy of this file alone, so it cannot wait with reconcile.py
-        (no_wait_without_deadline, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_data.apply_backup"]]),
+        (no_wait_without_deadline, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_volume_backups.apply_backup"]]),
         (licence_header, code_files()),
     ],
     ids=lambda value: value.__name__ if callable(value) else "files",

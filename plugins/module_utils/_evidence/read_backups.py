@@ -10,7 +10,7 @@ from collections.abc import Collection
 from pathlib import Path
 from typing import Any
 
-from .._data import apply_backup as program
+from .._volume_backups import apply_backup as program
 
 
 def read_backups(clock: float, services: Collection[str]) -> list[dict[str, Any]]:

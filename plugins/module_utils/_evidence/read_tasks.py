@@ -15,9 +15,9 @@ from typing import Any
 
 from .._core.errors import EngineError, SwarmError
 from .._core.table import Document
-from .._data.apply_backup import ORIGIN
 from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
+from .._volume_backups.apply_backup import ORIGIN
 from .errors import shortened, without_credentials
 from .read_mounts import FileSystems, covering, read_mounts, unseen_below
 from .read_namespaces import program_ports

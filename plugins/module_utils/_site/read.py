@@ -235,7 +235,7 @@ def _workload_module(name: str) -> Module:
 
         return containers.options(), containers.ContainersWork
     if name == "_volume_backups":
-        from .._data import apply as backups
+        from .._volume_backups import apply as backups
 
         return backups.options(), backups.BackupsWork
     if name == "volumes":

@@ -10,8 +10,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .._backup.apply import state_on_disk
-from .._backup.model import OnDisk
 from .._core.lock_holder import Holder, Lock
 from .._core.plan import Plan, Step
 from .._core.table import argument_spec, parse, show
@@ -27,6 +25,8 @@ from .._membership.model import read_addresses, show_membership
 from .._membership.ports import GOSSIP_PORT
 from .._membership.read import left_state, own_membership, read_held, state_folder
 from .._nodes.read import list_nodes
+from .._swarm_archives.apply import state_on_disk
+from .._swarm_archives.model import OnDisk
 from . import apply_detach, root_ca
 from .model import SWARM, check_swarm, read_swarm
 from .plan import ROTATIONS, Cluster, RequestedCluster, plan_cluster

@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-from .._backup.apply import StateFolder
-from .._backup.apply_key import check_unlock_key, remove_lock
 from .._daemon.apply_service import START, STOP, control
+from .._swarm_archives.apply import StateFolder
+from .._swarm_archives.apply_key import check_unlock_key, remove_lock
 from .recovery import Detach
 
 

@@ -11,7 +11,6 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from .._backup.apply_key import locked
 from .._core.commands import WriteFile
 from .._core.errors import EngineError, NotReady
 from .._core.plan import Call, Plan, Step
@@ -23,6 +22,7 @@ from .._membership.apply_manager import apply_call
 from .._membership.leftovers import held
 from .._membership.model import read_addresses
 from .._membership.read import joined_with, own_membership, state_folder
+from .._swarm_archives.apply_key import locked
 from .._system.host import Host
 from .node_addresses import RaftAddress, RequestedAddresses, Restart, StoredNode, plan_node_addresses
 from .send_raft import join_at

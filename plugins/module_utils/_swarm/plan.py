@@ -10,7 +10,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from .._backup.model import OnDisk
 from .._core.item import Item
 from .._core.plan import Call, Plan, Problem, Step
 from .._core.table import Difference, differences, merged, write
@@ -20,6 +19,7 @@ from .._membership.leftovers import plan_restart
 from .._membership.model import Addresses, Interfaces, Membership
 from .._membership.plan import wait_for_gossip_port
 from .._membership.problems import left_state_problems, not_a_live_manager
+from .._swarm_archives.model import OnDisk
 from . import root_ca
 from .model import DEFAULT_SUBNET_SIZE, SWARM
 from .recovery import plan_new_cluster

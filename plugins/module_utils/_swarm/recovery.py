@@ -9,10 +9,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from .._backup.model import OnDisk
 from .._core.plan import Call, Problem, Step
 from .._membership.addresses import address_problems, resolved, without_interface_names
 from .._membership.model import Addresses, Interfaces, Membership
+from .._swarm_archives.model import OnDisk
 
 ITEM = "swarm"
 

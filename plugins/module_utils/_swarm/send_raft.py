@@ -17,10 +17,10 @@ import ssl
 import struct
 from pathlib import Path
 
-from .._backup.apply_key import KEY_FILE, key_bytes
 from .._core.errors import SwarmError
 from .._membership.addresses import host_part
 from .._membership.certificate import FILE
+from .._swarm_archives.apply_key import KEY_FILE, key_bytes
 
 JOIN = "/docker.swarmkit.v1.RaftMembership/Join"
 SERVER_NAME = "swarm-manager"

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._core.table import Document
-from ...module_utils._data.model import unit
 from ...module_utils._evidence.cluster import Cluster
+from ...module_utils._volume_backups.model import unit
 from .cases import TASKS, Case
 from .model import HINT, NOT_CHECKED, UNKNOWN, Finding, Note, duration
 

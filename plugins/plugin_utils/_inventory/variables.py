@@ -15,7 +15,6 @@ from ...module_utils._attachments import apply as attachments
 from ...module_utils._containers import apply as containers
 from ...module_utils._core import renames
 from ...module_utils._core.table import argument_spec
-from ...module_utils._data.model import BACKUPS
 from ...module_utils._firewall import apply as firewall
 from ...module_utils._floating.model import ADDRESSES as FLOATING
 from ...module_utils._gwbridge.plan import TABLE as GWBRIDGE
@@ -25,6 +24,7 @@ from ...module_utils._rotation.apply import contents_options
 from ...module_utils._secrets.model import CONFIG, SECRET
 from ...module_utils._services import apply as services
 from ...module_utils._swarm.model import SWARM
+from ...module_utils._volume_backups.model import BACKUPS
 from ...module_utils._volumes import apply as volumes
 from .._compose.options import stack_options
 from .names import meant_variable

@@ -10,9 +10,9 @@ import tarfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import Manifest, Member
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import Manifest, Member
 
 MANIFEST = Manifest(
     "c1", "n1", "node1", "10.0.0.11", "20.10.24", False, "2026-11-20T15:28:42Z", (Member("n1", "node1", "manager", "10.0.0.11"),)

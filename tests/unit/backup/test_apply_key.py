@@ -10,11 +10,11 @@ import secrets
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup import apply, apply_key
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import Manifest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import MissingLibrary, SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm import apply_detach
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.recovery import Detach
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives import apply, apply_key
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import Manifest
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import (
     BestAvailableEncryption,

@@ -6,10 +6,16 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import Manifest, Member
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.plan import RequestedState, Source, Target, plan_backup, plan_restore
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import Membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import read_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import Manifest, Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.plan import (
+    RequestedState,
+    Source,
+    Target,
+    plan_backup,
+    plan_restore,
+)
 
 LIVE = Membership("active", "n1", "10.0.0.11", "c1", control=True)
 

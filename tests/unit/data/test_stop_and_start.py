@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.worklo
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import read_node
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import PINNED_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.pinning import node_label
-from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.service import home, problems, start_steps, stop_steps
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import home, problems, start_steps, stop_steps
 
 
 def node(number, state="ready", availability="active"):

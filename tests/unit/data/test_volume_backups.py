@@ -19,12 +19,12 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import VERSIONS
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.private import hide
-from ansible_collections.meshwork.swarm.plugins.module_utils._data import apply, apply_backup
-from ansible_collections.meshwork.swarm.plugins.module_utils._data.model import FORMAT, parse_backups
-from ansible_collections.meshwork.swarm.plugins.module_utils._data.plan import Timers, plan_backups
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_backups import read_backups
-from ansible_collections.meshwork.swarm.plugins.module_utils._transfer import apply_files, apply_node
-from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.snapshots import choose
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups import apply, apply_backup
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.model import FORMAT, parse_backups
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.plan import Timers, plan_backups
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer import apply_files, apply_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.snapshots import choose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_backups import backup_states
 
 ENTRY = {"name": "db", "service": "db", "folders": ["/srv/db"], "repository": "rest:http://me:letmein@store/", "password": "hunter22"}

@@ -19,8 +19,6 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.apply import checksum, read_archive, write_archive
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.model import Manifest, Member
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import RemoveFile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import read_words
@@ -39,6 +37,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.digest imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import is_pinned
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.pinning import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import SUSPENDED_PORTS_LABEL, restore_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.apply import checksum, read_archive, write_archive
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import Manifest, Member
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress import RECORD, Record, read_record
 

@@ -12,10 +12,10 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._data import apply_backup
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_backups import read_backups
-from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.service import saved_replicas
-from ansible_collections.meshwork.swarm.plugins.module_utils._transfer.snapshots import choose
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups import apply_backup
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import saved_replicas
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.snapshots import choose
 
 SAMPLES = yaml.safe_load(Path(__file__).with_name("volume_backups.yml").read_text())
 EACH = pytest.mark.parametrize("stored", SAMPLES.values(), ids=SAMPLES)

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup.apply import StateFolder
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.apply import StateFolder
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 

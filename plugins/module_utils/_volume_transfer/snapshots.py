@@ -14,7 +14,7 @@ from typing import Any
 
 from .._core.errors import SwarmError
 from .._core.formats import readable
-from .._data.model import FORMAT
+from .._volume_backups.model import FORMAT
 
 LATEST = "latest"
 LISTED = 10

@@ -17,12 +17,12 @@ from typing import Any
 from .._core.plan import Plan, Step
 from .._core.reconcile import look_until
 from .._core.work import Reconciliation
-from .._data import apply_backup as program
-from .._data.apply import reported
-from .._data.apply_backup import Backup, Failed, Programs
 from .._engine import client
 from .._maintenance.read_storage import read_storage
 from .._services.local_data import Storage, local_data
+from .._volume_backups import apply_backup as program
+from .._volume_backups.apply import reported
+from .._volume_backups.apply_backup import Backup, Failed, Programs
 from . import apply_files as files
 from .snapshots import LATEST, Snapshot, choose
 

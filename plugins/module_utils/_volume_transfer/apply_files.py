@@ -15,8 +15,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from .._data.apply_backup import SERVICE_LABEL, Failed, Programs, has_content
 from .._services.read_filesystems import filesystems
+from .._volume_backups.apply_backup import SERVICE_LABEL, Failed, Programs, has_content
 
 TAR = ("--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*")
 BLOCK, GIGABYTE = 1 << 20, 10**9
