@@ -6,6 +6,8 @@ bugfixes:
   - networks - the plan refuses an overlay network with an IPv6 subnet on Engines 27 to 29, which never allocate it. If Docker does not
     allocate a network for another reason, a run on the leader shows the reason from its journal.
   - site - the plan does not warn about a missing config-only network that the same run creates.
+  - recover, readdress - if ``swarm_address`` is an interface, they accept the host that holds a floating address. ``cluster_info`` leaves
+    floating addresses out of ``interfaces``.
 minor_changes:
   - services - the plan warns about a service with labels for Traefik that shares no network with Traefik.
   - services, verify - the plan warns about virtual IPs on a network with several subnets, and ``verify`` tests them also without a known port.

@@ -268,7 +268,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.plain import reading_engine
-from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.host_network import interfaces
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read_interfaces import interfaces
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster

@@ -19,7 +19,7 @@ MODULE_UTILS = PLUGINS / "module_utils"
 
 FLOORS = (
     *("_core", "_system", "_kernel", "_engine"),
-    *("_daemon", "_host", "_edge", "_membership", "_firewall", "_floating", "_nodes", "_networks", "_secrets", "_services", "_attachments"),
+    *("_daemon", "_host", "_edge", "_floating", "_membership", "_firewall", "_nodes", "_networks", "_secrets", "_services", "_attachments"),
     *(
         "_images",
         "_volumes",

@@ -16,7 +16,6 @@ from .._core.reconcile import look_until
 from .._core.work import Reconciliation
 from .._daemon.apply_service import control
 from .._engine import client
-from .._kernel.host_network import interfaces
 from .._kernel.ports import listens, tcp_port_free
 from . import apply_manager as manager
 from .leftovers import RESTART
@@ -24,6 +23,7 @@ from .model import read_addresses, show_membership
 from .plan import HostMembership, RequestedMembership, plan_membership
 from .ports import GOSSIP_PORT
 from .read import left_state, own_membership, read_held
+from .read_interfaces import interfaces
 
 CONTINUES = "Timeout was reached before node"
 TIMED_OUT = "context deadline exceeded"

@@ -17,13 +17,13 @@ from .._core.work import Reconciliation
 from .._daemon.apply_service import control
 from .._engine import client
 from .._engine.lock import SwarmLock
-from .._kernel.host_network import interfaces
 from .._kernel.ports import tcp_port_free
 from .._membership import apply_manager as manager
 from .._membership.leftovers import RESTART
 from .._membership.model import read_addresses, show_membership
 from .._membership.ports import GOSSIP_PORT
 from .._membership.read import left_state, own_membership, read_held, state_folder
+from .._membership.read_interfaces import interfaces
 from .._nodes.read import list_nodes
 from .._swarm_archives.apply import state_on_disk
 from .._swarm_archives.model import OnDisk

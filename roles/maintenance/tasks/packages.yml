@@ -19,3 +19,7 @@
         <<: *packages
         update_cache: true
       register: maintenance_installed
+      # unattended-upgrades holds the lock of apt's downloads after a boot, and Ansible does not wait for this one
+      until: "'Could not get lock' not in maintenance_installed.msg | default('')"
+      retries: 24
+      delay: 5
