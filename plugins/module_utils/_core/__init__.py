@@ -3,3 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 """What every object shares: option tables, value types, the plan, and the run of a module (read, plan, apply, verify)."""
+
+from __future__ import annotations
+
+from .payload import compile_once
+
+# Each module imports this package before the others.
+compile_once(__spec__.loader)

@@ -6,7 +6,7 @@
 # view.yml includes this file once. The tasks here must not have run_once: it would end the play if a manager is unreachable.
 - name: Read the managers outside of this run
   meshwork.swarm.cluster_info:
-    _phase: "{{ __live_manager_phase }}"
+    _phase: read
     offline: true
   loop: "{{ live_manager_extra_hosts }}"
   loop_control:

@@ -4,7 +4,7 @@
 ---
 - name: Read the swarm membership of this host
   meshwork.swarm.cluster_info:
-    _phase: "{{ __live_manager_phase }}"
+    _phase: read
   register: live_manager_info
 
 - name: Compare the hosts and choose a live manager

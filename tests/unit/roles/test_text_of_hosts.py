@@ -38,7 +38,6 @@ def test_all_files_require_the_same_ansible_core() -> None:
         "meta/runtime.yml": r"requires_ansible: \">=([\d.]+)\.0\"",
         "README.md": r"ansible-core ([\d.]+) or newer",
         "requirements/controller.in": r"ansible-core >=([\d.]+)",
-        "roles/live_manager/vars/main.yml": r"is version\('([\d.]+)', '>='\)",
         **{str(path): r"min_ansible_version: \"([\d.]+)\"" for path in (CHECKOUT / "roles").glob("*/meta/main.yml")},
     }
     found = {path: re.findall(pattern, (CHECKOUT / path).read_text()) for path, pattern in patterns.items()}

@@ -1,0 +1,14 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The code that runs on the controller. Python runs this file before any other of it."""
+
+from __future__ import annotations
+
+from ansible.release import __version__ as ansible_version
+
+from ._startup import keep_bytecode, require_supported_ansible
+
+require_supported_ansible(ansible_version)
+keep_bytecode()
