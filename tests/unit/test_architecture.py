@@ -38,6 +38,8 @@ FLOORS = (
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""
 CONTROLLER_FLOORS = (
     *(
+        "_startup",
+        "__init__",
         "_ansible_internals",
         "_text_table",
         "_files",
@@ -49,7 +51,7 @@ CONTROLLER_FLOORS = (
         "_engine_connections",
     ),
     *("_compose", "_inventory", "_stacks", "_hosts", "_preflight", "_site", "_operations", "_doctor", "_trace", "_verify", "_edge"),
-    *("_report", "_adopt", "_decisions", "_task"),
+    *("_report", "_adopt", "_decisions", "_task", "_planning"),
 )
 """The same for the folders and files of plugin_utils."""
 IMPURE_FOLDERS = ("_engine", "_system", "_kernel")
