@@ -50,7 +50,14 @@ class TcpConnection(Request):
     """
 
     def __init__(
-        self, namespace: Namespace, address: str, port: int, connect_seconds: float, answer_seconds: float = 0.0, hops: int = 0
+        self,
+        namespace: Namespace,
+        address: str,
+        port: int,
+        connect_seconds: float,
+        answer_seconds: float = 0.0,
+        hops: int = 0,
+        idle_seconds: float = IDLE_SECONDS,
     ) -> None:
         super().__init__()
         self._hops = hops
@@ -59,6 +66,7 @@ class TcpConnection(Request):
         self._target = (address, port)
         self._connect_seconds = connect_seconds
         self._answer_seconds = answer_seconds
+        self._idle_seconds = idle_seconds
         self._local: tuple[str, int] = ("", 0)
         self._connected = self._idle = False
 
@@ -87,7 +95,7 @@ class TcpConnection(Request):
         if not self._answer_seconds:
             self._end(CONNECTED)
             return
-        self._idle, self.event, self.timeout_at = True, selectors.EVENT_READ, now + min(IDLE_SECONDS, self._answer_seconds)
+        self._idle, self.event, self.timeout_at = True, selectors.EVENT_READ, now + min(self._idle_seconds, self._answer_seconds)
 
     def on_timeout(self, now: float) -> None:
         if self._idle and self.socket is not None:

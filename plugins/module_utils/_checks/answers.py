@@ -1,0 +1,118 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The answers of ports and checks, and the rule that says which of them are worse than before."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from .._core.table import Document, Json
+
+PASSED = "passed"
+FAILED = "failed"
+BLOCKED = "blocked"
+"""The connection has not reached another node. A firewall between the nodes can be the reason."""
+DOWN = "down"
+"""The node is down."""
+STOPPED = "stopped"
+"""The service does not exist, or is not meant to run."""
+UNSENT = "unsent"
+"""The request cannot be sent from here."""
+
+CONTROLLER = "the controller"
+SHOWN_NODES = 5
+SHOWN_LINES = 10
+
+
+@dataclass(frozen=True)
+class Answer:
+    """What a port or a check has answered on one node. It contains no header and no body."""
+
+    name: str
+    service: str = ""
+    node: str = ""
+    """The hostname. It is empty if the answer is about the whole service."""
+    state: str = UNSENT
+    detail: str = ""
+    seconds: float = 0.0
+    node_id: str = ""
+    sender: str = ""
+    """The ID of the node that has sent the request."""
+    is_check: bool = True
+
+
+def read_answers(documents: Iterable[Document]) -> list[Answer]:
+    """Read the answers in the result of a module."""
+    return [Answer(**document) for document in documents]
+
+
+def show_answers(answers: Iterable[Answer]) -> list[Json]:
+    """Return the answers as JSON."""
+    return [dict(vars(answer)) for answer in answers]
+
+
+class Baseline:
+    """The answers before a change."""
+
+    def __init__(self, answers: Iterable[Answer]) -> None:
+        self._on_node: dict[tuple[str, str], Answer] = {}
+        self._states: dict[str, set[str]] = {}
+        for answer in answers:
+            self._states.setdefault(answer.name, set()).add(answer.state)
+            place = (answer.name, answer.node_id)
+            # of several tasks on a node, one that fails counts
+            if place not in self._on_node or answer.state != PASSED:
+                self._on_node[place] = answer
+
+    def must_pass(self, name: str, node_id: str, is_check: bool) -> bool:
+        """Whether a port or a check must answer on a node after the change."""
+        states = self._states.get(name, set())
+        if states <= {STOPPED}:
+            # a new check says what the user expects, but a program need not listen on a new port
+            return is_check
+        earlier = self._on_node.get((name, node_id))
+        if earlier is None:
+            # a task has moved, or a node has joined
+            return PASSED in states
+        return earlier.state == PASSED
+
+    def is_worse(self, answer: Answer) -> bool:
+        """Whether an answer after the change fails the run."""
+        if not self.must_pass(answer.name, answer.node_id, answer.is_check):
+            return False
+        earlier = self._on_node.get((answer.name, answer.node_id))
+        if answer.state == DOWN:
+            return earlier is not None
+        if answer.state == BLOCKED:
+            # only the same path shows that no firewall has blocked it all along
+            return earlier is not None and earlier.sender == answer.sender
+        return answer.state == FAILED
+
+
+def describe(answers: Iterable[Answer]) -> list[str]:
+    """Word answers that have not passed. Nodes with the same answer share one line."""
+    grouped: dict[tuple[str, str, str], set[str]] = {}
+    for answer in answers:
+        verb = "is not tested" if answer.state in (UNSENT, STOPPED) else "fails"
+        grouped.setdefault((answer.name, verb, answer.detail), set()).add(answer.node)
+    lines = []
+    for (name, verb, detail), hostnames in sorted(grouped.items()):
+        nodes = _shortened(sorted(hostnames - {""}), SHOWN_NODES)
+        place = f" on {', '.join(nodes)}" if nodes else ""
+        lines.append(f"{name} {verb}{place} ({detail})")
+    return _shortened(lines, SHOWN_LINES)
+
+
+def _shortened(texts: list[str], limit: int) -> list[str]:
+    if len(texts) <= limit:
+        return texts
+    return [*texts[:limit], f"and {len(texts) - limit} more"]
+
+
+def still_failing(answers: Iterable[Answer]) -> list[str]:
+    """Return the warnings for answers after a change that fail, but are not worse than before."""
+    failing = [answer for answer in answers if answer.state == FAILED]
+    return [f"{line}. It did not pass before this run either." for line in describe(failing)]

@@ -1,0 +1,215 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Decides where the requests for ports and checks go. The current specs say what should answer."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from .._core.table import Document, dig
+from .answers import CONTROLLER, DOWN, FAILED, STOPPED, UNSENT, Answer
+from .model import Check
+
+MAX_PORTS = 10
+"""For each service. A range can have thousands."""
+
+
+@dataclass(frozen=True)
+class Node:
+    """A node of the swarm."""
+
+    id: str
+    hostname: str
+    address: str
+    ready: bool = True
+    linux: bool = True
+
+
+@dataclass(frozen=True)
+class Swarm:
+    """What a manager knows. `tasks` has those that should run, by the ID of their service."""
+
+    manager_id: str
+    nodes: Mapping[str, Node]
+    services: Sequence[Document]
+    tasks: Mapping[str, Sequence[Document]]
+    local_networks: Collection[str] = ()
+    """The IDs of the overlay networks that exist on this manager."""
+    pending_is_planned: bool = False
+    """Whether the plan takes nodes away for good, so that tasks can be left without a node."""
+
+
+@dataclass(frozen=True)
+class Target:
+    """One request, whose result completes the `answer`. Without an address, that is complete."""
+
+    answer: Answer
+    address: str = ""
+    port: int = 0
+    network: str = ""
+    """The ID of the overlay network of the address, if it is that of a task."""
+
+
+def port_targets(swarm: Swarm) -> list[Target]:
+    """Return the published TCP ports of all services, on each node that should serve them."""
+    targets = []
+    for service in swarm.services:
+        name = service["Spec"]["Name"]
+        for port in _tcp_ports(service)[:MAX_PORTS]:
+            number = port.get("PublishedPort") or port["TargetPort"]
+            subject = Answer(f"port {number}/tcp of service {name}", name, is_check=False)
+            targets += _without_tasks(swarm, service, subject) or _published(swarm, service, port, subject)
+    return targets
+
+
+def check_targets(swarm: Swarm, checks: Mapping[str, Check]) -> list[Target]:
+    """Return the requests for the checks of services."""
+    services = {service["Spec"]["Name"]: service for service in swarm.services}
+    targets = []
+    for name, check in checks.items():
+        subject = Answer(name, check.service)
+        service = services.get(check.service)
+        if service is None:
+            targets.append(_known(subject, STOPPED, f"the swarm has no service {check.service}"))
+        else:
+            targets += _without_tasks(swarm, service, subject) or _checked(swarm, service, check.port, subject)
+    return targets
+
+
+def url_targets(checks: Mapping[str, Check]) -> list[Target]:
+    """Return the requests for the checks of URLs."""
+    return [Target(Answer(name, node=CONTROLLER), check.host, check.port) for name, check in checks.items()]
+
+
+def _known(subject: Answer, state: str, detail: str) -> Target:
+    return Target(replace(subject, state=state, detail=detail))
+
+
+def _on_node(subject: Answer, node: Node, sender: str) -> Answer:
+    return replace(subject, node=node.hostname, node_id=node.id, sender=sender)
+
+
+def _tcp_ports(service: Document) -> list[Document]:
+    ports = dig(service, ("Endpoint", "Ports")) or ()
+    tcp = [port for port in ports if port.get("Protocol", "tcp") == "tcp"]
+    return sorted(tcp, key=lambda port: port.get("PublishedPort") or 0)
+
+
+def _placed_tasks(swarm: Swarm, service: Document) -> list[Document]:
+    """Return the tasks on nodes that are ready. One on a lost node keeps its last state."""
+    placed = []
+    for task in swarm.tasks.get(service["ID"], ()):
+        node = swarm.nodes.get(task.get("NodeID", ""))
+        if node and node.ready:
+            placed.append(task)
+    return placed
+
+
+def _runs(task: Document) -> bool:
+    return bool(task["Status"]["State"] == "running")
+
+
+def _without_tasks(swarm: Swarm, service: Document, subject: Answer) -> list[Target]:
+    """Return the answer of a service that has no task to ask; nothing if it has one."""
+    spec = service["Spec"]
+    mode = spec.get("Mode") or {}
+    if "ReplicatedJob" in mode or "GlobalJob" in mode:
+        return [_known(subject, STOPPED, "the service is a job")]
+    if dig(mode, ("Replicated", "Replicas")) == 0:
+        return [_known(subject, STOPPED, "the service has 0 replicas")]
+    placed = _placed_tasks(swarm, service)
+    if any(map(_runs, placed)):
+        return []
+    if swarm.pending_is_planned and not placed:
+        return [_known(subject, STOPPED, "no node can run the service")]
+    may_end = dig(spec, ("TaskTemplate", "RestartPolicy", "Condition")) == "none"
+    if not swarm.tasks.get(service["ID"]) and (may_end or "Global" in mode):
+        return [_known(subject, STOPPED, "the service has no task")]
+    return [_known(subject, FAILED, "no task of the service runs")]
+
+
+def _checked(swarm: Swarm, service: Document, number: int, subject: Answer) -> list[Target]:
+    """Return the requests for a check, whose port is a published one or that of the container."""
+    for key in ("PublishedPort", "TargetPort"):
+        for port in _tcp_ports(service):
+            if port.get(key) == number:
+                return _published(swarm, service, port, subject)
+    return _unpublished(swarm, service, number, subject)
+
+
+def _published(swarm: Swarm, service: Document, port: Document, subject: Answer) -> list[Target]:
+    if port.get("PublishMode") == "host":
+        return _in_host_mode(swarm, service, port, subject)
+    targets = []
+    for node in swarm.nodes.values():
+        answer = _on_node(subject, node, swarm.manager_id)
+        if not node.ready:
+            targets.append(_known(answer, DOWN, "the node is down"))
+        elif ":" in node.address or not node.linux:
+            # before Engine 29.8, the routing mesh does not serve IPv6
+            targets.append(_known(answer, UNSENT, "the test of the routing mesh needs Linux and IPv4"))
+        else:
+            targets.append(Target(answer, node.address, port.get("PublishedPort") or 0))
+    return targets
+
+
+def _in_host_mode(swarm: Swarm, service: Document, port: Document, subject: Answer) -> list[Target]:
+    targets = []
+    for task in _placed_tasks(swarm, service):
+        node = swarm.nodes[task["NodeID"]]
+        answer = _on_node(subject, node, swarm.manager_id)
+        number = port.get("PublishedPort") or _chosen_port(task, port["TargetPort"])
+        if _runs(task) and number:
+            targets.append(Target(answer, node.address, number))
+        else:
+            targets.append(_known(answer, FAILED, "its task does not run"))
+    return targets
+
+
+def _chosen_port(task: Document, target_port: int) -> int:
+    """Return the port that the node has chosen for a task, or 0."""
+    for port in dig(task, ("Status", "PortStatus", "Ports")) or ():
+        if port.get("TargetPort") == target_port and port.get("Protocol") == "tcp":
+            return int(port.get("PublishedPort") or 0)
+    return 0
+
+
+def _unpublished(swarm: Swarm, service: Document, number: int, subject: Answer) -> list[Target]:
+    """Return one request for each task. A node has an overlay network only while it runs a task on it."""
+    tasks = sorted(filter(_runs, _placed_tasks(swarm, service)), key=lambda task: task["NodeID"])
+    targets = []
+    for task in tasks:
+        node = swarm.nodes[task["NodeID"]]
+        answer = _on_node(subject, node, swarm.manager_id)
+        addresses = overlay_addresses(task)
+        local = [network for network in addresses if network in swarm.local_networks]
+        if local:
+            targets.append(Target(answer, addresses[local[0]], number, local[0]))
+        elif addresses:
+            network = min(addresses)
+            targets.append(Target(replace(answer, sender=tasks[0]["NodeID"]), addresses[network], number, network))
+        elif _uses_host_network(task):
+            targets.append(Target(answer, node.address, number))
+        else:
+            return [_known(subject, FAILED, "the service neither publishes this port nor has an overlay network")]
+    return targets
+
+
+def overlay_addresses(task: Document) -> dict[str, str]:
+    """Return the address of a task on each overlay network but ingress, by the ID of the network."""
+    addresses = {}
+    for attachment in task.get("NetworksAttachments") or ():
+        network = attachment["Network"]
+        if dig(network, ("DriverState", "Name")) != "overlay" or dig(network, ("Spec", "Ingress")):
+            continue
+        if attachment.get("Addresses"):
+            addresses[network["ID"]] = attachment["Addresses"][0].partition("/")[0]
+    return addresses
+
+
+def _uses_host_network(task: Document) -> bool:
+    attachments = task.get("NetworksAttachments") or ()
+    return any(dig(attachment, ("Network", "Spec", "Name")) == "host" for attachment in attachments)
