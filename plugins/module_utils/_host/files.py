@@ -19,11 +19,14 @@ NETWORKD_FILE = "/etc/systemd/network/00-meshwork-swarm.network"
 NETWORKMANAGER_FILE = "/etc/NetworkManager/conf.d/90-meshwork-swarm.conf"
 OFFLOAD_FILE = "/etc/udev/rules.d/90-meshwork-swarm-offload.rules"
 ENGINE_FILE = "/etc/systemd/system/docker.service.d/90-meshwork-swarm.conf"
+FORWARDING_FILE = "/run/sysctl.d/99-zz-meshwork-swarm-forwarding.conf"
+FORWARDING_DROP_IN = "/etc/systemd/system/docker.service.d/90-meshwork-swarm-forwarding.conf"
 PRUNE_TIMER = "meshwork-swarm-prune.timer"
 PRUNE_SCRIPT = "/usr/local/lib/meshwork-swarm-prune.sh"
 PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE = "/etc/systemd/system/meshwork-swarm-prune.service", f"/etc/systemd/system/{PRUNE_TIMER}"
 FILES = (
     *(MODULES_FILE, SYSCTL_FILE, NETWORKD_FILE, NETWORKMANAGER_FILE, OFFLOAD_FILE, ENGINE_FILE),
+    *(FORWARDING_DROP_IN, FORWARDING_FILE),
     *(PRUNE_SCRIPT, PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE),
 )
 

@@ -16,6 +16,8 @@ from .disk import UNLIMITED_LOGS, prune_files
 from .files import (
     ENGINE_FILE,
     FILES,
+    FORWARDING_DROP_IN,
+    FORWARDING_FILE,
     MODULES_FILE,
     NETWORKD,
     NETWORKD_FILE,
@@ -34,6 +36,7 @@ from .files import (
     offload_text,
     sysctl_text,
 )
+from .forwarding import forwarding_files, forwarding_warnings, overridden_files
 from .model import FAULTY_DRIVER, FORWARDING, OFFLOADS, Desired, Feature, FeatureError, Parameter
 from .sysctl import Setting, at_least, dotted, effective, read_settings, same
 
@@ -205,6 +208,7 @@ def _change_files(desired: Desired, found: Observed, parameters: tuple[Parameter
         requested[OFFLOAD_FILE] = offload_text(found.ethtool, drivers) if drivers else None
     if desired.prune_days is not None:
         requested.update(prune_files(desired.prune_days))
+    requested.update(forwarding_files(found.settings))
     requested[ENGINE_FILE] = engine_text() if found.processors == 1 else None
     return tuple(_change_file(found, path, text) for path, text in requested.items() if found.files.get(path) != text)
 
@@ -259,11 +263,13 @@ DESCRIPTIONS = {
     NETWORKMANAGER_FILE: "exclude Docker's interfaces from NetworkManager",
     OFFLOAD_FILE: "turn off the offloads at boot",
     ENGINE_FILE: "start dockerd with GOMAXPROCS=2, from its next start, so that an unlocked manager has its networks",
+    FORWARDING_DROP_IN: "override the files that turn forwarding off, after each start of Docker",
+    FORWARDING_FILE: "keep forwarding on when the kernel parameters are reloaded",
     PRUNE_SCRIPT: "keep the script that prunes images and build cache",
     PRUNE_SERVICE_FILE: "keep the service that prunes images and build cache",
     PRUNE_TIMER_FILE: "prune images and build cache daily",
 }
-UNITS = (ENGINE_FILE, PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE)
+UNITS = (ENGINE_FILE, FORWARDING_DROP_IN, PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE)
 RELOADED = {NETWORKMANAGER_FILE: NETWORKMANAGER, OFFLOAD_FILE: "udev", **dict.fromkeys(UNITS, "systemd")}
 """Not systemd-networkd: it would also configure the interfaces of the host again whose files have a new time, and netplan writes them again
 at each `systemctl daemon-reload`. Addresses of other programs, such as keepalived, would be lost."""
@@ -275,6 +281,8 @@ def _change_file(found: Observed, path: str, text: str | None) -> Step:
     # a service that is not running reads its files when it starts
     reload = service if service in ALWAYS_RUNNING or found.services.get(service) == "active" else ""
     description = DESCRIPTIONS[path] if text is not None else f"no longer {DESCRIPTIONS[path]}"
+    if path == FORWARDING_FILE and text is not None:
+        description += f", despite {', '.join(overridden_files(found.settings))}"
     return Step("write" if text is not None else "remove", path, description, ChangeFile(path, text, reload))
 
 
@@ -333,7 +341,7 @@ def _missing_ethtool(desired: Desired, found: Observed) -> tuple[Problem, ...]:
 
 
 def _warnings(parameters: tuple[Parameter, ...], found: Observed) -> tuple[str, ...]:
-    warnings = []
+    warnings = forwarding_warnings(found.settings)
     for row in parameters:
         setting = effective(row.key, found.sysctl_conf)
         if setting is not None and not fulfilled(row, setting.value):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from fnmatch import fnmatchcase
 from glob import glob
 from pathlib import Path
@@ -21,7 +21,8 @@ from .._daemon.plan import DEFAULT_FILE
 from .._system.distribution import lacks_extra_modules
 from .._system.host import Host
 from .disk import logs_unlimited
-from .files import DOCKER_INTERFACES, FILES, NETWORKD, NETWORKMANAGER, PRUNE_TIMER, PRUNE_TIMER_FILE, SYSCTL_FILE
+from .files import DOCKER_INTERFACES, FILES, FORWARDING_FILE, NETWORKD, NETWORKMANAGER, PRUNE_TIMER, PRUNE_TIMER_FILE, SYSCTL_FILE
+from .forwarding import turned_off
 from .model import FAULTY_DRIVER, MODULES, OFFLOADS, Desired
 from .plan import RP_FILTER, TIMER_ON, Card, Observed
 from .read_features import check_features
@@ -55,7 +56,7 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         loadable=loadable(host.read(f"/lib/modules/{release}/modules.dep") or ""),
         features={**dict.fromkeys(supported), **features},
         parameters=_parameters(desired),
-        settings=_settings(host, in_boot_order([path for folder in FOLDERS for path in glob(f"{folder}/*.conf") if path != SYSCTL_FILE])),
+        settings=_settings(host, without=(SYSCTL_FILE, FORWARDING_FILE)),
         sysctl_conf=read_settings(SYSCTL_CONF, host.read(SYSCTL_CONF) or ""),
         files=files,
         services=services,
@@ -125,8 +126,20 @@ def read_parameter(key: str) -> str | None:
         return None
 
 
-def _settings(host: Host, paths: Iterable[str]) -> tuple[Setting, ...]:
-    return tuple(setting for path in paths for setting in read_settings(path, host.read(path) or ""))
+def _settings(host: Host, without: Collection[str] = ()) -> tuple[Setting, ...]:
+    paths = [path for folder in FOLDERS for path in glob(f"{folder}/*.conf") if path not in without]
+    return tuple(setting for path in in_boot_order(paths) for setting in read_settings(path, host.read(path) or ""))
+
+
+def files_against_forwarding(host: Host) -> list[str]:
+    """Return the files with which a reload of the kernel parameters turns forwarding off."""
+    try:
+        paths = set(turned_off(_settings(host)).values())
+        paths.update(turned_off(read_settings(SYSCTL_CONF, host.read(SYSCTL_CONF) or "")).values())
+    except SwarmError:
+        # the role host reports a file that cannot be read
+        return []
+    return sorted(paths)
 
 
 def _services(host: Host) -> dict[str, str]:
