@@ -26,22 +26,23 @@ from .._system.host import Host
 from .._system.packages import installed, libraries
 from .apply_start import RolledBack, find_reason, has_credentials, previous_file, remove_previous, restart_or_roll_back, save_previous
 from .certificates import certificate_files
+from .data_folder import losses
+from .image_store import read_choice
 from .model import effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
-from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, argument, missing, plan_daemon, show_daemon
+from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results
+from .read_data_folder import configured_folder, open_folder, read_containers, read_folder, same_folder, stranded_folder
 from .read_saved_availability import read_saved_availability
-from .read_start_order import read_start_order
+from .read_start_order import read_start_order, read_unit_files
 from .read_system import read_repositories, read_system
 from .role import parse_role
-from .start_order import INTERFACES_FILE, MOUNTS_FILE
 
 MARKER = "/run/meshwork-swarm/daemon.json"
 """In /run, since the Engine reads the whole file after a boot."""
 PROPERTIES = ("MainPID", "ActiveState", "UnitFileState", "ExecStart")
 VALIDATES = (23, 0)
 """The first Engine with `dockerd --validate`."""
-DATA_ROOT = "/var/lib/docker"
 
 
 class DaemonWork(Reconciliation[Daemon]):
@@ -67,18 +68,17 @@ class DaemonWork(Reconciliation[Daemon]):
         found = self._read_daemon()
         if not self._role:
             return found
-        files = {
-            path: self._host.read(path) for path in (POINTER, MOUNTS_FILE, INTERFACES_FILE, *certificate_files(self._role.registry_cas))
-        }
+        files = {path: self._host.read(path) for path in (POINTER, *certificate_files(self._role.registry_cas))}
         if self._needs is not None:
-            root = _data_root(found.arguments, merge(found.settings or {}, self.requested.settings))
-            found = replace(found, order=read_start_order(self._host, self._role.wait_for, self._needs, root))
+            files.update(read_unit_files(self._host))
+            order = read_start_order(self._host, self._role.wait_for, self._needs, found.next_folder.path)
+            found = replace(found, order=order)
         system = read_repositories(self._host, self._role, read_system(self._host, self._role), found.member, self._checking)
         return replace(found, files=files, system=system)
 
     def _read_daemon(self) -> Daemon:
         settings = read_settings(self._host.read(self.requested.path), self.requested.path)
-        unit = read_unit(self._host.output(Command(("systemctl", "show", "docker.service", f"--property={','.join(PROPERTIES)}"))))
+        unit = self._read_unit()
         running = unit["ActiveState"] in ("active", "reloading")
         arguments = self._arguments(unit["ExecStart"], unit["MainPID"] if running else "")
         self._marker = self._read_marker().of(self._process(unit["MainPID"]) if running else "")
@@ -89,15 +89,12 @@ class DaemonWork(Reconciliation[Daemon]):
         if has_engine and (differ or "firewall-backend" in after):
             self._version = self._version or read_version(self._host.output(Command(("dockerd", "--version"))))
         saved = read_saved_availability(self._host)
-        root = _data_root(arguments, before)
-        return Daemon(
+        daemon = Daemon(
             settings=settings,
             installed=has_engine,
             running=running,
             enabled=unit["UnitFileState"] == "enabled",
             disabled=unit["UnitFileState"] in ("disabled", "enabled-runtime"),
-            # with this file, the Engine starts as a member (moby daemon/cluster: loadPersistentState)
-            member=self._host.exists(f"{root}/swarm/docker-state.json"),
             version=self._version,
             arguments=arguments,
             objection=self._objection(after, arguments) if differ and has_engine else "",
@@ -111,13 +108,37 @@ class DaemonWork(Reconciliation[Daemon]):
             has_previous=self._host.exists(previous_file(self._host)),
             restarted=self._restarted,
         )
+        return self._with_folders(daemon, after, unit["MainPID"])
+
+    def _read_unit(self) -> dict[str, Any]:
+        command = Command(("systemctl", "show", "docker.service", f"--property={','.join(PROPERTIES)}"))
+        return read_unit(self._host.output(command))
+
+    def _with_folders(self, daemon: Daemon, after: Mapping[str, Any], pid: str) -> Daemon:
+        """Add the data folder that the Engine uses, and the one that it gets with the settings `after`."""
+        host = self._host
+        before = daemon.settings or {}
+        # the unit can start a script that adds flags
+        arguments = (*daemon.arguments, *self._process_arguments(pid))
+        folder = read_folder(host, open_folder(pid) or configured_folder(host, arguments, before))
+        next_path = configured_folder(host, arguments, after)
+        next_folder = folder if same_folder(folder.path, next_path) else read_folder(host, next_path)
+        daemon = replace(daemon, member=folder.member, folder=folder, next_folder=next_folder)
+        if not folder.member:
+            return replace(daemon, stranded=stranded_folder(host, next_path))
+        if daemon.running and (next_folder != folder or read_choice(before) != read_choice(after)):
+            return replace(daemon, containers=read_containers(host, folder.path))
+        return daemon
+
+    def _process_arguments(self, pid: str) -> tuple[str, ...]:
+        # the process can have ended meanwhile
+        line = self._host.read(f"/proc/{pid or 0}/cmdline") or ""
+        return tuple(word for word in line.split("\0")[1:] if word)
 
     def _arguments(self, exec_start: Sequence[str], pid: str) -> tuple[str, ...]:
         """The arguments of dockerd. If the unit uses variables, only the process shows their values."""
         if any("$" in word for word in exec_start) and pid:
-            # the process can have ended meanwhile
-            line = self._host.read(f"/proc/{pid}/cmdline") or ""
-            return tuple(word for word in line.split("\0")[1:] if word) or tuple(exec_start[1:])
+            return self._process_arguments(pid) or tuple(exec_start[1:])
         return tuple(word for word in exec_start[1:] if "$" not in word)
 
     def _process(self, pid: str) -> str:
@@ -180,10 +201,17 @@ class DaemonWork(Reconciliation[Daemon]):
 
     def _restart(self) -> None:
         try:
-            restart_or_roll_back(self._host, self.requested.path, write_settings)
+            restart_or_roll_back(self._host, self.requested.path, write_settings, self._lost)
         except RolledBack:
             self._rolled_back = True
             raise
+
+    def _lost(self) -> str:
+        """Name what the node had before the restart, and lacks now."""
+        before = self._planned.before
+        path = open_folder(self._read_unit()["MainPID"]) or before.next_folder.path
+        lost = losses(before.folder, read_folder(self._host, path))
+        return lost and f"in the data folder {path}, this node has lost {lost}"
 
     def apply_results(self) -> Mapping[str, Any]:
         return {"rolled_back": self._rolled_back}
@@ -206,10 +234,6 @@ class DaemonWork(Reconciliation[Daemon]):
             "saved_node_id": state.saved_node_id,
             **(role_results(self._role, state) if self._role else {}),
         }
-
-
-def _data_root(arguments: tuple[str, ...], settings: Mapping[str, Any]) -> str:
-    return argument(arguments, "--data-root") or str(settings.get("data-root") or DATA_ROOT)
 
 
 def read_unit(output: str) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Restarts the Engine with new settings, and restores the previous settings if it does not start."""
+"""Restarts the Engine with new settings, and restores the previous settings if it does not start as the node that it was."""
 
 from __future__ import annotations
 
@@ -28,6 +28,7 @@ RESTART = Command(("systemctl", "restart", "docker.service"))
 """`restart` also for a stopped Engine: after a failure, systemd may be about to start it again with the old file."""
 JOURNAL = ("journalctl", "--unit=docker.service", "--identifier=dockerd", "--output=cat", "--no-pager", "--lines=50")
 READ_JOURNAL = "Read `journalctl -u docker.service`."
+FIND_STATE = "Check the mount of the data folder, and the flags in `systemctl cat docker.service`. Then restart Docker, and run again."
 _REASON = re.compile(r"failed to start daemon|unable to configure|level=fatal|^failed\b", re.IGNORECASE)
 _ABOUT_URL = re.compile(r"proxy|://|\bparse\b|escape|\burl\b", re.IGNORECASE)
 _CREDENTIALS = re.compile(r"//[^/]*:[^/]*@|//[^/]*@")
@@ -35,7 +36,7 @@ _SECRET = re.compile(r"token|password|passwd|secret", re.IGNORECASE)
 
 
 class RolledBack(SwarmError):
-    """The Engine did not start with the new settings. It runs again with the previous ones."""
+    """The Engine did not start with the new settings, or not with its state. It runs again with the previous ones."""
 
 
 def previous_file(host: Host) -> str:
@@ -65,10 +66,11 @@ def save_previous(text: str | None) -> None:
         raise CommandFailed(f"Cannot write {PREVIOUS}: {error}") from None
 
 
-def restart_or_roll_back(host: Host, path: str, write: Callable[[str, str], None]) -> None:
-    """Restart the Engine. If it does not start, restore the previous file and start it again.
+def restart_or_roll_back(host: Host, path: str, write: Callable[[str, str], None], lost: Callable[[], str]) -> None:
+    """Restart the Engine. If it does not start, or without its state, restore the previous file and start it again.
 
-    `write` replaces a file. Raises RolledBack, or another SwarmError if the Engine does not run in the end.
+    `write` replaces a file. `lost` names the state that the started Engine lacks.
+    Raises RolledBack, or another SwarmError if the Engine does not run in the end.
     """
     began = int(time.time())
     try:
@@ -79,23 +81,27 @@ def restart_or_roll_back(host: Host, path: str, write: Callable[[str, str], None
         # a rollback would interrupt an Engine that is only slow
         fix = f"If it does not start, restore the previous ones from {previous_file(host)} to {path}, and restart Docker."
         raise SwarmError(f"{error}. Docker can still be starting with the new settings. {fix}") from None
-    if started:
+    loss = lost() if started else ""
+    if started and not loss:
         remove_previous(host)
         return
     current, previous = host.read(path), host.read(previous_file(host))
-    reason = sentence(_read_reason(host, began, current, previous), False)
+    reason = sentence(loss or _read_reason(host, began, current, previous), False)
     new, old = read_settings(current, path) or {}, read_settings(previous, PREVIOUS) or {}
     if previous is None or same_settings(new, old):
+        if loss:
+            raise SwarmError(f"Docker has restarted, but {reason} The settings in {path} have not changed. {FIND_STATE}")
         raise SwarmError(f"docker.service does not start, and the settings in {path} have not changed: {reason} {READ_JOURNAL}")
     if previous:
         write(path, previous)
     else:
         host.remove(RemoveFile(os.path.realpath(path)))
     restored = f"The previous settings in {path} were restored ({'; '.join(changes(new, old))})"
-    _restart_with_previous(host, f"with the new settings: {reason} {restored}", current, previous)
+    how = "correctly with the new settings" if loss else "with the new settings"
+    _restart_with_previous(host, f"{how}: {reason} {restored}", lost, current, previous)
 
 
-def _restart_with_previous(host: Host, failure: str, *texts: str | None) -> NoReturn:
+def _restart_with_previous(host: Host, failure: str, lost: Callable[[], str], *texts: str | None) -> NoReturn:
     """Start the Engine with the restored settings. Raises RolledBack, or another SwarmError if it does not start with them either."""
     began = int(time.time())
     try:
@@ -106,6 +112,8 @@ def _restart_with_previous(host: Host, failure: str, *texts: str | None) -> NoRe
         reason = sentence(_read_reason(host, began, *texts), False)
         raise SwarmError(f"docker.service does not start {failure}, but Docker does not start with them either: {reason} {READ_JOURNAL}")
     remove_previous(host)
+    if loss := lost():
+        raise SwarmError(f"docker.service did not start {failure}, but {loss}. {FIND_STATE}")
     raise RolledBack(
         f"docker.service did not start {failure}, and Docker runs again. Correct the settings, and run again. "
         "Other hosts can have them in their file, too: to remove a setting there, set it to null."

@@ -207,3 +207,13 @@ def known_keys(help_text: str) -> frozenset[str]:
     """The keys that dockerd supports, from the output of `dockerd --help`."""
     flags = re.findall(r"^\s+(?:-\w, )?--([a-z0-9-]+)", help_text, flags=re.MULTILINE)
     return WITHOUT_FLAG | {key for flag in flags for key in _keys_of(flag)}
+
+
+def argument(arguments: tuple[str, ...], flag: str) -> str:
+    """The value of a flag, from --flag value or --flag=value. "" if the flag is not set."""
+    for index, word in enumerate(arguments):
+        if word == flag and index + 1 < len(arguments):
+            return arguments[index + 1]
+        if word.startswith(f"{flag}="):
+            return word.partition("=")[2]
+    return ""

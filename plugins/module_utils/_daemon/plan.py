@@ -12,8 +12,10 @@ from typing import Any
 
 from .._core.plan import Plan, Problem, Step
 from .._core.private import mask
+from .data_folder import Container, DataFolder, move_problem
+from .image_store import check_store, read_choice
 from .installation import System
-from .model import Settings, changes, effects, flag_keys, merge, same_settings
+from .model import Settings, argument, changes, effects, flag_keys, merge, same_settings
 from .packages import Versions, missing_libraries, missing_packages
 from .start_order import StartOrder
 
@@ -24,6 +26,10 @@ NFTABLES_REFUSED = ((29, 0), (29, 7))
 LIVE_RESTORE = ("--live-restore", "--live-restore=true")
 INCOMPATIBLE = "--live-restore daemon configuration is incompatible with swarm mode"
 """The error of dockerd."""
+UNKNOWN_NFTABLES = (
+    "firewall-backend is nftables, which this Engine is not known to support in swarm mode. "
+    "If Docker does not start with it, set firewall-backend: iptables on all hosts."
+)
 WITHOUT_IPTABLES = (
     "iptables is false, so Docker creates no firewall rules. Published ports and encrypted networks of a swarm do not work without them. "
     "Remove the setting."
@@ -65,6 +71,9 @@ class Daemon:
     `packages` are the installed ones of the requested packages, `libraries` the versions of those that `python` finds. `has_previous`: the
     previous file is saved for a rollback. `restarted`: this run has restarted the Engine. Only the role needs the last four: `disabled`
     says that the service can be enabled, `files` has the content of its other files.
+
+    `folder` is the current data folder, and `next_folder` that of the requested settings. `containers` are read only if the folder or
+    the image store changes. `stranded` is another folder with the state of a swarm, if `next_folder` has none.
     """
 
     settings: Settings | None = None
@@ -84,6 +93,10 @@ class Daemon:
     python: str = ""
     has_previous: bool = False
     restarted: bool = False
+    folder: DataFolder = field(default_factory=DataFolder)
+    next_folder: DataFolder = field(default_factory=DataFolder)
+    containers: tuple[Container, ...] = ()
+    stranded: str = ""
     disabled: bool = False
     files: Mapping[str, str | None] = field(default_factory=dict)
     system: System = field(default_factory=System)
@@ -119,6 +132,9 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
         steps.append(Step("delete_previous", requested.path, description, Work("delete the copy of the file")))
     problems = [] if checking else _missing(requested, found)
     problems += [*_other_file(requested, found), *_unfit_for_swarm(requested, found, after), *_set_twice(requested, found, after)]
+    refused, warnings = _check_state(requested.path, found, after, bool(differ or restart or restarts))
+    problems += refused
+    warnings += _firewall_warnings(requested.path, found, after)
     if found.objection and not problems:
         problems.append(Problem(requested.path, f"dockerd refuses the settings: {found.objection}", "correct the settings"))
     outcome = replace(
@@ -131,7 +147,38 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
         has_previous=(found.has_previous or (waits and differ)) if waits or not (found.running or restarts) else False,
         restarted=found.restarted or restarts,
     )
-    return Plan(found, outcome, tuple(steps), tuple(problems), (WITHOUT_IPTABLES,) if after.get("iptables") is False else ())
+    return Plan(found, outcome, tuple(steps), tuple(problems), tuple(warnings))
+
+
+def _check_state(path: str, found: Daemon, after: Settings, acts: bool) -> tuple[list[Problem], list[str]]:
+    """Return the problems and the warnings for settings that part a node from its state.
+
+    Unless the run `acts`, another user has changed the file, and the run makes nothing worse.
+    """
+    move = move_problem(path, found.folder, found.next_folder, found.running, found.containers)
+    if move and acts:
+        return [move], []
+    if move:
+        return [], [str(move)]
+    before = read_choice(found.settings or {})
+    return check_store(path, before, read_choice(after), found.folder, found.containers, found.version)
+
+
+def _firewall_warnings(path: str, found: Daemon, after: Settings) -> list[str]:
+    if after.get("iptables") is False:
+        return [WITHOUT_IPTABLES]
+    is_new = _uses_nftables(after) and not _uses_nftables(found.settings or {})
+    if is_new and found.member and found.version[:2] > NFTABLES_REFUSED[1]:
+        return [f"{path}: {UNKNOWN_NFTABLES}"]
+    return []
+
+
+def _uses_nftables(settings: Settings) -> bool:
+    """Check whether the settings choose nftables, without the feature that allows it in a swarm."""
+    features = settings.get("features")
+    if isinstance(features, Mapping) and features.get("swarm-nftables"):
+        return False
+    return settings.get("firewall-backend") == "nftables" and settings.get("iptables") is not False
 
 
 def _union(one: tuple[str, ...], other: tuple[str, ...]) -> tuple[str, ...]:
@@ -164,16 +211,6 @@ def _other_file(requested: RequestedDaemon, found: Daemon) -> list[Problem]:
     return [Problem(requested.path, f"the Engine on this host reads {path}", fix)]
 
 
-def argument(arguments: tuple[str, ...], flag: str) -> str:
-    """The value of a flag, from --flag value or --flag=value. "" if the flag is not set."""
-    for index, word in enumerate(arguments):
-        if word == flag and index + 1 < len(arguments):
-            return arguments[index + 1]
-        if word.startswith(f"{flag}="):
-            return word.partition("=")[2]
-    return ""
-
-
 def _unfit_for_swarm(requested: RequestedDaemon, found: Daemon, after: Settings) -> list[Problem]:
     """Settings that swarm mode does not support. A reload accepts them, but the next start of dockerd fails."""
     if not (requested.swarm or found.member):
@@ -187,18 +224,10 @@ def _unfit_for_swarm(requested: RequestedDaemon, found: Daemon, after: Settings)
     if after.get("live-restore") is True:
         reason = f"live-restore is true. {effect} ({INCOMPATIBLE})"
         problems.append(Problem(requested.path, reason, "set live-restore: false, or live-restore: null to remove the key"))
-    features = after.get("features")
-    enabled = isinstance(features, Mapping) and features.get("swarm-nftables")
-    nftables = after.get("firewall-backend") == "nftables" and after.get("iptables") is not False
     first, last = NFTABLES_REFUSED
-    # a member that runs with the setting proves that its Engine accepts it. Another host can only fail to join
-    runs_with_it = (
-        found.running and (found.settings or {}).get("firewall-backend") == "nftables" and "firewall-backend" not in found.restart
-    )
-    known = found.version[:2] <= last
-    if nftables and not enabled and found.version[:2] >= first and (known or (found.member and not runs_with_it)):
-        support = f"Engine {found.version[0]}.{found.version[1]} {'does not' if known else 'is not known to'} support"
-        reason = f"firewall-backend is nftables, which {support} in swarm mode. {effect if known else effect.replace('would', 'might')}"
+    if _uses_nftables(after) and first <= found.version[:2] <= last:
+        version = f"{found.version[0]}.{found.version[1]}"
+        reason = f"firewall-backend is nftables, which Engine {version} does not support in swarm mode. {effect}"
         problems.append(Problem(requested.path, reason, "set firewall-backend: iptables"))
     return problems
 

@@ -11,10 +11,11 @@ from dataclasses import replace
 from typing import Any
 
 from .._core import venv
-from .._core.commands import Command, Commands, WriteFile
+from .._core.commands import Command, Commands, RemoveFile, WriteFile
 from .._core.plan import Plan, Problem, Step
 from .._core.private import mask
 from .certificates import plan_certificates
+from .data_folder import stranded_problem
 from .installation import Installation, System, plan_installation, refuse_python
 from .offer import containerd_warnings, plain_version
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon
@@ -38,6 +39,8 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     steps += [*order, *_other_steps(role, installation, found)]
     problems = [*(_still_missing(role, found.system) if role.installed else installation.problems), *settings.problems, *problems]
     problems += _unavailable(installation, found.system) if checking else ()
+    if found.stranded and requested.swarm:
+        problems.append(stranded_problem(requested.path, found.next_folder.path, found.stranded))
     warnings += containerd_warnings(found.system.offer, found.system.packages)
     if installs and not checking:
         # the Engine that the role is about to install decides which settings are valid
@@ -98,8 +101,14 @@ def _other_steps(role: Role, installation: Installation, found: Daemon) -> Itera
 
 
 def _files_after(files: Mapping[str, str | None], steps: list[Step]) -> dict[str, str | None]:
-    changed = {step.item: step.call.actions[0].text if step.action == "write" else None for step in steps if step.action != "enable"}
-    return {**files, **changed}
+    after = dict(files)
+    for step in steps:
+        for action in step.call.actions:
+            if isinstance(action, WriteFile):
+                after[action.path] = action.text
+            elif isinstance(action, RemoveFile):
+                after[action.path] = None
+    return after
 
 
 def _reason(installation: Installation, state: Daemon) -> str:

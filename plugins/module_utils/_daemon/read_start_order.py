@@ -13,7 +13,8 @@ from glob import glob
 
 from .._core.commands import Command
 from .._system.host import Host
-from .start_order import Mount, StartOrder, late_mounts, read_fstab, read_mount_unit, unescape
+from .automounts import NOTE, PATTERNS, Mount, automount_file
+from .start_order import INTERFACES_FILE, MOUNTS_FILE, StartOrder, late_mounts, read_fstab, read_mount_unit, unescape
 
 ENABLED_MOUNTS = ("/etc/systemd/system/*.wants/*.mount", "/etc/systemd/system/*.requires/*.mount")
 VIRTUAL = "/sys/devices/virtual/net"
@@ -23,11 +24,23 @@ OWN_INTERFACES = ("lo", "docker0", "docker_gwbridge")
 
 def read_start_order(host: Host, kinds: Sequence[str], needs: Mapping[str, Sequence[str]], data_root: str) -> StartOrder:
     """`kinds` is engine_wait_for. `needs` has the bind `sources`, and the `addresses` of the node or the names of their interfaces."""
-    mounts = _mounts(host, [*needs["sources"], data_root]) if "sources" in needs and "mounts" in kinds else None
-    return StartOrder(
-        mounts if "mounts" in kinds else (),
-        _interfaces(host, needs.get("addresses", ())) if "interfaces" in kinds else (),
-    )
+    interfaces = _interfaces(host, needs.get("addresses", ())) if "interfaces" in kinds else ()
+    if "mounts" not in kinds:
+        return StartOrder((), interfaces)
+    if "sources" not in needs:
+        return StartOrder(None, interfaces)
+    return StartOrder(_mounts(host, needs["sources"]), interfaces, _mounts(host, [data_root]))
+
+
+def read_unit_files(host: Host) -> dict[str, str | None]:
+    """Read the units and drop-ins that the role has written, by their path."""
+    files = {path: host.read(path) for path in (MOUNTS_FILE, INTERFACES_FILE)}
+    for pattern in PATTERNS:
+        for path in sorted(glob(pattern)):
+            text = host.read(path) or ""
+            if text.startswith(NOTE):
+                files[path] = text
+    return files
 
 
 def _mounts(host: Host, paths: Sequence[str]) -> tuple[Mount, ...]:
@@ -37,8 +50,29 @@ def _mounts(host: Host, paths: Sequence[str]) -> tuple[Mount, ...]:
         return ()
     # a share whose server is down blocks each access, so only other paths are searched for links
     linked = [os.path.realpath(path) for path in paths if not late_mounts(mounts, [path])]
-    mounted = {unescape(line.split()[1]) for line in (host.read("/proc/self/mounts") or "").splitlines()}
-    return tuple(each._replace(mounted=each.point in mounted) for each in late_mounts(mounts, [*paths, *linked]))
+    return tuple(_with_state(host, mount) for mount in late_mounts(mounts, [*paths, *linked]))
+
+
+def _with_state(host: Host, mount: Mount) -> Mount:
+    """Add the current state of a mount, without an access that would wait for its server."""
+    kinds = set()
+    below_automount = False
+    for line in (host.read("/proc/self/mounts") or "").splitlines():
+        _device, point, kind = map(unescape, line.split(" ")[:3])
+        if point == mount.point:
+            kinds.add(kind)
+        elif kind == "autofs" and mount.point.startswith(f"{point}/"):
+            below_automount = True
+    unit = host.read(automount_file(mount.point))
+    return mount._replace(
+        mounted=bool(kinds - {"autofs"}),
+        automount=mount.automount or (unit is not None and not unit.startswith(NOTE)),
+        occupied=not (kinds or below_automount) and _has_files(mount.point),
+    )
+
+
+def _has_files(folder: str) -> bool:
+    return any(files for _folder, _folders, files in os.walk(folder))
 
 
 def _interfaces(host: Host, addresses: Sequence[str]) -> tuple[str, ...] | None:

@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What Docker waits for at boot: the mounts that bind sources are on, and the tunnel that has the address of the node.
+"""What waits at boot: containers for their shares, and Docker for its data folder and its tunnel.
 
-Both are drop-ins of docker.service. They apply from its next start, so no change here restarts Docker.
+No change here restarts Docker, or unmounts a share.
 """
 
 from __future__ import annotations
@@ -12,38 +12,33 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple
 
-from .._core.commands import Command, Commands, RemoveFile, WriteFile
+from .._core.commands import Action, Command, Commands, RemoveFile, WriteFile
 from .._core.plan import Step
+from .automounts import NOTE, UNITS, Mount, automount_file, automount_files, unit_name
 
 MOUNTS_FILE = "/etc/systemd/system/docker.service.d/91-meshwork-swarm-mounts.conf"
 INTERFACES_FILE = "/etc/systemd/system/docker.service.d/91-meshwork-swarm-interfaces.conf"
-NOTE = "# Written by the Ansible role meshwork.swarm.engine (engine_wait_for). Manual changes will be overwritten.\n"
 RELOAD = Command(("systemctl", "daemon-reload"))
+WAITING = "{0} is not mounted, so the containers that use it cannot start. `systemctl status {0}` shows why."
+OCCUPIED = "{0} is not mounted, so containers use the files in the folder below it. Run `mount {0}`, and run again."
 UPTIME_SECONDS = 180
 """Docker waits for an interface until the host has run for this long. So a later restart does not wait."""
 _NETWORK_TYPE = re.compile(r"(fuse\.)?(afs|ceph|cifs|smb3|smbfs|sshfs|ncpfs|nfs4?|gfs2?|glusterfs|pvfs2|ocfs2|lustre|davfs)")
 """The file systems that systemd mounts after the network, also without _netdev."""
 
 
-class Mount(NamedTuple):
-    """A mount of fstab(5) or of a mount unit. `late`: Docker can start before it. `mounted` is its current state."""
-
-    point: str
-    late: bool
-    mounted: bool = True
-
-
 @dataclass(frozen=True)
 class StartOrder:
-    """`mounts` are those that bind sources are on. `interfaces` are virtual ones with an address of the node.
+    """`mounts` are those that bind sources are on, and `data_mounts` those of the data folder.
+    `interfaces` are virtual ones with an address of the node.
 
     With None, the current setting stays: an interface that is down must not lose it.
     """
 
     mounts: tuple[Mount, ...] | None = None
     interfaces: tuple[str, ...] | None = None
+    data_mounts: tuple[Mount, ...] = ()
 
 
 def read_fstab(text: str) -> Iterator[Mount]:
@@ -52,9 +47,12 @@ def read_fstab(text: str) -> Iterator[Mount]:
         if len(words) >= 3 and not words[0].startswith("#") and words[1].startswith("/"):
             options = ",".join(words[3:4]).split(",")
             late = bool({"nofail", "_netdev"} & set(options) or _NETWORK_TYPE.fullmatch(words[2]))
-            # the kernel holds each access to an automount until it is mounted, and Docker cannot wait for what waits for Docker
-            other = {"noauto", "x-systemd.automount"} & set(options) or any(map(_follows_docker, options))
-            yield Mount(unescape(words[1]).rstrip("/"), late and not other)
+            automount = "x-systemd.automount" in options
+            # a container that starts with Docker cannot wait for what waits for Docker
+            if "noauto" in options or any(map(_follows_docker, options)):
+                late = False
+            point = unescape(words[1]).rstrip("/")
+            yield Mount(point, late or automount, automount=automount, endless="bg" in options)
 
 
 def read_mount_unit(text: str) -> Iterator[Mount]:
@@ -79,18 +77,58 @@ def late_mounts(mounts: Iterable[Mount], paths: Sequence[str]) -> tuple[Mount, .
 
 
 def plan_start_order(order: StartOrder, files: Mapping[str, str | None]) -> tuple[list[Step], list[str]]:
-    """The steps and the warnings. `files` has the current content of the drop-ins."""
+    """Return the steps and the warnings. `files` has the units and drop-ins that the role has written."""
     steps: list[Step] = []
-    current = (files.get(MOUNTS_FILE) or "").splitlines()
-    # Docker would not start again with a mount that has never worked
-    points = [each.point for each in order.mounts or () if each.mounted or _requires(each.point) in current]
+    warnings: list[str] = []
     if order.mounts is not None:
-        impact = "from its next start, Docker does not start without these mounts"
-        steps += _steps(MOUNTS_FILE, ["[Unit]", *map(_requires, points)], "mount", points, files, impact)
+        required = []
+        for mount in order.data_mounts:
+            # Docker would not start again with a mount that has never worked
+            if not mount.automount and (mount.mounted or _is_required(mount, files)):
+                required.append(mount.point)
+            if not (mount.mounted or mount.automount):
+                warnings.append(f"{mount.point} is not mounted, but the data folder of Docker is on it. Mount it, and run again.")
+        shares = [mount for mount in order.mounts if mount not in order.data_mounts]
+        guarded = [mount for mount in shares if _can_guard(mount, files)]
+        for mount in shares:
+            if not (mount.mounted or mount.automount):
+                warnings.append((WAITING if mount in guarded else OCCUPIED).format(mount.point))
+        steps += _automount_steps(guarded, files)
+        impact = "Docker does not start without the mount of its data folder"
+        steps += _steps(MOUNTS_FILE, ["[Unit]", *map(_requires, required)], "mount", required, files, impact)
     if order.interfaces is not None:
         steps += _steps(INTERFACES_FILE, ["[Service]", *map(_awaits, order.interfaces)], "interface", order.interfaces, files)
-    warning = "{0} is not mounted, so containers would use the empty folder below it. Run `mount {0}`, and run again."
-    return steps, [warning.format(each.point) for each in order.mounts or () if not each.mounted]
+    return steps, warnings
+
+
+def _is_required(mount: Mount, files: Mapping[str, str | None]) -> bool:
+    """Check whether Docker requires a mount now. Release 1.3 wrote this for each share."""
+    return _requires(mount.point) in (files.get(MOUNTS_FILE) or "").splitlines()
+
+
+def _can_guard(mount: Mount, files: Mapping[str, str | None]) -> bool:
+    """Check that an automount hides no data in use, as below a forgotten line of fstab."""
+    return not mount.occupied or _is_required(mount, files) or bool(files.get(automount_file(mount.point)))
+
+
+def _automount_steps(mounts: Sequence[Mount], files: Mapping[str, str | None]) -> list[Step]:
+    """Plan the files of the automounts. None is ever stopped, since that would unmount its share."""
+    wanted = automount_files(mounts)
+    actions: list[Action] = [WriteFile(path, text) for path, text in wanted.items() if files.get(path) != text]
+    for path, text in files.items():
+        if text and path.startswith(UNITS) and path not in (*wanted, MOUNTS_FILE, INTERFACES_FILE):
+            actions.append(RemoveFile(path))
+    if not actions:
+        return []
+    actions.append(RELOAD)
+    if not mounts:
+        return [Step("remove", "automounts", "start containers without waiting for mounts", Commands(tuple(actions)))]
+    for mount in mounts:
+        # systemd cannot put an automount below a mounted share, so the others begin at the next boot
+        if not mount.mounted:
+            actions.append(Command(("systemctl", "start", "--no-block", unit_name(mount.point, "automount"))))
+    description = f"let the containers that use {', '.join(mount.point for mount in mounts)} wait for the mount"
+    return [Step("write", "automounts", description, Commands(tuple(actions)))]
 
 
 def _steps(path: str, lines: list[str], kind: str, names: Sequence[str], files: Mapping[str, str | None], impact: str = "") -> list[Step]:

@@ -10,15 +10,14 @@ from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import SwarmError
-from .._daemon.apply import DATA_ROOT, read_unit
+from .._daemon.apply import read_unit
+from .._daemon.data_folder import STATE
 from .._daemon.model import read_settings
-from .._daemon.plan import DEFAULT_FILE, argument
+from .._daemon.plan import DEFAULT_FILE
+from .._daemon.read_data_folder import configured_folder
 from .._system.host import Host
 from .certificate import FILE, read_certificate, show_certificate
 from .model import UNKNOWN, Membership, show_membership
-
-STATE = "swarm/docker-state.json"
-"""If this file exists, the Engine starts as a node of a swarm (moby daemon/cluster: loadPersistentState)."""
 
 
 def read_cluster_files(reason: SwarmError, host: Host | None = None) -> dict[str, Any]:
@@ -69,4 +68,4 @@ def data_root(host: Host) -> str:
     except SwarmError:
         # Docker does not start with a file that is not valid, but its state is still there
         settings = {}
-    return argument(tuple(unit["ExecStart"][1:]), "--data-root") or str(settings.get("data-root") or DATA_ROOT)
+    return configured_folder(host, tuple(unit["ExecStart"][1:]), settings)

@@ -22,7 +22,7 @@ from .._membership import apply_manager as manager
 from .._membership.leftovers import RESTART
 from .._membership.model import read_addresses, show_membership
 from .._membership.ports import GOSSIP_PORT
-from .._membership.read import left_state, own_membership, read_held, state_folder
+from .._membership.read import left_state, own_membership, read_held, state_folder, stranded_state
 from .._membership.read_interfaces import interfaces
 from .._nodes.read import list_nodes
 from .._swarm_archives.apply import state_on_disk
@@ -69,7 +69,9 @@ class ClusterWork(Reconciliation[Cluster]):
         on_disk = state_on_disk(state_folder(self.engine)) if self.requested.force_new_cluster else OnDisk()
         gossip_port_free = membership.state != "inactive" or tcp_port_free(GOSSIP_PORT)
         held = read_held(self.engine, membership) if membership.state == "inactive" else None
-        return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left_state(self.engine, membership), held)
+        left = left_state(self.engine, membership)
+        stranded = stranded_state(self.engine, membership)
+        return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded)
 
     def plan(self, found: Cluster) -> Plan[Cluster]:
         plan = plan_cluster(self.requested, found)

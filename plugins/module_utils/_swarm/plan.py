@@ -42,6 +42,7 @@ class Cluster:
     """What the module cluster reads. `swarm` is set on a live manager. `interfaces`, `nodes` and `on_disk` are read only if required.
 
     `left_state` is the folder with the state of an interrupted recovery. `held` is only read outside a swarm.
+    `stranded` says that another data folder has the state of a swarm.
     """
 
     membership: Membership
@@ -52,6 +53,7 @@ class Cluster:
     on_disk: OnDisk = field(default_factory=OnDisk)
     left_state: str = ""
     held: Mapping[str, Any] | None = None
+    stranded: Problem | None = None
 
 
 @dataclass(frozen=True)
@@ -87,6 +89,8 @@ def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
     restart, problems = plan_restart(found.held, "swarm", requested.restart_docker)
     problems += address_problems(requested.addresses, found.interfaces, found.membership.engine_version, "swarm")
     problems += left_state_problems(found.left_state, "swarm")
+    if found.stranded:
+        problems += (found.stranded,)
     # Pools without a size stop the allocator permanently ("invalid pools size: 0", seen with Engine 20.10).
     addresses = without_interface_names(requested.addresses, found.interfaces)
     base = {"Spec": {"Name": "default"}, "SubnetSize": DEFAULT_SUBNET_SIZE, **addresses.body()}

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from ...module_utils._daemon.data_folder import stranded_problem
 from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._membership import problems
 from ...module_utils._membership.addresses import host_part
@@ -74,8 +75,9 @@ def check_members(cluster: Cluster) -> Iterator[Case]:
         fix = "It was the only manager, so run the playbook restore" if lost else "Run the playbook site, with which the host joins"
         left = (host.evidence.get("settings") or {}).get("left_state")
         if left:
-            cause = f"its Engine uses the data folder {host.engine['root']}, but the state of the swarm is in {left}"
-            fix = f"Set `data-root: {left}` in engine_daemon and in /etc/docker/daemon.json, and restart Docker"
+            stranded = stranded_problem(host.name, host.engine["root"], left)
+            cause = stranded.reason
+            fix = stranded.fix
         finding = Finding(
             id="F113",
             host=host.name,

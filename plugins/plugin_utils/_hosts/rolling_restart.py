@@ -27,6 +27,7 @@ class EngineHost:
 
     `reason` says why its Engine must be restarted, "" if it need not. `saved` is the availability that an interrupted run has saved, "" if
     there is none. It is `outdated` if the host has left the swarm since then, or is another node now.
+    `taken_node` is the ID of the node that an earlier run has taken out of service on this host.
     """
 
     name: str
@@ -36,6 +37,7 @@ class EngineHost:
     reason: str = ""
     saved: str = ""
     outdated: bool = False
+    taken_node: str = ""
 
 
 @dataclass(frozen=True)
@@ -77,6 +79,7 @@ def read_hosts(shown: Sequence[Mapping[str, Any]]) -> list[EngineHost]:
             str(host.get("reason") or ""),
             str(host.get("saved_availability") or ""),
             _outdated(host),
+            str(host.get("noted_node_id") or host.get("saved_node_id") or ""),
         )
         for host in shown
     ]
@@ -115,6 +118,26 @@ def plan_restarts(
     if problems:
         return Restarts(problems=tuple(problems))
     return Restarts(tuple(sorted(restarts, key=lambda restart: restart.rank)), outdated=outdated)
+
+
+def not_back(hosts: Sequence[EngineHost], nodes: Sequence[Node]) -> list[Problem]:
+    """Refuse further restarts while a host has returned from an earlier one without its node."""
+    if not any(host.reason and host.state != "inactive" for host in hosts):
+        return []
+    listed = {node["id"] for node in nodes}
+    problems = []
+    for host in hosts:
+        if host.state == "inactive" and host.taken_node in listed:
+            reason = (
+                "an earlier run has taken this node out of service, and now the host is in no swarm. "
+                "The next node could be lost in the same way"
+            )
+            fix = (
+                "Run the playbook doctor, and bring the node back. To give it up, "
+                f"run the playbook remove_node (removal_node={host.taken_node})"
+            )
+            problems.append(Problem(host.name, reason, fix))
+    return problems
 
 
 def _not_manageable(host: EngineHost, by_id: Mapping[str, Node], role: str) -> list[Problem]:

@@ -121,14 +121,6 @@ UNIT_FIX = "from the ExecStart of docker.service (systemctl edit docker.service)
                 "Set firewall-backend: iptables."
             ],
         ),
-        (
-            requested(firewall_backend="nftables"),
-            Daemon({}, version=(29, 8), member=True, running=True),
-            [
-                f"{FILE}: firewall-backend is nftables, which Engine 29.8 is not known to support in swarm mode. "
-                "The Engine of this host might not start again. Set firewall-backend: iptables."
-            ],
-        ),
         (requested(), Daemon({"firewall-backend": "nftables"}, version=(29, 8), member=True, running=True), []),
         (requested(firewall_backend="nftables"), Daemon({}, version=(29, 8)), []),
         (requested(firewall_backend="nftables", iptables=False), Daemon({}, version=(29, 4)), []),
@@ -166,3 +158,8 @@ def test_missing_packages_and_libraries_are_problems() -> None:
 def test_a_warning_for_a_swarm_without_iptables() -> None:
     (warning,) = plan_daemon(requested(iptables=False), Daemon({})).warnings
     assert "Published ports and encrypted networks of a swarm do not work" in warning
+
+
+def test_nftables_on_an_unknown_engine_is_a_warning() -> None:
+    plan = plan_daemon(requested(firewall_backend="nftables"), Daemon({}, version=(29, 8), member=True, running=True))
+    assert not plan.problems and "is not known to support" in plan.warnings[0]

@@ -8,8 +8,15 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Finished
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Finished, WriteFile
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import read_start_order as reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.automounts import (
+    BOOT_FILE,
+    NOTE,
+    automount_file,
+    automount_files,
+    unit_name,
+)
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.start_order import (
     INTERFACES_FILE,
     MOUNTS_FILE,
@@ -42,11 +49,12 @@ localhost:/e /mnt/after glusterfs _netdev,x-systemd.after=docker.service 0 0
     ("source", "points"),
     [
         *((each, [each]) for each in ("/mnt/share", "/mnt/volume", "/mnt/my files")),
+        ("/mnt/auto/x", ["/mnt/auto"]),
         ("/mnt/nfs/{{.Node.Hostname}}/db", ["/mnt/nfs"]),
-        *((each, []) for each in ("/", "/mnt", "/srv/db", "/mnt/shared", "/mnt/old", "/mnt/auto/x", "/mnt/manual", "/mnt/after")),
+        *((each, []) for each in ("/", "/mnt", "/srv/db", "/mnt/shared", "/mnt/old", "/mnt/manual", "/mnt/after")),
     ],
 )
-def test_docker_waits_only_for_a_late_mount_that_a_source_is_on(source, points):
+def test_containers_wait_only_for_a_late_mount_that_a_source_is_on(source, points):
     assert [each.point for each in late_mounts(read_fstab(FSTAB), [source])] == points
 
 
@@ -56,25 +64,76 @@ def test_a_mount_unit_counts_unless_it_waits_for_docker():
     assert list(read_mount_unit(f"[Unit]\nAfter=network.target docker.service\n{unit}")) == [Mount("/mnt/a", False)]
 
 
+SHARE = Mount("/mnt/share", True)
+DOWN = SHARE._replace(mounted=False)
+UNIT = automount_file(SHARE.point)
+DROP_IN = "/etc/systemd/system/mnt-share.mount.d/91-meshwork-swarm-mounts.conf"
+OF_1_3 = {MOUNTS_FILE: f"{NOTE}[Unit]\nRequiresMountsFor=/mnt/share\n"}
+
+
+def actions(order, files):
+    return [action for step in plan_start_order(order, files)[0] for action in step.call.actions]
+
+
 def written(order):
-    return {step.item: step.call.actions[0].text for step in plan_start_order(order, {})[0]}
+    return {action.path: action.text for action in actions(order, {}) if isinstance(action, WriteFile)}
 
 
 def test_the_files_are_written_once_and_docker_does_not_restart():
-    order = StartOrder((Mount("/mnt/share", True), Mount("/mnt/100% mine", True)), ("wg0",))
+    order = StartOrder((SHARE,), ("wg0",), (Mount("/mnt/100% mine", True),))
     files = written(order)
-    assert files[MOUNTS_FILE].endswith('[Unit]\nRequiresMountsFor=/mnt/share\nRequiresMountsFor="/mnt/100%% mine"\n')
+    assert files[MOUNTS_FILE] == f'{NOTE}[Unit]\nRequiresMountsFor="/mnt/100%% mine"\n'
     assert files[INTERFACES_FILE].endswith("done' wg0\n")
-    assert {str(step.call.actions[1]) for step in plan_start_order(order, {})[0]} == {"systemctl daemon-reload"}
+    assert files[UNIT].endswith("Where=/mnt/share\n") and files[BOOT_FILE].endswith("Wants=mnt-share.automount\n")
+    assert {str(action) for action in actions(order, {})} == {"systemctl daemon-reload", *(f"write {path}" for path in files)}
     assert plan_start_order(order, files) == plan_start_order(StartOrder(), files) == plan_start_order(StartOrder((), ()), {}) == ([], [])
-    assert [step.action for step in plan_start_order(StartOrder((), ()), files)[0]] == ["remove", "remove"]
+    removal = {str(action) for action in actions(StartOrder((), ()), files)}
+    assert removal == {"systemctl daemon-reload", *(f"remove {path}" for path in files)}
 
 
-def test_a_mount_that_is_down_is_neither_added_nor_removed():
-    down = StartOrder((Mount("/mnt/share", True, mounted=False),))
-    for files in ({}, written(StartOrder((Mount("/mnt/share", True),)))):
-        steps, (warning,) = plan_start_order(down, files)
+def test_docker_requires_a_share_only_for_its_data_folder():
+    assert MOUNTS_FILE not in written(StartOrder((SHARE,)))
+    assert written(StartOrder((SHARE,), data_mounts=(SHARE,))) == OF_1_3
+
+
+def test_the_automount_replaces_the_drop_in_of_1_3_also_while_the_share_is_down():
+    done = [str(action) for action in actions(StartOrder((DOWN._replace(occupied=True),)), OF_1_3)]
+    assert done.index("systemctl start --no-block mnt-share.automount") < done.index(f"remove {MOUNTS_FILE}")
+
+
+def test_a_mount_of_the_data_folder_that_is_down_is_neither_added_nor_removed():
+    for files in ({}, OF_1_3):
+        steps, (warning,) = plan_start_order(StartOrder((), data_mounts=(DOWN,)), files)
         assert steps == [] and warning.startswith("/mnt/share is not mounted")
+
+
+def test_files_below_a_share_that_was_never_mounted_are_not_hidden():
+    steps, (warning,) = plan_start_order(StartOrder((DOWN._replace(occupied=True),)), {})
+    assert steps == [] and "containers use the files in the folder below it" in warning
+    assert UNIT in written(StartOrder((DOWN,)))
+
+
+def test_an_automount_of_the_user_stays_and_survives_many_failures():
+    assert automount_files([SHARE._replace(automount=True)]) == {DROP_IN: f"{NOTE}[Unit]\nStartLimitIntervalSec=0\n"}
+
+
+def test_a_share_starts_the_automounts_inside_of_it_and_no_attempt_is_endless():
+    mounts = list(read_fstab("nas:/a /mnt/share nfs bg\nnas:/b /mnt/share/b nfs"))
+    assert automount_files(mounts)[DROP_IN].endswith("Wants=mnt-share-b.automount\n[Mount]\nTimeoutSec=90\n")
+
+
+def test_units_have_the_names_that_systemd_expects():
+    assert unit_name("/.mnt//my-nas/ä b_1.x", "mount") == r"\x2emnt-my\x2dnas-\xc3\xa4\x20b_1.x.mount"
+
+
+@pytest.mark.parametrize(("kinds", "mounted"), [(["autofs"], False), (["autofs", "nfs4"], True)])
+def test_an_automount_alone_is_no_mounted_share(kinds, mounted):
+    class ShareHost(Host):
+        def read(self, path):
+            return {"/etc/fstab": FSTAB, "/proc/self/mounts": "".join(f"x /mnt/share {kind} rw 0 0\n" for kind in kinds)}.get(path)
+
+    order = reading.read_start_order(ShareHost(), ["mounts"], {"sources": ["/mnt/share/a"]}, "/srv/docker")
+    assert order == StartOrder((SHARE._replace(mounted=mounted),), ())
 
 
 class TunnelHost(Host):
