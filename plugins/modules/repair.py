@@ -14,6 +14,7 @@ version_added: 1.0.0
 description:
   - Runs the commands of findings of M(meshwork.swarm.diagnosis), all in one module run, without a shell.
   - If a command of a repair fails, the module reverts this repair with its O(repairs[].undo), and continues with the next one.
+  - C(join-gossip) with addresses is no program. The module makes Docker call these nodes, through its network diagnostic server.
   - The role P(meshwork.swarm.mend#role) uses this module. It also tests whether a repair helped.
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -121,7 +121,7 @@ def test_hosts_move_between_the_groups_of_managers_and_workers(cluster: Machines
     assert set(cluster.membership().values()) == {"active"}
 
 
-def test_a_last_manager_that_the_workers_do_not_call_is_named(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
+def test_a_last_manager_that_the_workers_do_not_call_is_mended(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
     def peers() -> set[str]:
         return {peer["IP"] for peer in cluster.inspect("network", "ingress")["Peers"]}
 
@@ -141,6 +141,13 @@ def test_a_last_manager_that_the_workers_do_not_call_is_named(cluster: Machines,
     assert peers() == {cluster.addresses[cluster.manager]}
     doctor = ansible.playbook("doctor.yml")
     assert doctor.shows(f"F46 {cluster.manager}") and doctor.shows("restart Docker on the workers, one at a time"), doctor.output
+
+    engines = "systemctl show docker.service --property=MainPID; cat /etc/docker/daemon.json; ss -Hltn src 127.0.0.1 | wc -l"
+    before = cluster.everywhere(engines)
+    ansible.playbook("mend.yml", timeout=900).succeeded()
+    assert peers() == set(cluster.addresses.values())
+    assert all(cluster.curl(f"http://{address}:8080") for address in cluster.addresses.values())
+    assert cluster.everywhere(engines) == before
 
     restart(cluster.workers[0])
     # the other worker still has its old list of managers

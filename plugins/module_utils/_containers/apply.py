@@ -39,7 +39,6 @@ class ContainersWork(Reconciliation[Containers]):
         self.engine = client.connect(module.params)
         for item in self.requested.items:
             check_api(CONTAINER, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, self.engine.api, item.where)
-            check_sysctls(item, self.engine.api)
         self.deadline = float(module.params["wait_timeout"])
         self._containers = ContainerReader(self.engine)
         self._changes = Changes(self.engine, self._containers, self.deadline)
@@ -49,7 +48,12 @@ class ContainersWork(Reconciliation[Containers]):
         return replace(self._containers.all(self.requested.items), networks=Attachments({}, *self._networks.read()))
 
     def plan(self, found: Containers) -> Plan[Containers]:
-        return plan_containers(self.requested, found)
+        plan = plan_containers(self.requested, found)
+        for step in plan.steps:
+            # a container of an older Engine keeps its sysctls until it is recreated
+            if step.action in ("create", "replace"):
+                check_sysctls(step.call.entry, self.engine.api)
+        return plan
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError."""

@@ -11,12 +11,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._core.commands import Command, Commands
-from .._core.errors import CommandFailed, InvalidOption
+from .._core.errors import CommandFailed, InvalidOption, SwarmError
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._kernel import ipvs
 from .._kernel.namespaces import in_namespace
 from .._system.host import Host
+from .apply_gossip import join_gossip
+from .model import JOIN_GOSSIP
 
 REPAIR: Mapping[str, Any] = {
     "name": {"type": "str", "required": True},
@@ -74,7 +76,7 @@ class RepairWork(Reconciliation[tuple[Entry, ...]]):
         for index, command in enumerate(entry.commands):
             try:
                 self._run(command)
-            except CommandFailed as error:
+            except SwarmError as error:
                 self._failures.append(f"{entry.name}: {error}")
                 if index:
                     self._revert(entry)
@@ -90,6 +92,9 @@ class RepairWork(Reconciliation[tuple[Entry, ...]]):
 
     def _run(self, command: Command) -> None:
         """Run a command. Few hosts have ipvsadm, so without it the module does the same."""
+        if command.argv[0] == JOIN_GOSSIP:
+            join_gossip(self._host, command.argv[1:])
+            return
         enter, *arguments = command.argv[1:] or ("",)
         if arguments[:1] != ["ipvsadm"] or self._host.has("ipvsadm"):
             self._host.output(command)

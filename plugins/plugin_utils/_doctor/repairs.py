@@ -11,6 +11,7 @@ import shlex
 from collections.abc import Iterable
 
 from ...module_utils._evidence.iptables import IPSEC_MARK
+from ...module_utils._repair.model import JOIN_GOSSIP
 from .model import Arguments, Repair
 
 NAMESPACES = "/var/run/docker/netns"
@@ -32,6 +33,11 @@ def repair(*commands: Arguments, namespace: str = "", undo: tuple[Arguments, ...
         return None
     prefix = ("nsenter", f"--net={NAMESPACES}/{namespace}") if namespace else ()
     return Repair(tuple((*prefix, *command) for command in commands), tuple((*prefix, *command) for command in undo))
+
+
+def gossip_join(addresses: list[str]) -> Repair | None:
+    """Make the Engine call the nodes with these addresses."""
+    return repair((JOIN_GOSSIP, *addresses))
 
 
 def link_up(link: str, namespace: str = "") -> Repair | None:

@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands impo
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import CommandFailed, SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.work import Outcome
-from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import apply, apply_start
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import apply, apply_start, read_data_folder
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 
 OLD = '{"log-driver": "local"}\n'
@@ -62,6 +62,8 @@ class EngineHost(Host):
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> EngineHost:
     monkeypatch.setattr(apply_start, "PREVIOUS", str(tmp_path / "previous"))
     monkeypatch.setattr(apply, "MARKER", str(tmp_path / "marker"))
+    monkeypatch.setattr(read_data_folder, "DATA_ROOT", str(tmp_path / "docker"))
+    monkeypatch.setattr(apply, "open_folder", lambda _pid: "")
     return EngineHost(tmp_path)
 
 
@@ -165,6 +167,34 @@ def test_an_engine_that_does_not_start_with_the_previous_settings_either(host: E
     host.fails = "local"
     result = run(host, restart=True)
     assert not result["rolled_back"] and "Docker does not start with them either" in result["failure"] and host.file.read_text() == OLD
+
+
+@pytest.fixture
+def member(host: EngineHost) -> EngineHost:
+    for name in ("swarm", "volumes/db"):
+        (host.folder / "docker" / name).mkdir(parents=True)
+    (host.folder / "docker/swarm/docker-state.json").write_text("{}")
+    host.file.write_text(OLD)
+    return host
+
+
+def test_userns_remap_is_refused_before_the_file_is_written(member: EngineHost) -> None:
+    assert "would lose its identity" in run(member, restart=True, userns_remap="default")["failure"]
+    assert member.file.read_text() == OLD and not member.starts
+
+
+def test_a_node_that_returns_without_its_state_gets_its_previous_settings(member: EngineHost, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(apply, "open_folder", lambda _pid: str(member.folder / "other") if len(member.starts) == 1 else "")
+    result = run(member, restart=True, unforeseen=True)
+    assert result["rolled_back"] and member.starts[1:] == [OLD]
+    assert "has lost its identity in the swarm and its volumes (db)" in result["failure"]
+
+
+@pytest.mark.parametrize("settings", [{}, {"mtu": 1400}])
+def test_a_loss_that_no_setting_explains_is_no_rollback(member: EngineHost, monkeypatch: pytest.MonkeyPatch, settings: Any) -> None:
+    monkeypatch.setattr(apply, "open_folder", lambda _pid: str(member.folder / "other") if member.starts else "")
+    result = run(member, restart=True, **settings)
+    assert not result["rolled_back"] and result["failure"].endswith(apply_start.FIND_STATE)
 
 
 PROXY = json.dumps({"proxies": {"http-proxy": "http://me:hu%sh@proxy:1"}, "log-opts": {"splunk-token": "abc-def"}})
