@@ -18,7 +18,8 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import mend_state
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import limited_ports, message
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import limited_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import message
 
 
 class FilterModule:

@@ -62,18 +62,22 @@ class Baseline:
         self._states: dict[str, set[str]] = {}
         for answer in answers:
             self._states.setdefault(answer.name, set()).add(answer.state)
-            place = (answer.name, answer.node_id)
-            # of several tasks on a node, one that fails counts
-            if place not in self._on_node or answer.state != PASSED:
-                self._on_node[place] = answer
+            for place in ((answer.name, answer.node_id), (answer.name, answer.node)):
+                # of several tasks on a node, one that fails counts
+                if place not in self._on_node or answer.state != PASSED:
+                    self._on_node[place] = answer
 
-    def must_pass(self, name: str, node_id: str, is_check: bool) -> bool:
-        """Whether a port or a check must answer on a node after the change."""
-        states = self._states.get(name, set())
+    def _earlier(self, answer: Answer) -> Answer | None:
+        """Return the earlier answer on the same node. One that has joined again has only kept its name."""
+        return self._on_node.get((answer.name, answer.node_id)) or self._on_node.get((answer.name, answer.node))
+
+    def must_pass(self, answer: Answer) -> bool:
+        """Whether the port or check of an answer must pass on its node after the change."""
+        states = self._states.get(answer.name, set())
         if states <= {STOPPED}:
             # a new check says what the user expects, but a program need not listen on a new port
-            return is_check
-        earlier = self._on_node.get((name, node_id))
+            return answer.is_check
+        earlier = self._earlier(answer)
         if earlier is None:
             # a task has moved, or a node has joined
             return PASSED in states
@@ -81,14 +85,14 @@ class Baseline:
 
     def is_worse(self, answer: Answer) -> bool:
         """Whether an answer after the change fails the run."""
-        if not self.must_pass(answer.name, answer.node_id, answer.is_check):
+        if not self.must_pass(answer):
             return False
-        earlier = self._on_node.get((answer.name, answer.node_id))
+        earlier = self._earlier(answer)
         if answer.state == DOWN:
             return earlier is not None
         if answer.state == BLOCKED:
-            # only the same path shows that no firewall has blocked it all along
-            return earlier is not None and earlier.sender == answer.sender
+            # only an answer to another node shows that no firewall has blocked it all along
+            return earlier is not None and earlier.sender != earlier.node_id
         return answer.state == FAILED
 
 

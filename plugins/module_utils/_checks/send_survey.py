@@ -88,8 +88,7 @@ class SwarmSurvey:
         targets = check_targets(swarm, self._checks.by_name)
         if request.ports:
             for target in port_targets(swarm):
-                answer = target.answer
-                if request.before is None or self._before.must_pass(answer.name, answer.node_id, is_check=False):
+                if request.before is None or self._before.must_pass(target.answer):
                     targets.append(target)
         foreign = {service["Spec"]["Name"] for service in swarm.services if request.is_of_another_run(service)}
         return [target for target in targets if target.answer.service not in foreign]

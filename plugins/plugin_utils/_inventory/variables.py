@@ -12,8 +12,10 @@ from dataclasses import dataclass
 from typing import Any, Callable
 
 from ...module_utils._attachments import apply as attachments
+from ...module_utils._checks.model import CHECKS, parse_check
 from ...module_utils._containers import apply as containers
 from ...module_utils._core import renames
+from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import argument_spec
 from ...module_utils._firewall import apply as firewall
 from ...module_utils._floating.model import ADDRESSES as FLOATING
@@ -65,6 +67,9 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_attachments": attachments.options()["attachments"],
     "swarm_published": firewall.options()["published"],
     "swarm_floating_addresses": FLOATING,
+    "swarm_checks": CHECKS,
+    "swarm_compare": {"type": "bool"},
+    "swarm_compare_timeout": {"type": "int"},
     "swarm_progress": {"type": "bool"},
     "swarm_task_logs": {"type": "bool"},
 }
@@ -97,7 +102,23 @@ def parse_variable(
         spec = {**spec, "options": {**spec["options"], **{old: spec["options"][new] for old, new in old_keys.items()}}}
     value, renamed = renames.renamed_value(name, reader.variable(name, raw, spec))
     warnings = [*reader.warnings, *(located(where(raw), warning) for warning in renamed)]
-    return Parsed(value, tuple(dict.fromkeys(reader.problems)), tuple(dict.fromkeys(warnings)))
+    problems = reader.problems
+    if spec is CHECKS:
+        problems = problems or _check_problems(name, value or (), raw)
+        # no module validates them again before it sends them
+        value = None if problems else value
+    return Parsed(value, tuple(dict.fromkeys(problems)), tuple(dict.fromkeys(warnings)))
+
+
+def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -> list[str]:
+    """Return the mistakes in checks that the types of their options do not show."""
+    problems = []
+    for index, entry in enumerate(entries):
+        try:
+            parse_check(entry, f"{name}[{index}]")
+        except SwarmError as error:
+            problems.append(locate(str(error), [raw]))
+    return problems
 
 
 def unknown_variables(variables: Mapping[str, Any], known: Collection[str]) -> list[str]:

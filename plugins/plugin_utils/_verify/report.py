@@ -83,11 +83,6 @@ def message(shown: Mapping[str, Any], excluded: Sequence[str], findings: Sequenc
     return [*shown["summary"], *(f"not tested - {text}" for text in untested)]
 
 
-def limited_ports(published: Iterable[Mapping[str, Any]] | None) -> list[int]:
-    """The TCP ports in swarm_published that the firewall closes for the other nodes."""
-    return [each["port"] for each in published or () if "peers" not in each["sources"] and each.get("protocol", "tcp") == "tcp"]
-
-
 def _with_causes(results: Sequence[Result]) -> list[Result]:
     """The results, in which the problem of a node's ingress sandbox replaces the messages about the single ports of that node."""
     causes = {result["to"]: result["detail"] for result in results if result["subject"] == INGRESS and not result["ok"]}

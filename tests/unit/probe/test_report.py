@@ -17,7 +17,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._probe.model import
     Result,
     skip,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import aligned, limited_ports, message, report
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import limited_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import aligned, message, report
 
 FACTS: dict[str, Any] = {
     "nodes": [

@@ -1,0 +1,160 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Notes and compares the answers of ports and checks, for the role checks.
+
+The module asks the services, and this plugin asks the URLs. The registered result `__checks_notes` has one note for each scope,
+since an operation inside of `site` compares with its own.
+"""
+
+from __future__ import annotations
+
+import time
+from dataclasses import asdict, replace
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import (
+    BLOCKED,
+    FAILED,
+    Answer,
+    Baseline,
+    describe,
+    show_answers,
+)
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.send import Sender, await_answers
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Errand, Request, Survey
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.targets import url_targets
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Json
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import without_log
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, refusal
+
+NOTE = "note"
+COMPARE = "compare"
+READ = "read"
+CONNECTION_OPTIONS = ("docker_host", "timeout")
+"""`module_defaults` can set them."""
+
+
+class ActionModule(ActionBase):
+    """Runs one `step`: on the manager, as an `errand` on another node, or to `collect` the errands."""
+
+    _supports_check_mode = True
+    _supports_async = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the notes, and the errands that are left. Fails if something is worse than in the note."""
+        super().run(tmp, task_vars)
+        self._variables = task_vars or {}
+        self._run = current_run(self, self._variables)
+        self._step = self._task.args["step"]
+        self._scope = READ if self._step == READ else self._task.args["scope"]
+        self._notes = dict(self._run.result("__checks_notes").get("notes", {}))
+        problems = rules.settings(self._run).problems_of(*rules.VARIABLES)
+        if problems:
+            return refusal(self, problems)
+        try:
+            result = self._run_step()
+        except SwarmError as error:
+            return refusal(self, [str(error)])
+        finally:
+            self._remove_tmp_path(self._connection._shell.tmpdir)
+        return {"changed": False, "errands": [], "notes": self._notes, **result, "_ansible_verbose_override": True}
+
+    def _run_step(self) -> Json:
+        options = self._task.args
+        if self._step != READ and not rules.compares(self._run):
+            return {}
+        if self._step == COMPARE and self._scope not in self._notes:
+            return {}
+        request = self._request()
+        if options.get("errand"):
+            return {"survey": self._ask_services(replace(request, errand=Errand.read(options["errand"]))).shown()}
+        if options.get("collect"):
+            return self._collect(request)
+        return self._survey(request)
+
+    def _request(self) -> Request:
+        if self._step != COMPARE:
+            return rules.first_request(self._run, ports=self._step == NOTE)
+        note = Survey.read(self._notes[self._scope])
+        return rules.comparing_request(self._run, note, bool(self._task.args.get("removes_nodes")))
+
+    def _survey(self, request: Request) -> Json:
+        """Ask from the manager and from the controller."""
+        deadline = time.monotonic() + request.seconds
+        try:
+            survey = self._ask_services(request) if self._run.live_manager else Survey()
+        except SwarmError as error:
+            if self._step == COMPARE:
+                raise
+            # this run can be the repair
+            Display().warning(f"{error} The run continues without them.")
+            self._notes.pop(self._scope, None)
+            return {"found": [], "failing": [str(error)]}
+        answers = [*survey.answers, *self._ask_urls(request, deadline - time.monotonic())]
+        errands = []
+        for errand in survey.errands:
+            host = rules.errand_host(self._run, errand)
+            if host:
+                errands.append({"host": host, **asdict(errand)})
+            else:
+                answers += rules.unsent(errand, f"the inventory has no host for the node {errand.hostname}")
+        for warning in survey.warnings:
+            Display().warning(warning)
+        if request.before is None:
+            return {"errands": errands, **self._keep(Survey(fingerprints=survey.fingerprints), answers)}
+        worse = self._judge(request.before, answers)
+        if worse:
+            raise SwarmError(rules.failure_message(worse, request.seconds))
+        return {"errands": errands}
+
+    def _collect(self, request: Request) -> Json:
+        """Add the answers of the errands to the note, or judge them."""
+        answers: list[Answer] = []
+        for result in self._run.result("__checks_sent")["results"]:
+            errand = result["__checks_errand"]
+            if "survey" in result:
+                answers += Survey.read(result["survey"]).answers
+            else:
+                answers += rules.unsent(Errand.read(errand), f"Ansible cannot run a module on {errand['host']}")
+        if request.before is None:
+            return self._keep(Survey.read(self._notes[self._scope]), answers)
+        worse = self._judge(request.before, answers)
+        return {"failure": rules.failure_message(worse, request.seconds)} if worse else {}
+
+    def _keep(self, note: Survey, answers: list[Answer]) -> Json:
+        note = replace(note, answers=[*note.answers, *answers])
+        self._notes[self._scope] = note.shown()
+        if self._step == READ:
+            results = rules.check_results(note.answers)
+            failing = describe(answer for answer in results if answer.state in (FAILED, BLOCKED))
+            return {"found": show_answers(results), "failing": failing}
+        for warning in rules.warnings_before(answers):
+            Display().warning(warning)
+        return {}
+
+    def _judge(self, note: Survey, answers: list[Answer]) -> list[Answer]:
+        for warning in rules.warnings_after(note, answers):
+            Display().warning(warning)
+        return rules.worse_answers(note, answers)
+
+    def _ask_services(self, request: Request) -> Survey:
+        options = {name: self._task.args[name] for name in CONNECTION_OPTIONS if name in self._task.args}
+        # the checks have headers
+        with without_log(self):
+            result = execute_module(self, "meshwork.swarm._answers", {**options, "request": asdict(request)}, self._variables)
+        if result.get("failed"):
+            raise SwarmError(f"{self._run.host}: the ports and checks cannot be tested: {result.get('msg')}")
+        return Survey.read(result["survey"])
+
+    def _ask_urls(self, request: Request, seconds: float) -> list[Answer]:
+        checks = collect_checks(rules.url_checks(self._run), {}).by_name
+        before = Baseline(request.before.answers if request.before else ())
+        return await_answers(Sender(checks), lambda: url_targets(checks), before, seconds)

@@ -1,0 +1,33 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# With run_once, a host that does not answer would end the play. Its checks count as not tested.
+- name: Send the checks whose network the manager does not have
+  meshwork.swarm._answers:
+    step: "{{ __checks_step }}"
+    scope: "{{ __checks_scope | default('run') }}"
+    errand: "{{ __checks_errand }}"
+  loop: "{{ __checks_errands if inventory_hostname == ansible_play_batch[0] else [] }}"
+  loop_control:
+    loop_var: __checks_errand
+    label: "{{ __checks_errand.host }}"
+  delegate_to: "{{ __checks_errand.host }}"
+  register: __checks_sent
+  ignore_unreachable: true
+  any_errors_fatal: false
+  failed_when: false
+
+- name: Collect their answers
+  meshwork.swarm._answers:
+    step: "{{ __checks_step }}"
+    scope: "{{ __checks_scope | default('run') }}"
+    collect: true
+  register: __checks_notes
+  run_once: true
+
+- name: Fail if a check is worse than before
+  ansible.builtin.fail:
+    msg: "{{ __checks_notes.failure }}"
+  run_once: true
+  when: __checks_notes.failure is defined

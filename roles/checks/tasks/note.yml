@@ -1,0 +1,18 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Note which ports and checks answer
+  meshwork.swarm._answers:
+    step: note
+    scope: "{{ __checks_scope | default('run') }}"
+  register: __checks_notes
+  run_once: true
+  delegate_to: "{{ __checks_manager | default(live_manager_host) | default(inventory_hostname, true) }}"
+
+- name: Send checks from other nodes
+  ansible.builtin.include_tasks: errands.yml
+  vars:
+    __checks_step: note
+    __checks_errands: "{{ __checks_notes.errands }}"
+  when: __checks_notes.errands | length > 0
