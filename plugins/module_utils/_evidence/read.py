@@ -12,14 +12,16 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from .._core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
+from .._daemon.read_data_folder import stranded_folder
 from .._engine.plain import reading_engine
 from .._floating.read import read_floating
+from .._host.read import files_against_forwarding
 from .._kernel import host_network, netlink
 from .._kernel.namespaces import has_namespace
 from .._kernel.ports import listening
 from .._membership.addresses import host_part
 from .._membership.ports import DATA_PATH_PORT
-from .._membership.read_files import STATE, read_cluster_files
+from .._membership.read_files import read_cluster_files
 from .._networks.read_host_addresses import host_addresses
 from .._nodes.windows import WINDOWS
 from .._swarm.read import read_cluster
@@ -61,7 +63,8 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence["full"] = systems.full
     evidence["backups"] = read_backups(clock, {each["service"] for each in evidence["containers"]})
     evidence["journal"] = read_journal(host, evidence["unread"])
-    evidence["settings"] = {**read_settings(host), "left_state": _left_state(str(evidence["engine"].get("root") or ""))}
+    evidence["settings"] = {**read_settings(host), "left_state": stranded_folder(host, str(evidence["engine"].get("root") or ""))}
+    evidence["settings"]["against_forwarding"] = files_against_forwarding(host)
     evidence["listening"] = [*listening()]
     evidence["floating"] = read_floating(host)
     evidence.update(_from_kernel(host, evidence, names, params["peers"]))
@@ -95,11 +98,6 @@ def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileS
         # the Engine asks each volume plugin, and one that hangs does not stop anything else
         unread["volumes"] = str(error)
     return found
-
-
-def _left_state(root: str) -> str:
-    """The default data folder if it has the state of a swarm, but the Engine uses another one."""
-    return DATA_ROOT if root not in ("", DATA_ROOT) and os.path.exists(f"{DATA_ROOT}/{STATE}") else ""
 
 
 def _without_engine(error: SwarmError) -> Shown:

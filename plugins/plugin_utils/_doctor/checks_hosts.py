@@ -51,11 +51,22 @@ def check_parameters(cluster: Cluster) -> Iterator[Case]:
             forwarding = [f"net/ipv4/conf/{name}/forwarding" for name in (GWBRIDGE, host.interface) if name]
         impact = "published ports and containers do not reach other networks on this host"
         for key in forwarding:
-            yield from _parameter(host, found, key, "F28", impact, causes=(PORT, BALANCER))
+            for case in _parameter(host, found, key, "F28", impact, causes=(PORT, BALANCER)):
+                yield _with_sysctl_files(host, case)
         if GWBRIDGE in host.links:
             impact = "docker_gwbridge does not isolate the containers of different networks"
             yield from _parameter(host, found, "net/bridge/bridge-nf-call-iptables", "F34", impact)
         yield from _tables(host, found)
+
+
+def _with_sysctl_files(host: HostState, case: Case) -> Case:
+    """Name the files that turn forwarding off, if there are any."""
+    files = ", ".join((host.evidence.get("settings") or {}).get("against_forwarding") or ())
+    if not files:
+        return case
+    cause = f"forwarding is off in {files}, which each reload of the kernel parameters applies"
+    fix = "Run the playbook site with `--tags host`. It turns forwarding on, and overrides the file or says how to change it"
+    return replace(case, finding=replace(case.finding, cause=cause, fix=fix))
 
 
 def _parameter(

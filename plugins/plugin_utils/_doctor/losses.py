@@ -16,6 +16,7 @@ from .cases import CONNECT, ESP, GOSSIP, SIZE, UNDERLAY, Case
 from .checks_paths import GOSSIP_TCP, GOSSIP_UDP, INSIDE, NO_ROUTE, failed_probes
 from .counts import Where, where_lost
 from .model import UNKNOWN, Finding, listed
+from .repairs import gossip_join
 
 LARGE = "large packets"
 ANSWERS: Mapping[str, str] = {"small": "ping", "full": "large ping", "tcp": "TCP", "udp": "UDP"}
@@ -25,8 +26,8 @@ FORGOTTEN = (
     "their own start, and only if they see none of them"
 )
 RESTART_WORKERS = (
-    "Wait two minutes. If the problem remains, restart Docker on the workers, one at a time and former managers first, until it is gone: "
-    "the playbook reboot with --limit drains them first. A restart of the manager does not help"
+    "Run the playbook mend, which lets the manager call the workers. So that this does not happen at its next start, "
+    "restart Docker on the workers, one at a time, if they were managers: the playbook reboot with --limit drains them first"
 )
 
 
@@ -84,6 +85,8 @@ def _loss(cluster: Cluster, host: str, pairs: dict[frozenset[str], set[str]]) ->
     if ports == {GOSSIP_UDP} and not where.between:
         if not where.fix and (manager := _forgotten_manager(cluster, [host, *others])):
             finding = replace(_interruption(finding, shown), cause=FORGOTTEN.format(manager=manager), fix=RESTART_WORKERS)
+            workers = [worker.address for worker in cluster.active if worker.name != manager]
+            finding = replace(finding, host=manager, repair=gossip_join(workers))
         elif _was_interrupted(cluster, [host, *others]):
             finding = _interruption(finding, shown)
     scopes = tuple(pairs) if len(others) < len(cluster.active) - 1 else (frozenset((host,)),)

@@ -702,6 +702,14 @@ def test_the_only_manager_without_peers_needs_a_restart_of_the_workers(hosts: Ho
     (finding,) = diagnose(hosts)
     assert (finding.id, finding.host) == ("F46", "node1")
     assert finding.cause.startswith("node1 is the only manager") and "restart Docker on the workers" in finding.fix
+    assert str(finding.repair) == "join-gossip 10.97.0.13 10.97.0.12"
+
+
+def test_the_file_that_turns_forwarding_off_is_named(hosts: Hosts) -> None:
+    lose_parameter(hosts)
+    hosts["node2"]["settings"]["against_forwarding"] = ["/etc/sysctl.d/60-hardening.conf"]
+    (finding,) = diagnose(hosts)
+    assert "60-hardening.conf" in finding.cause and "--tags host" in finding.fix and finding.repair
 
 
 def test_a_node_that_was_briefly_unreachable_has_no_closed_port(hosts: Hosts) -> None:
