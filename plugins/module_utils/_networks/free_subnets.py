@@ -54,7 +54,7 @@ def first_ingress_subnet(hosts: HostAddresses) -> str:
     return _free(pools.first_free, _taken((), hosts), hosts)
 
 
-def pool_problems(new: Mapping[str, Item], existing: Sequence[Item], pools: DefaultPools | None, hosts: HostAddresses) -> list[Problem]:
+def pool_problems(new: Mapping[str, Item], existing: Sequence[Item], pools: DefaultPools | None) -> list[Problem]:
     """New networks for which the default pools have no subnet. The keys of `new` name the networks in messages.
 
     If no subnet is free, the Engine accepts the network (HTTP 201) but never allocates a subnet for it.
@@ -62,13 +62,19 @@ def pool_problems(new: Mapping[str, Item], existing: Sequence[Item], pools: Defa
     needing = [where for where, item in new.items() if _needs_subnet(item)]
     if pools is None or not pools.size or not needing:
         return []
-    overlapped = _in_pools(pools, hosts)
-    if overlapped:
-        reason = f"the default address pools ({pools}) have no free subnet outside of {'; '.join(map(str, overlapped))}"
-        return [Problem(where, reason, "Set a subnet that is free on every host") for where in needing]
     free = pools.free([own for item in [*existing, *new.values()] if item.values.get("driver") == "overlay" for own in subnets_of(item)])
     reason = f"the default address pools ({pools}) have {free} of {pools.free(())} subnets free, and {len(needing)} new networks need one"
     return [Problem(where, reason, "Set a subnet outside of these pools") for where in needing[free:]]
+
+
+def pool_warnings(new: Mapping[str, Item], pools: DefaultPools | None, hosts: HostAddresses) -> list[str]:
+    """Name the new networks that get a subnet inside a network of the hosts. That part of it can be unused."""
+    overlapped = _in_pools(pools, hosts) if pools else []
+    if not overlapped:
+        return []
+    reason = f"the default address pools ({pools}) have no free subnet outside of {'; '.join(map(str, overlapped))}"
+    fix = "Set a subnet that is free on every host, or containers do not reach the machines in the subnet that Docker chooses"
+    return [str(Problem(where, reason, fix)) for where, item in new.items() if _needs_subnet(item)]
 
 
 def _needs_subnet(item: Item) -> bool:

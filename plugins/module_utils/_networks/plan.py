@@ -12,7 +12,7 @@ from dataclasses import replace
 from .._core.item import Item, owned
 from .._core.plan import Plan, Problem, empty_exclusive_list
 from .address_plan import HostAddresses, check_host_addresses, with_chosen_mtu
-from .free_subnets import pool_problems, with_chosen_subnets
+from .free_subnets import pool_problems, pool_warnings, with_chosen_subnets
 from .ipv6 import check_ipv6
 from .model import Networks, RequestedNetworks, subnets_of
 from .problems import (
@@ -94,4 +94,5 @@ def _check_addresses(
     kept = [item for item in after.items if item.id in ids]
     problems, warnings = check_host_addresses(new, kept, requested.items, host_addresses)
     ipv6_problems, ipv6_warnings = check_ipv6(new, current.engine_major)
-    return [*problems, *pool_problems(new, kept, after.default_pools, host_addresses), *ipv6_problems], [*warnings, *ipv6_warnings]
+    warnings += pool_warnings(new, after.default_pools, host_addresses)
+    return [*problems, *pool_problems(new, kept, after.default_pools), *ipv6_problems], [*warnings, *ipv6_warnings]

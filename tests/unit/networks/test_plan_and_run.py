@@ -132,8 +132,9 @@ def test_a_later_network_fits_without_the_preflight(name: str, stack: Path, run_
     assert not ipaddress.ip_network(back["subnets"][0]["subnet"]).overlaps(ipaddress.ip_network("10.0.0.0/30"))
 
 
-def test_a_pool_inside_the_network_of_the_hosts_is_refused(stack: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_pool_inside_the_network_of_the_hosts_is_a_warning(stack: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     hosts = Hosts(["10.0.0.0/16"], 1500, variables={"swarm_settings": {"default_addr_pool": ["10.0.0.0/20"]}})
-    problems = [problem for each in plan(monkeypatch, FakeEngine(), hosts.run(stack, False, True)) for problem in each["problems"]]
-    assert len(problems) == 3
-    assert all("have no free subnet outside of 10.0.0.0/16 (route on wg0 of m1, m2). Set a subnet" in problem for problem in problems)
+    plans = list(plan(monkeypatch, FakeEngine(), hosts.run(stack, False, True)))
+    assert not any(phase["problems"] for phase in plans)
+    text = "have no free subnet outside of 10.0.0.0/16 (route on wg0 of m1, m2). Set a subnet"
+    assert sum(text in warning for phase in plans for warning in phase["warnings"]) == 3
