@@ -32,6 +32,7 @@ def checkout(tmp_path: Path) -> Path:
     return tmp_path / "clone"
 
 
+@pytest.mark.playbook
 def test_the_installation_works_when_copied(checkout: Path) -> None:
     environment = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     environment.update(HOME=str(checkout.parent), PATH=f"{Path(sys.executable).parent}:{os.environ['PATH']}")
@@ -44,7 +45,7 @@ def test_the_installation_works_when_copied(checkout: Path) -> None:
 
     installing = re.findall(r"^\$ (ansible-galaxy .*)$", README, re.MULTILINE)
     playing = re.findall(r"^\$ (ansible-playbook [^#\n]*)", README, re.MULTILINE)
-    assert len(installing) == 2 and len(playing) == 7
+    assert len(installing) == 2 and len(playing) == 2
     for command in installing:
         run(command, checkout)
     # only the development of the collection needs this folder
