@@ -9,7 +9,8 @@ swarm:
   vars:
     swarm_networks:
       - name: uber-net
-      # Docker routes between the subnets of one network. A worker lists a network only while one of its containers uses it.
+      # Docker routes between the subnets of one network, but a service on it needs `endpoint_mode: dnsrr`.
+      # A worker lists a network only while one of its containers uses it.
       - name: prod-net
         subnets: [10.1.1.0/24, 10.1.2.0/24]
     swarm_services:

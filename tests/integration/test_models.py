@@ -36,6 +36,7 @@ def deployed(cluster: Machines, ansible: Ansible, monkeypatch: pytest.MonkeyPatc
         arguments = ["-e", f"@inventories/models/{model}.yml", "-e", json.dumps(variables), "--tags", "networks,stacks"]
         assert ansible.playbook("site.yml", *arguments).succeeded().planned("stacks")
         assert ansible.playbook("site.yml", *arguments).succeeded().plan["changes"] == []
+        ansible.playbook("verify.yml").succeeded()
 
     yield deploy
     ansible.module(cluster.manager, "stacks", {"stacks": [{"name": "pets", "state": "absent"}]}).succeeded()

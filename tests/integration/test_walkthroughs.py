@@ -28,6 +28,10 @@ Apply = Callable[..., Run]
 class Examples(Ansible):
     """Runs `site` with an example inventory, and a second one that says how to reach its hosts."""
 
+    def verify(self, name: str, connections: Path) -> Run:
+        example = CHECKOUT / "inventories" / name
+        return self._run(["ansible-playbook", "-i", str(example), "-i", str(connections), "playbooks/verify.yml"], {}, "", 400)
+
     def site(self, name: str, connections: Path, *arguments: str) -> Run:
         example = CHECKOUT / "inventories" / name
         groups = yaml.safe_load((example / "hosts.yml").read_text())["swarm"]["children"]
@@ -48,13 +52,14 @@ def swarm(machines: Machines, bare: None) -> Iterator[Machines]:
 
 @pytest.fixture
 def apply(swarm: Machines, tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Apply]:
-    """Applies an inventory, and checks that a second run finds nothing to do. Removes its services and containers after the test."""
+    """Applies an inventory, which a second run and verify must accept. Removes its services and containers after the test."""
     examples = Examples(swarm.name, LOGS / request.node.name)
 
     def applied(name: str, *arguments: str) -> Run:
         first = examples.site(name, tmp_path / "lab.json", *arguments).succeeded()
         second = examples.site(name, tmp_path / "lab.json", *arguments).succeeded()
         assert first.plan["changes"] and second.plan["changes"] == [] and second.shows("Nothing to do")
+        examples.verify(name, tmp_path / "lab.json").succeeded()
         return first
 
     yield applied

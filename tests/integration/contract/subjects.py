@@ -42,6 +42,11 @@ class Subject:
     timeout = 60.0
     has_own_pools = False
 
+    @property
+    def major(self) -> int:
+        """The major version of the Engine."""
+        return int(self.get("/info")["ServerVersion"].partition(".")[0])
+
     def reset(self) -> None:
         """Leave the swarm, and remove everything that remains of it."""
         raise NotImplementedError

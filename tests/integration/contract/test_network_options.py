@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model import NETWORK
 from fakes.module import Runner
 
-from .subjects import Fake, Subject
+from .subjects import Subject
 
 Result = Mapping[str, Any]
 NAME = "contract-option"
@@ -105,6 +105,11 @@ def networks_of(scope: str) -> dict[str, tuple[dict[str, Any], Any, list[Any], l
 @pytest.mark.parametrize("scope", OPTIONS)
 def test_each_option_of_a_network(scope: str, swarm: Subject, run_module: Runner) -> None:
     cases = networks_of(scope)
+    if scope == "swarm" and swarm.major >= 27:
+        # test_network_versions.py has the IPv6 subnet
+        cases["enable_ipv6"] = ({}, True, [False], [])
+    if scope == "local" and swarm.engine.api >= (1, 48):
+        cases["enable_ipv4"] = ({"enable_ipv6": True}, False, [True], [])
     names = {option: f"{NAME}-{option.replace('_', '-')}-{scope}" for option in cases}
     first = {option: case[1] for option, case in cases.items()}
 
@@ -141,7 +146,6 @@ def test_each_option_of_a_network(scope: str, swarm: Subject, run_module: Runner
             swarm.delete(f"/networks/{network['Id']}")
 
 
-def test_every_option_has_test_values(swarm: Subject) -> None:
-    # scope is an option of the module, and the lab has no Engine with enable_ipv4
+def test_every_option_has_test_values() -> None:
+    # scope is an option of the module, and only newer Engines get values for enable_ipv4
     assert set(SWARM) | set(LOCAL) | {"scope", "enable_ipv4"} == {row.option for row in NETWORK}
-    assert isinstance(swarm, Fake) or swarm.engine.api < (1, 48)

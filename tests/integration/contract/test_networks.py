@@ -133,9 +133,13 @@ def test_host_bits_are_kept_by_old_engines_and_ignored_by_the_module(swarm: Subj
 
 
 def test_a_second_run_with_every_option_changes_nothing(swarm: Subject, run_module: Runner) -> None:
-    first = run_module("networks", swarm.engine, {"networks": [FULL]})
+    network = FULL
+    if swarm.major >= 27:
+        # test_network_versions.py has the IPv6 subnet
+        network = {**FULL, "subnets": FULL["subnets"][:2], "vnis": FULL["vnis"][:2]}
+    first = run_module("networks", swarm.engine, {"networks": [network]})
     assert (first["failed"], first["changed"]) == (False, True), first
-    again = run_module("networks", swarm.engine, {"networks": [FULL]})
+    again = run_module("networks", swarm.engine, {"networks": [network]})
     assert (again["failed"], again["changed"], again["diff"]) == (False, False, [])
 
 
