@@ -3,6 +3,7 @@ requires_ansible: ">=2.19.0"
 # the modules that speak to an Engine and share its options
 action_groups:
   swarm:
+    - _answers
     - _data_node
     - _data_service
     - _drain_impact

@@ -69,6 +69,33 @@ options:
     description: Which clients can reach published ports.
   swarm_floating_addresses:
     description: The addresses that move between the hosts that have them in this list. An empty list removes them.
+  swarm_checks:
+    description: HTTP requests that show whether the applications work.
+    options:
+      service:
+        description: The name of the service, with the prefix of its stack.
+      port:
+        description: A published port of the service, or a port of its containers.
+      path:
+        description: The path and the query for a service. By default V(/).
+      scheme:
+        description: The protocol for a service. By default V(http).
+      url:
+        description: In place of a service, a URL that the controller requests.
+      status:
+        description: The status codes that pass. By default 200 to 299.
+      contains:
+        description: A text that the body must contain.
+      headers:
+        description: The headers of the request.
+      timeout:
+        description: Seconds for one request. By default V(5).
+      validate_certs:
+        description: Verify the certificate. By default only for a URL.
+  swarm_compare:
+    description: Compare the published ports and the checks before and after each run that changes something. By default V(true).
+  swarm_compare_timeout:
+    description: How many seconds this comparison waits for a port or a check. By default V(120).
   swarm_progress:
     description: Show the progress of services. By default V(true).
   swarm_task_logs:

@@ -19,7 +19,8 @@ MODULE_UTILS = PLUGINS / "module_utils"
 
 FLOORS = (
     *("_core", "_system", "_kernel", "_engine"),
-    *("_daemon", "_host", "_edge", "_floating", "_membership", "_firewall", "_nodes", "_networks", "_secrets", "_services", "_attachments"),
+    *("_daemon", "_host", "_edge", "_floating", "_membership", "_firewall", "_nodes", "_networks", "_secrets"),
+    *("_probe", "_checks", "_services", "_attachments"),
     *(
         "_images",
         "_volumes",
@@ -33,7 +34,7 @@ FLOORS = (
         "_volume_backups",
         "_swarm",
     ),
-    *("_probe", "_evidence", "_preflight", "_trace", "_repair", "_maintenance", "_volume_transfer", "_site"),
+    *("_evidence", "_preflight", "_trace", "_repair", "_maintenance", "_volume_transfer", "_site"),
 )
 """The folders of module_utils from the bottom to the top. Each imports only those before it."""
 CONTROLLER_FLOORS = (

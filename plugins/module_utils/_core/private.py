@@ -13,7 +13,7 @@ from typing import Any
 HIDDEN = "(hidden)"
 CHANGED = "(hidden, changed)"
 ENVIRONMENT = "env"
-PRIVATE = frozenset({ENVIRONMENT, "driver_opts", "ipam_opts", "options", "log-opts"})
+PRIVATE = frozenset({ENVIRONMENT, "headers", "driver_opts", "ipam_opts", "options", "log-opts"})
 """Options that map names to values which can be credentials, at any place in a result."""
 _WITHOUT_CREDENTIALS = re.compile(
     r"com\.docker\.network\..+|parent|macvlan_mode|ipvlan_mode|ipvlan_flag|type|device|max-size|max-file|max-buffer-size|compress|mode|tag"

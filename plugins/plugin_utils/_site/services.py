@@ -140,7 +140,8 @@ def stacks(run: Run) -> Json | None:
 
 def _shown_plans(run: Run) -> Json:
     """The plans of the stacks that the run has shown, if nothing has run since. They count on the other networks, secrets and configs."""
-    first = run.result("site_plan")["_includes"][0] if run.in_site and not run.planning else {}
+    files = run.result("site_plan")["_includes"] if run.in_site and not run.planning else ()
+    first: Json = next((file for file in files if file["role"] != "checks"), {})
     if first.get("role") != "stacks" or not (run.selects("networks") and run.selects("services")):
         return {}
     plans = (run.result("__stacks_plan") if run.selection else run.own.result("site_host_plan")).get("plans", {})

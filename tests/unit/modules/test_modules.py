@@ -211,6 +211,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_data_node",
         "_data_service",
         "_drain_impact",
+        "_answers",
         "_engine_documents",
         "_ingress_bypass",
         "_maintenance_host",

@@ -21,7 +21,17 @@ from fakes.playing import Ansible
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 STUBBED = ("images", "stacks")
-READING = ("_drain_impact", "_maintenance_host", "_maintenance_swarm", "cluster_info", "host_plan", "preflight_host", "stat", "find")
+READING = (
+    "_answers",
+    "_drain_impact",
+    "_maintenance_host",
+    "_maintenance_swarm",
+    "cluster_info",
+    "host_plan",
+    "preflight_host",
+    "stat",
+    "find",
+)
 """Modules that only read."""
 PYTHON = """#!{python}
 import json, os, sys
@@ -33,6 +43,10 @@ with open({log!r}, "a") as log:
     log.write(json.dumps([{host!r}, name, given]) + "\\n")
 answers = json.load(open({answers!r}))
 answer = answers.get(name, {{}})
+if name == "_answers" and "failed" not in answer:
+    state = answer["port"][bool(options["request"]["before"])]
+    port = {{"name": "port 80/tcp of service web", "node": {host!r}, "state": state, "detail": "reset", "is_check": False}}
+    answer = {{"survey": {{"answers": [port] * options["request"]["ports"], "errands": [], "fingerprints": {{}}, "warnings": []}}}}
 if name == "host_plan" and "failed" not in answer:
     empty = {{"steps": [], "problems": [], "warnings": [], "pending": [], "results": {{}}, "diff": []}}
     answer = {{"plans": {{each["name"]: {{**empty, **answer.get(each["name"], answer["*"])}} for each in options["plans"]}}}}
@@ -65,6 +79,8 @@ class Node:
     answering: Sequence[str] | None = None
     node_id: str = ""
     refusing: str = ""
+    answers: tuple[str, str] = ("passed", "passed")
+    """The state of a published port before and after the changes of a run."""
     variables: Mapping[str, Any] = field(default_factory=dict)
 
 
@@ -182,8 +198,17 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
         "images": {**CHANGED, "missing": node.missing, "layers": [], "free": 0},
         "nodes": {"steps": []},
         "_drain_impact": {"downtimes": [], "problems": [], "remaining": {}},
-        "_maintenance_host": {"containers": [], "problems": []},
-        "_maintenance_swarm": {"services": {}, "expected": {"ports": []}, "held": False, "problems": []},
+        "_answers": {"port": node.answers},
+        "_rebalance": {"changed": True, "summary": []},
+        "_maintenance_host": {"containers": [], "problems": [], "waits": False, "services": {}},
+        "_maintenance_swarm": {
+            "services": {},
+            "expected": {"ports": []},
+            "held": False,
+            "problems": [],
+            "published": [],
+            "nodes": swarm.get("nodes", []),
+        },
         "_upgrade": {"work": "reboot", "action": "", "engine_version": ""},
         "firewall": {"backend": "nftables"},
         "ping": {"ping": "pong"},
