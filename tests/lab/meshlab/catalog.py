@@ -32,7 +32,7 @@ IMAGES = {
         "postgres:17",
         packages=("postgresql-17",),
         files=(
-            *(f"usr/lib/postgresql/17/bin/{name}" for name in ("postgres", "initdb", "psql", "pg_dump", "pg_isready")),
+            *(f"usr/lib/postgresql/17/bin/{name}" for name in ("postgres", "initdb", "psql", "pg_dump", "pg_dumpall", "pg_isready")),
             *(f"usr/lib/postgresql/17/lib/{name}.so" for name in ("plpgsql", "dict_snowball")),
             "usr/share/postgresql/17",
             "usr/share/zoneinfo/Etc/UTC",
@@ -45,10 +45,22 @@ IMAGES = {
             "StopSignal": "SIGINT",
         },
     ),
+    "mariadb": Image(
+        "mariadb:11",
+        packages=("mariadb-server-core", "mariadb-client"),
+        files=(
+            "usr/sbin/mariadbd",
+            *(f"usr/bin/{name}" for name in ("mariadb", "mariadb-dump", "mariadb-install-db", "my_print_defaults")),
+            "usr/share/mariadb",
+        ),
+        folders=("var/lib/mysql", "run/mysqld"),
+        config={"Cmd": ["/start"], "User": "999:999"},
+    ),
     "notes": Image(
         "meshwork/notes:1",
         packages=("python3-psycopg2",),
         files=("usr/bin/python3", "usr/bin/python3.13", "usr/lib/python3.13", "usr/lib/python3/dist-packages/psycopg2"),
+        folders=("uploads",),
         config={"Cmd": ["python3", "/notes.py"], "User": "999:999"},
     ),
     "traefik": Image("traefik:3", programs=("traefik",), config={"Entrypoint": ["traefik"]}),
@@ -82,3 +94,5 @@ IMAGES = {
         config={"Entrypoint": ["prometheus-node-exporter", "--no-collector.systemd"], "User": _NOBODY},
     ),
 }
+ALIASES = {"postgres": ("postgres:17-trixie",), "traefik": ("traefik:3.7",)}
+"""The names of these images in inventories/production."""

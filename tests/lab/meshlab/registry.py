@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from . import addresses, network
-from .catalog import IMAGES
+from .catalog import ALIASES, IMAGES
 from .command import run
 from .debian import Release
 from .errors import LabError
@@ -38,7 +38,8 @@ def serve(lab: Lab, built: Mapping[str, Path], report: Callable[[str], None]) ->
     if process is None or not process.runs():
         _start(lab)
     for name, folder in built.items():
-        _push(lab, IMAGES[name].reference, folder)
+        for reference in (IMAGES[name].reference, *ALIASES.get(name, ())):
+            _push(lab, reference, folder)
         report(f"{IMAGES[name].reference} pushed, {(folder / 'layer').stat().st_size >> 20} MiB")
 
 
