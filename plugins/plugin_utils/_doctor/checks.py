@@ -85,7 +85,6 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_tasks.check_mounts,
     checks_data.check_volumes,
     checks_data.check_covered,
-    checks_networks.check_service_names,
     checks_published.check_programs,
     checks_backups.check_backups,
 )

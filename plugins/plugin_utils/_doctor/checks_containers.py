@@ -34,7 +34,8 @@ def check_containers(cluster: Cluster) -> Iterator[Case]:
     for host in cluster.active:
         gateway = set(addresses_of(host.links.get(GWBRIDGE, {})))
         for container in host.evidence["containers"]:
-            if container["state"] in ("paused", "suspended"):
+            # the swarm still sends requests to a paused task. A standalone container is the user's to pause
+            if container["task"] and container["state"] in ("paused", "suspended"):
                 yield _paused(host, container)
             if container["host_network"] or host.now - (container["created"] - host.skew) < SETTLED_SECONDS:
                 continue

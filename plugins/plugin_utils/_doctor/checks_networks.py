@@ -18,7 +18,6 @@ from ...module_utils._membership.leftovers import leftovers
 from ...module_utils._networks.address_plan import collect_host_addresses
 from ...module_utils._networks.model import container_mtu, underlay_mtu
 from ...module_utils._networks.pools import DefaultPools
-from ...module_utils._services.names import shared_names
 from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NAMES, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
 from .model import UNKNOWN, Finding, observed
 from .repairs import RESTART, RESTART_FIX
@@ -235,15 +234,6 @@ def check_duplicate_names(cluster: Cluster) -> Iterator[Case]:
                 )
                 impact = "containers can be connected to the wrong network"
                 yield _case(Finding("F82", host.name, f"network {name}", seen, "one network", cause, impact, fix), name, TASKS)
-
-
-def check_service_names(cluster: Cluster) -> Iterator[Case]:
-    """Names that lead to several services with running tasks."""
-    running = {service["name"]: service.get("aliases") or {} for service in cluster.services if cluster.running(service["name"])}
-    for each in shared_names(running):
-        cause, impact = "Docker does not refuse an alias that is in use", f"clients of {each.name} reach any of these services"
-        finding = Finding("F127", SWARM, f"name {each.name} on network {each.network}", each.reason, "", cause, impact, each.fix)
-        yield Case(finding, NAMES, proven=True)
 
 
 def check_bypass(cluster: Cluster) -> Iterator[Case]:

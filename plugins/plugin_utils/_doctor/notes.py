@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 from ...module_utils._evidence.cluster import Cluster
 from ...module_utils._nodes.windows import untested_nodes
+from ...module_utils._services.names import shared_names
 from .checks_backups import backup_notes
 from .checks_nameservers import nameserver_hints
 from .checks_published import untested_ports
@@ -20,7 +21,7 @@ from .model import HINT, NOT_CHECKED, Note, listed
 
 def find_notes(cluster: Cluster) -> tuple[Note, ...]:
     """All notes, from those about what was not checked."""
-    sources = (_nodes, _unread, untested_ports, backup_notes, nameserver_hints, _updates, _empty_nodes)
+    sources = (_nodes, _unread, untested_ports, backup_notes, nameserver_hints, _shared_names, _updates, _empty_nodes)
     return tuple(note for source in sources for note in source(cluster))
 
 
@@ -48,6 +49,16 @@ def _unread(cluster: Cluster) -> Iterator[Note]:
         for entry in unread.items():
             groups.setdefault(entry, []).append(host.name)
     yield from (Note(NOT_CHECKED, listed(hosts), subject, reason) for (subject, reason), hosts in groups.items())
+
+
+def _shared_names(cluster: Cluster) -> Iterator[Note]:
+    """Name the aliases that lead to several services. Stacks behind one proxy have them, and work."""
+    aliases = {}
+    for service in cluster.services:
+        if cluster.running(service["name"]):
+            aliases[service["name"]] = service.get("aliases") or {}
+    for shared in shared_names(aliases):
+        yield Note(HINT, "swarm", f"name {shared.name}", f"{shared.reason}. {shared.fix}")
 
 
 def _updates(cluster: Cluster) -> Iterator[Note]:

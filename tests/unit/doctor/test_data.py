@@ -13,6 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster i
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.names import shared_names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from fakes.evidence import Hosts, balancer, container, recorded
 
 
@@ -104,8 +105,16 @@ def test_a_moved_task_is_a_finding_only_with_earlier_ports(hosts: Hosts) -> None
 def test_one_name_for_two_services(hosts: Hosts) -> None:
     service(hosts, "web")["aliases"] = {"back": ["db"], "front": ["db"]}
     service(hosts, "api")["aliases"] = {"back": ["DB"]}
-    (found,) = diagnose(hosts)
-    assert (found.id, found.seen) == ("F127", "the name db leads to the services api and web on network back")
+    assert diagnose(hosts) == ()
+    (hint,) = [note for note in find_notes(read_cluster(hosts)) if note.subject == "name db"]
+    assert hint.kind == "hint"
+    assert hint.text.startswith("the name db leads to the services api and web on network back")
+
+
+def test_a_paused_standalone_container_is_no_fault(hosts: Hosts) -> None:
+    parked = {"name": "parked", "task": "", "service": "", "state": "paused", "networks": {}}
+    hosts["node1"]["containers"].append({**hosts["node1"]["containers"][0], **parked})
+    assert diagnose(hosts) == ()
 
 
 def test_an_alias_can_hide_a_service_but_not_on_another_network() -> None:
@@ -135,12 +144,11 @@ def test_containers_of_the_inventory_must_run(hosts: Hosts, state: str, troubled
     assert [(each.subject, str(cause) in each.cause) for each in found] == ([("container cache", True)] if cause else [])
 
 
-def test_six_faults_at_once_on_the_lab() -> None:
+def test_five_faults_at_once_on_the_lab() -> None:
     assert {(each.id, each.subject) for each in diagnose(recorded("data-and-ports"))} == {
         ("F110", "service queue"),
         ("F124", "ports of service first"),
         ("F124", "ports of service moved"),
         ("F125", "volume rows"),
         ("F126", "mount /data of service files"),
-        ("F127", "name db on network front"),
     }
