@@ -26,6 +26,6 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - name: Install the system packages
-        run: sudo apt-get update && sudo apt-get install --yes python3-venv restic shellcheck
+        run: sudo apt-get update && sudo apt-get install --yes python3-venv shellcheck restic postgresql mariadb-server-core mariadb-client
       - name: Run the tests
         run: make ${{ matrix.target }}
