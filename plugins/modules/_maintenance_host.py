@@ -42,6 +42,15 @@ options:
     type: list
     elements: int
     default: []
+  host_ports:
+    description: The TCP ports that global services publish in host mode.
+    type: list
+    elements: int
+    default: []
+  only_noted_ports:
+    description: Of the ports in O(expected), wait only for those that answered on this host before.
+    type: bool
+    default: false
   containers:
     description: The containers to wait for, in place of the stored note.
     type: list
@@ -111,6 +120,10 @@ noted:
   description: Whether an earlier run has left a note.
   returned: for V(read)
   type: bool
+noted_node_id:
+  description: The node of this note.
+  returned: for V(read)
+  type: str
 waits:
   description: Whether tasks or containers wait until the node is active.
   returned: for V(mesh)
@@ -135,6 +148,8 @@ def main() -> None:
         "availability": {"type": "str", "default": ""},
         "services": {"type": "dict", "default": {}},
         "ports": {"type": "list", "elements": "int", "default": []},
+        "host_ports": {"type": "list", "elements": "int", "default": []},
+        "only_noted_ports": {"type": "bool", "default": False},
         "containers": {"type": "list", "elements": "dict"},
         "expected": {"type": "dict"},
         "destinations": {"type": "list", "elements": "str", "default": []},

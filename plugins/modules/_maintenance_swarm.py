@@ -38,11 +38,6 @@ options:
     type: list
     elements: dict
     default: []
-  ports:
-    description: The published ports that must answer on this manager.
-    type: list
-    elements: int
-    default: []
   storage:
     description: What the nodes know about their mounts, by node ID.
     type: dict
@@ -76,6 +71,10 @@ published:
   description: The TCP ports of the routing mesh.
   returned: for V(note) and V(ready)
   type: list
+host_ports:
+  description: The TCP ports that global services publish in host mode.
+  returned: for V(note) and V(ready)
+  type: list
 held:
   description: Whether a service has temporary constraints that keep it with its data.
   returned: for V(services)
@@ -107,7 +106,6 @@ def main() -> None:
         "nodes": {"type": "list", "elements": "str", "default": []},
         "resumed": {"type": "list", "elements": "str", "default": []},
         "notes": {"type": "list", "elements": "dict", "default": []},
-        "ports": {"type": "list", "elements": "int", "default": []},
         "storage": {"type": "dict", "default": {}},
         "seconds": {"type": "int", "default": 60},
     }

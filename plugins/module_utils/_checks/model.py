@@ -160,9 +160,9 @@ def _parse_headers(given: Mapping[Any, Any], where: str) -> dict[str, str]:
         # a missing space in YAML makes a value part of its name
         if not _HEADER_NAME.fullmatch(str(name)) or value is None:
             raise SwarmError(f"{where}.headers: an entry is not valid. Write `Name: value`.")
-        if not isinstance(value, str) or not _HEADER_VALUE.fullmatch(value.strip()):
+        if type(value) in (bool, float, list, dict) or not _HEADER_VALUE.fullmatch(str(value).strip()):
             raise SwarmError(f"{where}.headers: {name} must be one line of ASCII text, in quotes.")
-        headers[str(name)] = value.strip()
+        headers[str(name)] = str(value).strip()
     return headers
 
 

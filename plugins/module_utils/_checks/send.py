@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
 from .._core.reconcile import look_until
-from .._probe.results import ANSWERED, NO_ANSWER, TIMED_OUT, ConnectAnswer
+from .._probe.results import ANSWERED, NO_ANSWER, ConnectAnswer
 from .._probe.send_ports import PORT_SECONDS, ask_ports
 from .answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, Baseline
 from .model import Check
@@ -67,8 +67,7 @@ def _port_state(connection: ConnectAnswer) -> tuple[str, str]:
         return PASSED, ""
     if connection.outcome == NO_ANSWER:
         return FAILED, "the connection opens, but no task answers"
-    # a detail is an ICMP error, such as "No route to host"
-    if connection.outcome == TIMED_OUT or connection.detail:
+    if connection.is_blocked:
         return BLOCKED, str(connection)
     return FAILED, str(connection)
 

@@ -13,6 +13,7 @@ import os
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import asdict, replace
 from typing import Any
 
 from .._core.commands import RemoveFile, WriteFile
@@ -30,6 +31,7 @@ from .._kernel import routing
 from .._kernel.host_network import source_address
 from .._networks.model import TASK_LABEL
 from .._system.host import Host
+from .note import HostNote, read_service_notes, show_service_notes
 from .read_storage import read_storage
 from .send_traffic import answering, has_peers, mesh_problems
 from .standalone import is_stopped, missing_containers, note_container, returns
@@ -56,7 +58,10 @@ class HostStep:
     def read(self) -> Mapping[str, Any]:
         """What runs here, and what an interrupted run has left. The work can be to start an Engine that does not answer."""
         saved = read_saved_availability(self._host)
-        left: dict[str, Any] = {"saved_availability": saved.availability, "saved_node_id": saved.node_id, "noted": bool(self._stored())}
+        left: dict[str, Any] = {"saved_availability": saved.availability, "saved_node_id": saved.node_id}
+        note = self._stored()
+        left["noted"] = note is not None
+        left["noted_node_id"] = note.node_id if note else ""
         left["sources"] = {address: source for address in self._params["destinations"] if (source := source_address(address))}
         if self._host.exists(SETTINGS):
             from .._floating.read import read_floating
@@ -72,11 +77,12 @@ class HostStep:
         """The note of an interrupted run stays: what it has is not back yet. Floating addresses leave the host until `forget`."""
         params, files = self._params, {}
         if not self._stored():
-            found: dict[str, Any] = {"containers": [], "ports": []}
+            note = HostNote(params["node_id"], read_service_notes(params["services"]))
             with suppress(EngineUnreachable):
                 engine = reading_engine(params)
-                found = {"containers": _note_containers(engine), "ports": answering(engine, params["ports"]), "peers": has_peers(engine)}
-            files[NOTE] = write_json("note", {**found, "node_id": params["node_id"], "services": params["services"]})
+                ports = answering(engine, self._served_ports())
+                note = replace(note, containers=_note_containers(engine), ports=ports, peers=has_peers(engine))
+            files[NOTE] = write_json("note", asdict(note))
         if params["availability"]:
             files[FILE] = write_words("availability", (params["availability"], params["node_id"]))
         for path, text in files.items():
@@ -102,20 +108,28 @@ class HostStep:
 
     def mesh(self) -> Mapping[str, Any]:
         """Wait for the routing mesh and the overlay networks. Also returns whether something on this node `waits` until it is active."""
-        params, note = self._params, self._stored()
-        waits = any(params["node_id"] in each["waiting"] for each in note.get("services", {}).values())
-        waits = waits or any(each["overlays"] and returns(each, "active") for each in note.get("containers", ()))
+        params = self._params
+        note = self._stored() or HostNote()
+        tasks_wait = any(params["node_id"] in service.waiting for service in note.services.values())
+        containers_wait = any(container["overlays"] and returns(container, "active") for container in note.containers)
+        waits = tasks_wait or containers_wait
         if not params["expected"]:
             return {"problems": [], "waits": waits}
+        expected = dict(params["expected"])
+        if params["only_noted_ports"]:
+            expected["ports"] = [port for port in expected["ports"] if port in note.ports]
         engine = reading_engine(params)
-        problems = look_until(lambda: mesh_problems(engine, params["expected"]), lambda found: not found, params["seconds"])
+        problems = look_until(lambda: mesh_problems(engine, expected), lambda found: not found, params["seconds"])
         return {"problems": problems, "waits": waits}
 
     def back(self) -> Mapping[str, Any]:
         """Wait for what the note has. Without the option `containers`, it starts the containers that Docker has given up."""
         params, engine = self._params, connect(self._params)
-        note = self._stored() if params["containers"] is None else {"containers": params["containers"]}
-        noted, ports = note.get("containers", ()), [port for port in note.get("ports", ()) if port in params["ports"]]
+        note = HostNote(containers=params["containers"] or ())
+        if params["containers"] is None:
+            note = self._stored() or note
+        noted = note.containers
+        ports = [port for port in self._served_ports() if port in note.ports]
 
         def look() -> list[str]:
             current = _inspect(engine, [each["name"] for each in noted])
@@ -126,12 +140,18 @@ class HostStep:
             closed = sorted(set(ports) - set(answering(engine, ports)))
             return [
                 *missing_containers(noted, current, params["availability"]),
-                *(["it has no gossip with any other node"] if note.get("peers") and not has_peers(engine) else ()),
+                *(["it has no gossip with any other node"] if note.peers and not has_peers(engine) else ()),
                 *(f"port {port}/tcp does not answer" for port in closed),
             ]
 
         problems = look_until(look, lambda found: not found, params["seconds"])
-        return {"acted": bool(self._starts), "problems": problems, "services": note.get("services", {})}
+        return {"acted": bool(self._starts), "problems": problems, "services": show_service_notes(note.services)}
+
+    def _served_ports(self) -> list[int]:
+        """Return the published ports that this node can serve. One in host mode needs a task here."""
+        if self._params["availability"] == "drain":
+            return list(self._params["ports"])
+        return [*self._params["host_ports"], *self._params["ports"]]
 
     def _start(self, engine: Engine, containers: Sequence[Document]) -> None:
         """Docker tries only once to start a container on an overlay network, which fails while the node is drained."""
@@ -152,15 +172,15 @@ class HostStep:
             self._host.remove(RemoveFile(path))
         return {"acted": bool(paths)}
 
-    def _stored(self) -> Document:
+    def _stored(self) -> HostNote | None:
         text = self._host.read(NOTE)
         if text is None or time.time() - os.stat(NOTE).st_mtime > NOTE_SECONDS:
-            return {}
+            return None
         try:
-            note = read_json("note", text, NOTE)
-        except ValueError:
-            raise SwarmError(f"{NOTE}: this file is not valid JSON. Check what runs on this host, and delete the file.") from None
-        return note if self._params["node_id"] in ("", note.get("node_id")) else {}
+            note = HostNote.read(read_json("note", text, NOTE))
+        except (ValueError, KeyError, TypeError, AttributeError):
+            raise SwarmError(f"{NOTE}: this file is damaged. Check what runs on this host, and delete the file.") from None
+        return note if self._params["node_id"] in ("", note.node_id) else None
 
 
 def _note_containers(engine: Engine) -> list[dict[str, Any]]:

@@ -13,8 +13,10 @@ from .._core.plan import Problem
 from .._core.table import Document
 from .._networks.parallel import BYPASS_LABEL, PARALLEL_LABEL
 from .._nodes.model import hostname
+from .._services.local_data import STOPPED_LABEL
 from .._services.suspended_ports import has_suspended_ports
 from .data import REJOIN, REMOVAL, is_waiting
+from .move import replicas
 from .workload import Service
 
 READDRESS_LABEL = OUR_LABELS + "readdress"
@@ -33,6 +35,10 @@ def incomplete(
         yield Problem(
             f"network {name}", "its replacement is not complete", f"Complete it with the playbook `site --tags networks`. {AGAIN}"
         )
+    for service in services:
+        if STOPPED_LABEL in (service.spec.get("Labels") or {}) and service.replicated and not replicas(service.spec):
+            reason = "an interrupted move_volume or restore_volume has stopped it"
+            yield Problem(f"service {service.name}", reason, f"Complete that playbook. {AGAIN}")
     if kind == REJOIN:
         return
     for node in nodes:

@@ -21,9 +21,9 @@ from .._services.convergence import progress
 from .data import REMOVAL, RESTART, data_problems
 from .drain import downtimes
 from .incomplete import incomplete
-from .note import missing_services, note_remaining, note_services, published_ports
+from .note import missing_services, note_remaining, note_services, published_ports, read_service_notes, show_service_notes
 from .read_storage import list_services
-from .send_traffic import answering, working
+from .send_traffic import working
 from .workload import Service
 
 Params = Mapping[str, Any]
@@ -35,7 +35,7 @@ def read_impact(module: Any) -> Mapping[str, Any]:
     nodes, services, batches = list_nodes(engine), list_services(engine, params["storage"]), params["batches"]
     ids = [node for batch in batches for node in batch]
     problems = _refusals(engine, nodes, services, dict.fromkeys(ids, params["away"]), params)
-    remaining = {"remaining": note_remaining(nodes, services, ids)} if params["away"] == REMOVAL else {}
+    remaining = {"remaining": show_service_notes(note_remaining(nodes, services, ids))} if params["away"] == REMOVAL else {}
     return {"downtimes": downtimes(nodes, services, batches, params["away"], params["undrained"]), "problems": problems, **remaining}
 
 
@@ -58,11 +58,11 @@ def read_step(module: Any) -> Mapping[str, Any]:
 def _note(params: Params) -> Mapping[str, Any]:
     engine, away = reading_engine(params), dict.fromkeys(params["nodes"], RESTART)
     nodes, services = list_nodes(engine), list_services(engine, params["storage"])
-    published = published_ports(services)
     return {
         "nodes": [show_node(node) for node in nodes],
-        "services": note_services(nodes, services, away),
-        "published": published,
+        "services": show_service_notes(note_services(nodes, services, away)),
+        "published": published_ports(services),
+        "host_ports": published_ports(services, "host"),
         **({} if away else {"expected": working(engine)}),
         "together": [sorted(each.placed) for each in services if each.replicated and each.data and len(each.placed) > 1],
         "problems": _refusals(engine, nodes, services, away, params),
@@ -87,21 +87,23 @@ def _ready(params: Params) -> Mapping[str, Any]:
     if found["problems"]:
         return found
     engine = reading_engine(params)
-    return {**found, "expected": working(engine), "published": published_ports(list_services(engine))}
+    services = list_services(engine)
+    published = published_ports(services)
+    return {**found, "expected": working(engine, published), "published": published, "host_ports": published_ports(services, "host")}
 
 
 def _services(params: Params) -> Mapping[str, Any]:
     engine = reading_engine(params)
+    notes = [read_service_notes(note) for note in params["notes"]]
 
-    def look() -> tuple[Sequence[Item], Sequence[Service], Mapping[str, str], list[int]]:
-        nodes, services = list_nodes(engine), list_services(engine, params["storage"])
-        missing = missing_services(params["notes"], nodes, services, params["nodes"], time.time() if engine.on_this_host else None)
-        ports = [] if missing else [port for port in published_ports(services) if port in params["ports"]]
-        return nodes, services, missing, sorted(set(ports) - set(answering(engine, ports)))
+    def look() -> tuple[Sequence[Item], Sequence[Service], Mapping[str, str]]:
+        nodes = list_nodes(engine)
+        services = list_services(engine, params["storage"])
+        clock = time.time() if engine.on_this_host else None
+        return nodes, services, missing_services(notes, nodes, services, params["nodes"], clock)
 
-    nodes, services, missing, closed = look_until(lambda: despite_elections(look), lambda seen: not any(seen[2:]), params["seconds"])
+    nodes, services, missing = look_until(lambda: despite_elections(look), lambda seen: not seen[2], params["seconds"])
     problems = [missing[each.id] + _last_error(engine, each, nodes) for each in services if each.id in missing]
-    problems += [f"port {port}/tcp does not answer" for port in closed]
     return {"problems": problems, "nodes": [show_node(node) for node in nodes], "held": any(each.held for each in services)}
 
 

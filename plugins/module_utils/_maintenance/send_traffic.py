@@ -11,23 +11,25 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from typing import Any
 
+from .._checks.read import balancer_namespace
 from .._engine.client import Engine
-from .._kernel.namespaces import Namespace, docker_namespace, has_namespace
+from .._kernel.namespaces import docker_namespace, has_namespace
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._networks.read_overlays import read_endpoints
 from .._nodes.model import platform, ready
 from .._nodes.read import list_nodes, show_node
+from .._probe.results import ANSWERED
 from .._probe.send_loop import Listener, Request, RequestLoop
-from .._probe.send_requests import Ping, TcpConnection
+from .._probe.send_ports import ask_ports
+from .._probe.send_requests import Ping
 
 SECONDS = 2.0
-MAX_PORTS, MAX_PINGS = 32, 8
+MAX_PORTS = 256
+MAX_PINGS = 8
 
 
-def working(engine: Engine) -> dict[str, Any]:
+def working(engine: Engine, ports: Sequence[int] = ()) -> dict[str, Any]:
     """What works on this manager. A port that does not answer on a node in service says nothing about the node that returns."""
-    published = [port for each in engine.get("/services") or () for port in (each.get("Endpoint") or {}).get("Ports") or ()]
-    ports = sorted(int(each["PublishedPort"]) for each in published if (each.get("PublishMode"), each["Protocol"]) == ("ingress", "tcp"))
     return {
         "ports": answering(engine, ports),
         "ingress": has_namespace(INGRESS_SANDBOX),
@@ -45,14 +47,12 @@ def _own_address(engine: Engine) -> str:
 
 
 def answering(engine: Engine, ports: Sequence[int]) -> list[int]:
-    """The ports on which a task accepts a connection to this node. Before Engine 29.8, the routing mesh does not serve IPv6."""
+    """The ports on which a task answers a connection to this node. Before Engine 29.8, the routing mesh does not serve IPv6."""
     address = _own_address(engine) if ports and engine.on_this_host else ""
     if not address or ":" in address:
         return []
-    with closing(Namespace()) as own:
-        connections = {port: TcpConnection(own, address, port, SECONDS) for port in ports[:MAX_PORTS]}
-        _run(connections.values())
-    return [port for port, connection in connections.items() if connection.answer.is_open]
+    answers = ask_ports([(address, port) for port in ports[:MAX_PORTS]])
+    return [port for port, answer in zip(ports, answers) if answer.outcome == ANSWERED]
 
 
 def has_peers(engine: Engine) -> bool:
@@ -79,7 +79,7 @@ def _silent_networks(engine: Engine, peers: Collection[str]) -> list[str]:
     pings: dict[str, list[Ping]] = {}
     with ExitStack() as opened:
         for network in engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ():
-            balancer = INGRESS_SANDBOX if network.get("Ingress") else f"lb_{network['Id'][:9]}"
+            balancer = INGRESS_SANDBOX if network.get("Ingress") else balancer_namespace(network["Id"])
             addresses = _remote_addresses(engine, network["Id"], peers) if has_namespace(balancer) else []
             if addresses:
                 namespace = opened.enter_context(closing(docker_namespace(balancer)))

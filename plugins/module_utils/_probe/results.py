@@ -32,7 +32,13 @@ class ConnectAnswer:
 
     @property
     def is_open(self) -> bool:
+        """Whether the handshake has worked. On a published port, only ANSWERED shows a task."""
         return self.outcome in (ANSWERED, CONNECTED, NO_ANSWER)
+
+    @property
+    def is_blocked(self) -> bool:
+        """Whether the connection has not reached the port. A detail is an error such as "No route to host"."""
+        return self.outcome == TIMED_OUT or bool(self.detail)
 
     def __str__(self) -> str:
         return self.detail or self.outcome

@@ -6,9 +6,7 @@
 
 from __future__ import annotations
 
-import socket
 from collections.abc import Callable, Collection, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from typing import Any
 
@@ -25,10 +23,10 @@ from .tasks import health_check
 
 ATTEMPTS = 5
 ALLOCATION_SECONDS = 20.0
-CONNECT_SECONDS = 2.0
 LISTEN_SECONDS = 10.0
 """How long a port that has never answered gets to do so, after the tasks run."""
-MOST_NODES, MOST_PORTS, AT_ONCE = 20, 10, 50
+MOST_NODES = 20
+MOST_PORTS = 10
 
 
 class VirtualIP:
@@ -119,17 +117,17 @@ class PortTests:
 
 
 def _answers(nodes: Mapping[str, str], ports: Collection[int]) -> Answers:
-    with ThreadPoolExecutor(AT_ONCE) as pool:
-        attempts = {node: {port: pool.submit(connect, address, port) for port in ports} for node, address in nodes.items()}
-    return {node: {port: attempt.result() for port, attempt in each.items()} for node, each in attempts.items()}
+    """Test the ports on the nodes, which are addresses by hostname."""
+    from .._probe import results, send_ports
 
-
-def connect(address: str, port: int) -> str:
-    """The answer of a TCP port."""
-    try:
-        with socket.create_connection((address, port), CONNECT_SECONDS):
-            return OPEN
-    except ConnectionRefusedError:
-        return REFUSED
-    except OSError:
-        return SILENT
+    places = [(node, port) for node in nodes for port in ports]
+    connections = send_ports.ask_ports([(nodes[node], port) for node, port in places])
+    answers: dict[str, dict[int, str]] = {node: {} for node in nodes}
+    for (node, port), connection in zip(places, connections):
+        if connection.outcome == results.ANSWERED:
+            answers[node][port] = OPEN
+        elif connection.is_blocked:
+            answers[node][port] = SILENT
+        else:
+            answers[node][port] = REFUSED
+    return answers

@@ -97,7 +97,7 @@ WORDS: Mapping[str, Callable[[str], list[str]]] = {"command": command, "test": h
 
 def is_pairs(option: str) -> bool:
     """Whether an option or a variable maps names to texts. It can be a list of NAME=value, too."""
-    return option in ("env", "options", "sysctls") or option.endswith(("labels", "_opts"))
+    return option in ("env", "headers", "options", "sysctls") or option.endswith(("labels", "_opts"))
 
 
 def pair(option: str, text: str) -> tuple[str, str]:

@@ -46,8 +46,11 @@ def plan_removal(run: Run) -> Json:
     if is_host and name not in run.active and not (force and ids):
         _check_lost(run, name, any(node["id"] in ids and node["state"] == "ready" for node in nodes))
     leaving = [host for host in run.active if members[host]["node_id"] in ids]
+    availability = {node["id"]: node["availability"] for node in nodes if node["id"] not in ids}
+    remaining = [host for host in run.active if members[host]["node_id"] in availability]
     return {
         "manager": manager,
+        "members": {host: availability[members[host]["node_id"]] for host in remaining},
         "summary": [f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm.", *detached(run, leaving)],
         "batches": [ids] if ids else [],
         "away": REMOVAL,

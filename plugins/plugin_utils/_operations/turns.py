@@ -16,7 +16,7 @@ from typing import Any
 
 from ...module_utils._core.table import Json
 from ...module_utils._maintenance.standalone import container_notice
-from .._hosts.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, plan_restarts, read_hosts, show_restarts
+from .._hosts.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, not_back, plan_restarts, read_hosts, show_restarts
 from .._site.run import Run
 
 
@@ -76,8 +76,11 @@ def plan_turns(run: Run, operation: Operation) -> Json:
     lines += show_restarts(replace(plan, restarts=()))["summary"] if plan.outdated else []
     current = {node["id"]: node["availability"] for node in nodes} | {each.node_id: each.availability for each in restarts}
     earlier = [[], *batches] if operation.require_traffic else [[]] * len(batches)
+    problems = list(plan.problems)
+    if not operation.repair:
+        problems += not_back(hosts, nodes)
     return {
-        "problems": [*map(str, plan.problems)],
+        "problems": [*map(str, problems)],
         "summary": [*lines, *(line for each in restarts if each.restart for line in _notices(run, each))],
         "batches": [[each.node_id for each in batch] for batch in working],
         "undrained": [each.node_id for batch in working for each in batch if not any(other.drain for other in batch)],

@@ -2,23 +2,23 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Fails if something that survey.yml has noted is worse. `__maintenance_compared` has the availability of the node of each host to compare.
-- name: Wait until the services run their tasks with their data, and their ports answer
+# Fails if something is worse than survey.yml and the role checks have noted.
+# `__maintenance_compared` has the availability of the node of each host to compare.
+- name: Wait until the services run their tasks with their data
   meshwork.swarm._maintenance_swarm:
     step: services
-    notes: ["{{ maintenance_before.services }}"]
-    ports: "{{ maintenance_before.expected.ports }}"
+    notes: ["{{ __maintenance_remaining | default(maintenance_before.services) }}"]
     storage: "{{ __maintenance_storage }}"
     seconds: "{{ maintenance_wait_timeout }}"
   register: maintenance_running
   run_once: true
-  delegate_to: "{{ live_manager_host }}"
+  delegate_to: "{{ __checks_manager | default(live_manager_host) }}"
 
 - name: Remove the temporary constraints that an interrupted run has left
   meshwork.swarm.nodes:
     nodes: []
   run_once: true
-  delegate_to: "{{ live_manager_host }}"
+  delegate_to: "{{ __checks_manager | default(live_manager_host) }}"
   when: maintenance_running.held
 
 - name: Wait until the standalone containers run
@@ -41,3 +41,8 @@
 - name: Test the nodes, now that they have tasks
   ansible.builtin.import_tasks: overlays.yml
   when: maintenance_require_traffic | bool and inventory_hostname in __maintenance_compared
+
+- name: Compare the ports and checks on all nodes
+  ansible.builtin.include_role:
+    name: meshwork.swarm.checks
+    tasks_from: compare

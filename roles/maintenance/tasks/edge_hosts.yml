@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# edge.yml includes this file once. The task must not have run_once: it would end the play if an edge host is unreachable.
+# Include this file with run_once. The task must not have run_once: it would end the play if an edge host is unreachable.
 - name: Set the state of the node in HAProxy to {{ __maintenance_edge_state }}
   meshwork.swarm._edge_servers:
     names: "{{ __maintenance_servers }}"

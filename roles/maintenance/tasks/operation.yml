@@ -5,6 +5,8 @@
 # The driver of all operations that take nodes away. `__maintenance_operation` names the decision that plans it, see _operations/turns.py.
 - name: Take the nodes out of service in turn, and stop at the first failure
   any_errors_fatal: true
+  vars:
+    __checks_scope: operation
   block:
     - name: Note what runs
       ansible.builtin.import_tasks: survey.yml
@@ -27,8 +29,28 @@
       changed_when: maintenance_forgotten.acted | default(false)
       when: inventory_hostname in maintenance_plan.outdated
 
+    - name: Note which ports and checks answer
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: note
+      when: maintenance_plan.steps | length > 0
+
     - name: Process one batch
-      ansible.builtin.include_tasks: batch.yml
+      ansible.builtin.include_tasks: turn.yml
+      vars:
+        __maintenance_nodes: "{{ __maintenance_batch.nodes }}"
+        __maintenance_resumed: "{{ maintenance_plan.resumed }}"
+        __maintenance_allowed: "{{ maintenance_plan.allow_interruption }}"
+        maintenance_host: "{{ __maintenance_batch.nodes | map(attribute='host') | join(', ') }}"
+        maintenance_manager: "{{ __maintenance_batch.manager }}"
+        maintenance_reason: "{{ __maintenance_batch.reason }}"
+        maintenance_drain: "{{ __maintenance_batch.drain }}"
+        maintenance_wait_timeout: "{{ maintenance_plan.wait_timeout }}"
+        maintenance_require_traffic: "{{ maintenance_plan.require_traffic }}"
+        __maintenance_failures: "{{ __maintenance_batch.hosts | map('extract', hostvars, 'maintenance_failure') | select }}"
+        __maintenance_lost: "{{ __maintenance_batch.hosts | difference(ansible_play_hosts) }}"
+        # without hosts, the turn only completes that of an interrupted run
+        __maintenance_parts: "{{ (['leave'] if __maintenance_batch.hosts else []) + ['work', 'rejoin', 'return', 'check', 'compare'] }}"
       loop: "{{ maintenance_plan.steps }}"
       loop_control:
         loop_var: __maintenance_batch

@@ -5,8 +5,7 @@
 - name: Test the routing mesh and the overlay networks of this node
   meshwork.swarm._maintenance_host:
     step: mesh
-    # after a batch, the published ports have answered when the node returned, and their services can wait for another node now
-    expected: "{{ maintenance_before.expected | combine({} if __maintenance_with_ports | default(false) else {'ports': []}) }}"
+    expected: "{{ maintenance_before.expected }}"
   register: maintenance_traffic
 
 - name: Check that the overlay networks of this node answer

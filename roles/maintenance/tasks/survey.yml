@@ -15,7 +15,7 @@
   register: maintenance_mounts
   run_once: true
 
-- name: Note the tasks, the ports and the data of the services
+- name: Note the tasks and the data of the services
   meshwork.swarm._maintenance_swarm:
     step: note
     storage: "{{ __maintenance_storage }}"

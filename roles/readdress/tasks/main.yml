@@ -32,6 +32,12 @@
   vars:
     __maintenance_plan: "{{ readdress_plan }}"
 
+- name: Note which ports and checks answer
+  ansible.builtin.include_role:
+    name: meshwork.swarm.checks
+    tasks_from: note
+  when: readdress_plan.changes
+
 - name: Accept the old and the new addresses in the firewalls
   ansible.builtin.include_role:
     name: meshwork.swarm.firewall

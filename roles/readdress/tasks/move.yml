@@ -141,6 +141,5 @@
     __maintenance_compared: "{{ {readdress_move.host: 'drain'} }}"
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
     maintenance_require_traffic: true
-    __maintenance_with_ports: true
   # otherwise, nothing is back before the last node has moved
   when: not readdress_plan._split

@@ -9,7 +9,6 @@
   vars:
     __maintenance_compared: "{{ readdress_plan._compared }}"
     maintenance_require_traffic: true
-    __maintenance_with_ports: true
     maintenance_wait_timeout: "{{ readdress_wait_timeout }}"
   # a manager that was locked could not note it
   when: maintenance_before is not skipped

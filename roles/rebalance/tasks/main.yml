@@ -9,5 +9,10 @@
     live_manager_gather: [nodes]
     live_manager_needs: [swarm, manager]
 
-- name: Spread the tasks evenly
+- name: Plan the moves
   ansible.builtin.import_tasks: spread.yml
+  check_mode: true
+
+- name: Move the tasks, and compare the swarm with its state before
+  ansible.builtin.include_tasks: apply.yml
+  when: rebalance_result is changed and not ansible_check_mode

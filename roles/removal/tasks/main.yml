@@ -31,6 +31,14 @@
   vars:
     __maintenance_plan: "{{ removal_plan }}"
 
+- name: Note which ports and checks answer
+  ansible.builtin.include_role:
+    name: meshwork.swarm.checks
+    tasks_from: note
+  vars:
+    __checks_manager: "{{ removal_plan.manager }}"
+  when: removal_plan.remove | length > 0
+
 - name: Remove the node
   block:
     - name: Take the node out of the edge
@@ -84,19 +92,14 @@
         __maintenance_edge_state: ready
         __maintenance_servers: "{{ removal_plan.servers }}"
 
-- name: Wait until the services run their tasks on the other nodes
-  meshwork.swarm._maintenance_swarm:
-    step: services
-    notes: ["{{ maintenance_impact.remaining }}"]
-    storage: "{{ maintenance_mounts.storage }}"
-    seconds: "{{ removal_wait_timeout }}"
-  register: removal_running
-  run_once: true
-  delegate_to: "{{ removal_plan.manager }}"
+- name: Compare the remaining nodes with their state before the run
+  ansible.builtin.include_role:
+    name: meshwork.swarm.maintenance
+    tasks_from: compare
+  vars:
+    __checks_manager: "{{ removal_plan.manager }}"
+    __checks_removes_nodes: true
+    __maintenance_remaining: "{{ maintenance_impact.remaining }}"
+    __maintenance_compared: "{{ removal_plan.members }}"
+    maintenance_wait_timeout: "{{ removal_wait_timeout }}"
   when: removal_plan.remove | length > 0 and not ansible_check_mode
-
-- name: Fail if the swarm is worse than the plan has said
-  ansible.builtin.fail:
-    msg: "{{ removal_node }}: the node is removed, but {{ removal_running.problems | join('; ') }}. Run the playbook doctor, which finds the cause."
-  run_once: true
-  when: removal_running.problems | default([]) | length > 0

@@ -50,7 +50,7 @@ def test_a_container_that_docker_has_given_up_starts_again_but_no_job(run_module
 
 
 def test_the_note_of_an_interrupted_run_stays_and_belongs_to_its_node(run_module: Runner, engine: FakeEngine) -> None:
-    step(run_module, engine, "save", services={"db": {"waiting": {"n1": 1}}})
+    step(run_module, engine, "save", services={"db": {"tasks": 1, "held": 1, "waiting": {"n1": 1}, "data": {}}})
     step(run_module, engine, "save", services={})
     assert step(run_module, engine, "mesh")["waits"]
     step(run_module, engine, "forget", keep_note=True)

@@ -8,7 +8,9 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._services import apply_ports, read
+from ansible_collections.meshwork.swarm.plugins.module_utils._probe import send_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._probe.results import ANSWERED, NO_ANSWER, ConnectAnswer
+from ansible_collections.meshwork.swarm.plugins.module_utils._services import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.port_change import OPEN, REFUSED, SILENT, unanswered, wrong_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import holds_tasks, suspend_ports
 from fakes import documents
@@ -122,11 +124,12 @@ def test_new_port_must_answer_on_all_nodes_or_gets_a_warning():
 
 @pytest.mark.parametrize("listens", [True, False])
 def test_run_tests_the_ports_before_it_succeeds(run_module, engine, monkeypatch, listens):
-    def connect(_address, port):
-        return OPEN if port in ports(service(engine)["Spec"]) and (listens or port == 8080) else REFUSED
+    def connect(port):
+        served = port in ports(service(engine)["Spec"]) and (listens or port == 8080)
+        return ConnectAnswer(ANSWERED if served else NO_ANSWER)
 
     engine.on_this_host = True
-    monkeypatch.setattr(apply_ports, "connect", connect)
+    monkeypatch.setattr(send_ports, "ask_ports", lambda targets: [connect(port) for _address, port in targets])
     monkeypatch.setattr("ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile._lock", lambda _work: False)
     result = run_module("services", engine, web(8082, on_failure="rollback"))
     assert (result["failed"], ports(service(engine)["Spec"])) == (not listens, [8082 if listens else 8080])

@@ -1,0 +1,37 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Note what runs in the swarm
+  meshwork.swarm._maintenance_swarm:
+    step: note
+    nodes: "{{ __maintenance_ids }}"
+    resumed: "{{ __maintenance_resumed }}"
+    storage: "{{ __maintenance_storage }}"
+  register: maintenance_info
+  run_once: true
+  delegate_to: "{{ maintenance_manager }}"
+
+- name: Stop if the managers would lose their majority, or if another operation is not complete
+  ansible.builtin.fail:
+    msg: "{{ __maintenance_refusals | join('\n') }}"
+  run_once: true
+  when: __maintenance_refusals | length > 0
+
+# before the first change, so that the next run can return the node to service after an interruption
+- name: Save the availability of the node, and what runs on it
+  meshwork.swarm._maintenance_host:
+    step: save
+    node_id: "{{ __maintenance_each.node_id }}"
+    availability: "{{ __maintenance_each.availability }}"
+    services: "{{ maintenance_info.services }}"
+    ports: "{{ maintenance_info.published }}"
+    host_ports: "{{ maintenance_info.host_ports | default([]) }}"
+  register: maintenance_saved
+  changed_when: maintenance_saved.acted | default(false)
+  loop: "{{ __maintenance_nodes }}"
+  loop_control:
+    loop_var: __maintenance_each
+    label: "{{ __maintenance_each.host }}"
+  run_once: true
+  delegate_to: "{{ __maintenance_each.host }}"
