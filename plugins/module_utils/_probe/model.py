@@ -242,7 +242,8 @@ CONTAINERS = "containers"
 ISOLATION = "isolation"
 INTERNAL = "internal"
 CLOSED_PORTS = "closed_ports"
-TESTS = (NODES, TASKS, DNS, CONTAINERS, VIP, ROUTING_MESH, HOST_MODE, PING, ENCRYPTION, ISOLATION, INTERNAL, CLOSED_PORTS)
+CHECKS = "checks"
+TESTS = (NODES, TASKS, CHECKS, DNS, CONTAINERS, VIP, ROUTING_MESH, HOST_MODE, PING, ENCRYPTION, ISOLATION, INTERNAL, CLOSED_PORTS)
 """The tests, in the order of the report."""
 INGRESS = "ingress sandbox"
 """The subject of a result about the ingress sandbox of a node. If it is broken, no port of the routing mesh answers there."""

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
+from ...module_utils._checks.answers import PASSED, UNSENT, Answer
 from ...module_utils._evidence.cluster import Cluster
 from .._doctor.checks_backups import backup_states
 from .._doctor.model import NOT_CHECKED, Finding, Note
@@ -24,6 +25,7 @@ HELP: Mapping[str, str] = {
     "doctor_findings": "The problems that the doctor found.",
     "doctor_finding": "The problems with this ID, host and subject.",
     "doctor_not_checked": "The checks that were not possible.",
+    "check_passed": "Whether a check of an application passed on a node.",
     "quorum": "Whether a manager of the run has a majority.",
     "managers": "The managers of the swarm.",
     "managers_reachable": "The managers that the leader reaches.",
@@ -40,10 +42,11 @@ Sample = tuple[str, Mapping[str, str], float]
 """The name of a gauge without its prefix, the labels and the value."""
 
 
-def doctor_metrics(cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note], now: float) -> str:
+def doctor_metrics(cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note], now: float, checks: Sequence[Answer] = ()) -> str:
     """The text of the file. It has no time stamps after the values, since node-exporter refuses these."""
     lines: dict[str, list[str]] = {}
-    for name, labels, value in (*_run(cluster, findings, notes, now), *_swarm(cluster), *_certificates(cluster), *_backups(cluster)):
+    samples = [*_run(cluster, findings, notes, now), *_swarm(cluster), *_certificates(cluster), *_backups(cluster), *_checks(checks)]
+    for name, labels, value in samples:
         pairs = ",".join(f'{label}="{_escaped(text)}"' for label, text in labels.items())
         head = [f"# HELP {PREFIX}{name} {HELP[name]}", f"# TYPE {PREFIX}{name} gauge"]
         lines.setdefault(name, head).append(f"{PREFIX}{name}{f'{{{pairs}}}' if pairs else ''} {int(value)}")
@@ -62,6 +65,16 @@ def _run(cluster: Cluster, findings: Sequence[Finding], notes: Sequence[Note], n
     for (identity, host, subject), number in Counter((each.id, each.host, each.subject) for each in findings).items():
         yield "doctor_finding", {"id": identity, "host": host, "subject": subject}, number
     yield "doctor_not_checked", {}, sum(note.kind == NOT_CHECKED for note in notes)
+
+
+def _checks(answers: Sequence[Answer]) -> Iterator[Sample]:
+    """Return one sample for each check and node, also if the node runs several tasks."""
+    states: dict[tuple[str, str, str], set[str]] = {}
+    for answer in answers:
+        if answer.state != UNSENT:
+            states.setdefault((answer.name, answer.service, answer.node), set()).add(answer.state)
+    for (name, service, node), seen in states.items():
+        yield "check_passed", {"check": name, "service": service, "node": node}, seen == {PASSED}
 
 
 def _swarm(cluster: Cluster) -> Iterator[Sample]:

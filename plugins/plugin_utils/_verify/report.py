@@ -12,6 +12,7 @@ from typing import Any
 from ...module_utils._core.formats import versioned
 from ...module_utils._nodes.windows import WINDOWS, untested_nodes
 from ...module_utils._probe.model import (
+    CHECKS,
     CLOSED_PORTS,
     CONTAINERS,
     DNS,
@@ -145,6 +146,10 @@ def _tasks_details(results: Sequence[Result]) -> str:
     return "services with all their tasks running"
 
 
+def _checks_details(results: Sequence[Result]) -> str:
+    return f"on {_nodes(_targets(results))}"
+
+
 def _dns_details(results: Sequence[Result]) -> str:
     return f"{len({result['subject'] for result in results})} names, from tasks on {_nodes(_sources(results))}"
 
@@ -193,6 +198,7 @@ def _closed_details(results: Sequence[Result]) -> str:
 DETAILS: Mapping[str, Callable[[Sequence[Result]], str]] = {
     NODES: _nodes_details,
     TASKS: _tasks_details,
+    CHECKS: _checks_details,
     DNS: _dns_details,
     VIP: _vip_details,
     ROUTING_MESH: _mesh_details,

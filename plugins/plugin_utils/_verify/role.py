@@ -11,6 +11,7 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any
 
+from ...module_utils._checks.answers import read_answers
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
 from ...module_utils._firewall.model import is_address, parse_published
@@ -19,6 +20,7 @@ from .._site.hosts import firewall
 from .._site.run import Run
 from .across_the_border import SWARM, Border
 from .between_containers import container_names, isolation
+from .checks import check_results
 from .members import Host, Members
 from .proofs import Proof, attempts_by_host, judge
 from .report import report
@@ -55,6 +57,8 @@ def combine(run: Run) -> Json:
             judged.setdefault(proof.host, []).append(judge(proof, outcomes))
     nodes = [{"node": result["node"], "results": [*result["results"], *judged.pop(name, ())]} for name, result in probed.items()]
     others = [{"node": {"hostname": name}, "results": results} for name, results in judged.items() if name in outsiders]
+    answers = read_answers(run.result("checks_found").get("results", ()))
+    others.append({"node": {"hostname": run.live_manager}, "results": check_results(answers, run.live_manager)})
     return {"report": report([*nodes, *others], [name for name in run.targeted if name not in run.active], run.info_of(run.live_manager))}
 
 

@@ -21,6 +21,11 @@
   failed_when: false
   register: __verify_outside
 
+- name: Send the checks of the applications
+  ansible.builtin.include_role:
+    name: meshwork.swarm.checks
+    tasks_from: read
+
 - name: Combine the results of all hosts
   meshwork.swarm._decide:
     what: verify_report
