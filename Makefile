@@ -115,7 +115,7 @@ sanity-all: venv ## as sanity, with all versions of Python in pyenv
 
 .PHONY: unit
 unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
-	@tests/bin/debian-packages.sh restic postgresql mariadb-server-core mariadb-client
+	@hash restic psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic postgresql mariadb-server-core mariadb-client
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
 	@pytest tests/unit tests/integration/contract -m "not lab and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
 
