@@ -207,6 +207,24 @@ def test_the_previous_settings_are_restored_if_docker_does_not_start(operators_f
             operators_file.leave()
 
 
+def test_a_node_is_not_parted_from_its_data_folder(operators_file: Machines, role: Ansible) -> None:
+    host = operators_file
+    before = host.shell(NODE, f"cat {FILE}")
+    host.shell(NODE, f"docker swarm init --advertise-addr {host.addresses[NODE]}")
+    node_id = info(host, ".Swarm.NodeID")
+    try:
+        for change in (settings(userns_remap="default"), settings(data_root="/srv/docker")):
+            refused = role.playbook(*ROLE, *change, "-e", "engine_allow_interruption=true").refused()
+            assert "would lose its identity in the swarm" in refused
+            assert host.shell(NODE, f"cat {FILE}") == before
+        host.shell(NODE, f"cat >{FILE}; systemctl reset-failed docker; systemctl restart docker", stdin='{"data-root": "/srv/docker"}')
+        assert "the state of a swarm is in /var/lib/docker" in role.module(NODE, "cluster", {}).refused()
+        role.playbook(*ROLE, *settings(data_root=None)).succeeded()
+        assert info(host, ".Swarm.NodeID") == node_id
+    finally:
+        host.leave()
+
+
 def test_the_only_manager_is_restarted_only_if_that_is_allowed(operators_file: Machines, role: Ansible) -> None:
     operators_file.shell(NODE, f"docker swarm init --advertise-addr {operators_file.addresses[NODE]}")
     try:

@@ -108,6 +108,16 @@ def test_file_that_would_overwrite_a_value_at_boot_is_named(cluster: Machines, a
     assert "somaxconn" not in cluster.shell(node, f"cat {SYSCTL_FILE}")
 
 
+def test_a_hardened_host_keeps_forwarding_after_a_reload(cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]) -> None:
+    hardening = "/etc/sysctl.d/60-hardening.conf"
+    cleanup.append(f"rm {hardening}")
+    cluster.shell(node, f"echo net.ipv4.ip_forward=0 >{hardening}")
+    assert hardening in str(ansible.module(node, "host", OPTIONS).succeeded().only.values["steps"])
+    for reload in ("systemctl restart systemd-sysctl", "sysctl --system"):
+        cluster.shell(node, reload, check=False)
+        assert sysctl(cluster, node, "net.ipv4.ip_forward") == ["1"]
+
+
 def test_missing_kernel_feature_is_reported_only_if_it_is_needed(
     cluster: Machines, ansible: Ansible, node: str, cleanup: list[str]
 ) -> None:

@@ -32,7 +32,7 @@ from .model import effects, known_keys, merge, read_settings, render, same_setti
 from .packages import LIBRARIES, alternatives
 from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results
-from .read_data_folder import configured_folder, open_folder, read_containers, read_folder, same_folder, stranded_folder
+from .read_data_folder import configured_folder, open_folder, process_arguments, read_containers, read_folder, same_folder, stranded_folder
 from .read_saved_availability import read_saved_availability
 from .read_start_order import read_start_order, read_unit_files
 from .read_system import read_repositories, read_system
@@ -119,7 +119,7 @@ class DaemonWork(Reconciliation[Daemon]):
         host = self._host
         before = daemon.settings or {}
         # the unit can start a script that adds flags
-        arguments = (*daemon.arguments, *self._process_arguments(pid))
+        arguments = (*daemon.arguments, *process_arguments(self._host, pid))
         folder = read_folder(host, open_folder(pid) or configured_folder(host, arguments, before))
         next_path = configured_folder(host, arguments, after)
         next_folder = folder if same_folder(folder.path, next_path) else read_folder(host, next_path)
@@ -130,15 +130,10 @@ class DaemonWork(Reconciliation[Daemon]):
             return replace(daemon, containers=read_containers(host, folder.path))
         return daemon
 
-    def _process_arguments(self, pid: str) -> tuple[str, ...]:
-        # the process can have ended meanwhile
-        line = self._host.read(f"/proc/{pid or 0}/cmdline") or ""
-        return tuple(word for word in line.split("\0")[1:] if word)
-
     def _arguments(self, exec_start: Sequence[str], pid: str) -> tuple[str, ...]:
         """The arguments of dockerd. If the unit uses variables, only the process shows their values."""
         if any("$" in word for word in exec_start) and pid:
-            return self._process_arguments(pid) or tuple(exec_start[1:])
+            return process_arguments(self._host, pid) or tuple(exec_start[1:])
         return tuple(word for word in exec_start[1:] if "$" not in word)
 
     def _process(self, pid: str) -> str:

@@ -21,8 +21,9 @@ from .._core.work import Reconciliation
 from .._system.host import Host
 from .._system.packages import installed
 from .offer import APT
+from .read_data_folder import pending_move
 from .read_offer import open_lists, read_held, run_when_free
-from .read_restarts import is_replaced, read_firewalls, read_jumps, reboot_reason
+from .read_restarts import is_replaced, main_pid, read_firewalls, read_jumps, reboot_reason
 from .read_saved_availability import read_saved_availability
 from .read_system import package_manager
 from .selection import Request, questions, select
@@ -57,6 +58,7 @@ class UpgradeWork(Reconciliation[Software]):
         recent = host.exists(RECORD) and time.time() - os.stat(RECORD).st_mtime < RECORD_SECONDS
         self._found = replace(
             self._with_restarts(found) if upgrades else found,
+            move=pending_move(host, main_pid(host, "docker.service")),
             boot_id=(host.read(BOOT_ID) or "").strip(),
             recorded="".join(read_words("reboot", host.read(RECORD) or "", RECORD)[:1]) if recent else "",
             starts_at_boot=host.run(Command(("systemctl", "is-enabled", "docker.service"))).output.strip() != "disabled",

@@ -87,7 +87,7 @@ def move_problem(
         other_way = "To move the folder, drain the node, stop Docker, copy the folder, and run again"
     else:
         other_way = "To change userns-remap, first remove the node with the playbook remove_node"
-    fix = f"{_settings_for(current.path, planned.path)} in engine_daemon. {other_way}"
+    fix = f"{_settings_for(current.path, planned.path)} in engine_daemon, and run site. {other_way}"
     return Problem(file, f"{reason}. {effect}", fix)
 
 

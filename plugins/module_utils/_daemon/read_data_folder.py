@@ -13,9 +13,12 @@ import re
 from contextlib import suppress
 from glob import escape, glob
 
+from .._core.errors import SwarmError
+from .._core.plan import Problem
 from .._system.host import Host
-from .data_folder import DATA_ROOT, NEW_IDS, STATE, Container, DataFolder, base_folder
-from .model import Settings, argument
+from .data_folder import DATA_ROOT, NEW_IDS, STATE, Container, DataFolder, base_folder, move_problem
+from .model import Settings, argument, read_settings
+from .plan import DEFAULT_FILE
 
 VOLUME_DATABASE = "/volumes/metadata.db"
 """dockerd keeps this file of its data folder open (moby daemon/volume/service/store.go)."""
@@ -64,6 +67,30 @@ def open_folder(pid: str) -> str:
             if target.endswith(VOLUME_DATABASE):
                 return target.removesuffix(VOLUME_DATABASE)
     return ""
+
+
+def process_arguments(host: Host, pid: str) -> tuple[str, ...]:
+    """Return the arguments of a process, none if it has ended."""
+    line = host.read(f"/proc/{pid or 0}/cmdline") or ""
+    return tuple(word for word in line.split("\0")[1:] if word)
+
+
+def pending_move(host: Host, pid: str) -> Problem | None:
+    """Say why a running dockerd would not be the same node after its next start."""
+    current = open_folder(pid)
+    if not current:
+        return None
+    arguments = process_arguments(host, pid)
+    file = argument(arguments, "--config-file") or DEFAULT_FILE
+    try:
+        planned = configured_folder(host, arguments, read_settings(host.read(file), file) or {})
+    except SwarmError:
+        # dockerd accepts some files that the role engine refuses, such as one with a key twice
+        return None
+    if same_folder(current, planned):
+        return None
+    containers = read_containers(host, current)
+    return move_problem(file, read_folder(host, current), read_folder(host, planned), True, containers)
 
 
 def same_folder(one: str, other: str) -> bool:

@@ -38,9 +38,14 @@ def _core_packages(host: Host, manager: str, booted: float) -> list[str]:
     return listed + [name for name, installed in re.findall(r"^(\S+) (\d+)$", rows, re.MULTILINE) if int(installed) > booted]
 
 
+def main_pid(host: Host, unit: str) -> str:
+    """Return the ID of the process of a unit, "0" if it does not run."""
+    return host.output(Command(("systemctl", "show", unit, "--property=MainPID", "--value"))).strip()
+
+
 def is_replaced(host: Host, unit: str) -> bool:
     """Whether a unit runs from a file that an upgrade has replaced. Debian's package does not restart Docker."""
-    process = host.output(Command(("systemctl", "show", unit, "--property=MainPID", "--value"))).strip()
+    process = main_pid(host, unit)
     with suppress(OSError):
         return os.readlink(f"/proc/{process}/exe").endswith(" (deleted)")
     return False

@@ -29,6 +29,7 @@ class Software:
     `recorded` is the boot ID in RECORD. `starts_at_boot` is about Docker. `installed` are its packages. `firewalls` are the active ones
     of FIREWALLS. `flushed_by` is what has removed the firewall rules of the running Engine. `problems` are those of the requested versions.
     `containerd_stays` is the version that containerd gets, if its next major version is left out.
+    `move` says that the next start of Docker would part the node from its data folder.
     """
 
     offer: Offer = field(default_factory=Offer)
@@ -42,6 +43,7 @@ class Software:
     flushed_by: str = ""
     problems: tuple[Problem, ...] = ()
     containerd_stays: str = ""
+    move: Problem | None = None
 
 
 def next_action(policy: str, found: Software) -> str:
@@ -84,6 +86,8 @@ def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> P
         problems.append(Problem("packages", f"the package manager refuses the upgrade ({offer.error})", fix))
     if not found.starts_at_boot and (action == "reboot" or (offer.packages and policy == "needed")):
         problems.append(Problem("docker.service", "it would not start after a reboot", "run the playbook site, which enables it"))
+    if found.move and (action or offer.engine_version):
+        problems.append(found.move)
     warnings = {
         f"The package manager keeps {', '.join(offer.kept)} at the current version. Upgrade these packages yourself.": offer.kept,
         f"containerd stays at {found.containerd_stays}, since the Engine is pinned or held. To get its next major version, "

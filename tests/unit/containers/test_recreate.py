@@ -197,3 +197,12 @@ def test_what_docker_would_refuse_or_move_stops_the_plan(host: Host) -> None:
     assert "working_dir: 'app' is not valid" in host.attempt({**WEB, "working_dir": "app"})["msg"]
     assert "net.ipv4.conf.IFNAME.rp_filter=0` in" in host.attempt({**WEB, "sysctls": {"net.ipv4.conf.eth0.rp_filter": 0}})["msg"]
     assert not host.names
+
+
+def test_a_container_of_an_older_engine_keeps_the_sysctl_of_its_interface(host: Host) -> None:
+    entry = {**WEB, "sysctls": {"net.ipv4.conf.eth0.rp_filter": 0}}
+    host.engine.api = (1, 45)
+    host.apply(entry)
+    before = running(host)
+    host.engine.api = (1, 47)
+    assert not host.attempt(entry).get("failed") and running(host) == before

@@ -14,6 +14,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import read_data_folder as reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.data_folder import STATE, Container, DataFolder, stranded_problem
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan import DEFAULT_FILE, Daemon, RequestedDaemon, plan_daemon
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.upgrade import Software, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import EngineHost, not_back
 
@@ -128,6 +129,16 @@ def test_the_folder_of_a_process_is_read_from_its_files(root):
         path = reading.open_folder(str(os.getpid()))
     assert reading.read_folder(Host(), path) == DataFolder(str(root), True, volumes=frozenset({"db"}))
     assert reading.read_containers(Host(), path) == (DATABASE,)
+
+
+def test_a_reboot_does_not_apply_a_setting_that_moves_the_folder(root, tmp_path, monkeypatch):
+    monkeypatch.setattr(reading, "DEFAULT_FILE", str(tmp_path / "daemon.json"))
+    with (root / "volumes/metadata.db").open():
+        assert reading.pending_move(Host(), str(os.getpid())) is None
+        (tmp_path / "daemon.json").write_text('{"userns-remap": "default"}')
+        software = Software(move=reading.pending_move(Host(), str(os.getpid())))
+    assert "`userns-remap: null`" in plan_upgrade("always", (), software).problems[0].fix
+    assert not plan_upgrade("needed", (), software).problems
 
 
 def test_state_in_another_folder_is_found_unless_the_engine_has_moved_with_it(root, tmp_path):
