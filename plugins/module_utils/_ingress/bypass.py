@@ -25,6 +25,7 @@ from .._networks.model import is_allocated, networks_of, subnets_of
 from .._networks.steps import create_step, network_body
 from .._networks.subnets import Pool
 from .._nodes.model import hostname, ready, takes_tasks
+from .._services.data_rule import must_stop_first
 from .._services.model import SECOND, stopping_seconds, update_parts
 from .._services.ports import PUBLISH
 from .._services.suspended_ports import mesh_ports
@@ -165,9 +166,12 @@ def _gaps(request: Request, current: Ingress) -> Iterator[str]:
     for service in current.services:
         order = (service.document["Spec"].get("UpdateConfig") or {}).get("Order")
         if desired_tasks(service) and update_parts(service.document) == 1 and order != "start-first":
+            fix = "Set `update_config.order: start-first`, or update only some tasks at a time."
+            if must_stop_first(service.document["Spec"]):
+                fix = "A database needs this order."
             yield (
                 f"service {service.name}: its ports do not answer for about {TASK_SECONDS} s in each of its updates, because Docker stops "
-                "all its tasks before it starts new ones. Set `update_config.order: start-first`, or update only some tasks at a time."
+                f"all its tasks before it starts new ones. {fix}"
             )
     unchecked = [service.name for service in current.services if not _has_health_check(service)]
     if unchecked:

@@ -29,9 +29,10 @@ from .._networks.steps import create_step, network_body, predicted_network, remo
 from .._networks.subnets import Pool
 from .._nodes.model import hostname, ready
 from .._nodes.plan import held_by_paused
+from .._services.data_change import Change
+from .._services.data_rule import Verdict, judge
 from .._services.impact import tasks_text
 from .._services.model import is_job, stopping_seconds, update_parts
-from .._services.pinning import data_warning
 from .._services.ports import PUBLISH, Port, port_text
 from .._services.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports
 from .._services.traefik import traefik_gap
@@ -99,22 +100,24 @@ def plan_ingress(requested: RequestedIngress, current: Ingress, hosts: HostAddre
     services = tuple(_with_restored_ports(service) for service in current.services)
     after = replace(current, services=services, users=(), stuck=(), progress=(), old_ids=(), broken_nodes=())
     restores = [_restore_step(service) for service in current.services if service.values["suspended"]]
+    unsafe_restores = _data_verdict(current.suspended, current).problems
     if existing is not None and not changes:
         steps = [*repairs, *restores] if is_allocated(existing) else []
         warnings = _check_addresses(requested.network, None, current, hosts)[1]
-        return Plan(current, after if steps else current, tuple(steps), (), (*_old_network_warnings(current), *warnings))
+        return Plan(current, after if steps else current, tuple(steps), unsafe_restores, (*_old_network_warnings(current), *warnings))
 
     asked = requested.network
     chosen = with_ingress_subnet(with_chosen_mtu(asked, hosts), current.others.items, current.others.default_pools, hosts)
     requested = replace(requested, network=chosen)
     after = replace(after, network=predicted_network(requested.network))
-    problems = _creation_problems(requested.network, current)
+    problems = [*_creation_problems(requested.network, current), *unsafe_restores]
     warnings = []
     create = create_step(requested.network, network_body(requested.network, Ingress=True), awaits=CREATED)
     creation = [create, *(_refresh_step(node) for node in current.nodes if ready(node))]
     steps = [*creation, *restores]
     if existing is not None:
         problems += _replacement_problems(requested, current, changes)
+        problems += _data_verdict(current.publishing, current).problems
         warnings = [*_lost_options(requested.network, existing), *_warnings(current), *_old_network_warnings(current)]
         steps = _replacement_steps(existing, creation, current)
     address_problems, address_warnings = _check_addresses(asked, after.network, current, hosts)
@@ -325,14 +328,20 @@ def _lost_options(requested: Item, existing: Item) -> list[str]:
     )
 
 
+def _data_verdict(services: Sequence[Item], current: Ingress) -> Verdict:
+    """Docker replaces the tasks of a service when its ports are suspended, and when they are restored."""
+    specs = [service.document["Spec"] for service in services]
+    return judge(*(Change(spec, spec, current.nodes) for spec in specs))
+
+
 def _warnings(current: Ingress) -> list[str]:
     warnings = [
         f"service {service.name}: Docker has chosen one of its published ports, and can choose another one after the replacement."
         for service in current.services
         if any(port.published == 0 for port in (*service.values["publish"], *service.values["suspended"]))
     ]
-    for spec in (service.document["Spec"] for service in current.services):
-        warnings += filter(None, (data_warning(spec, current.nodes), traefik_gap(spec)))
+    warnings += _data_verdict(current.services, current).warnings
+    warnings += filter(None, (traefik_gap(service.document["Spec"]) for service in current.services))
     down = _nodes_down(current)
     if down:
         warnings.append(f"{down} is down. If published ports do not answer there after its start, restart Docker on it.")

@@ -8,12 +8,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 
-from .._core.item import Item
-from .._core.plan import Problem, Step
-from .._nodes.model import hostname, ready
+from .._core.item import OUR_LABELS, Item
+from .._core.plan import Plan, Problem, Step
+from .._nodes.model import Nodes, hostname, ready
 from .._services.convergence import progress
-from .._services.local_data import DISPOSABLE_LABEL, SHARED_LABEL
+from .._services.data_change import Change
+from .._services.data_rule import judge, with_order
+from .._services.local_data import DISPOSABLE_LABEL, SHARED_LABEL, Storage
 from .hold import Hold
 from .move import constraints, replicas, uses_slots
 from .workload import Service
@@ -132,3 +135,33 @@ def _cannot_wait(service: Service, nodes: Sequence[Item], node: Item, kind: str)
             f"so Docker cannot return each task to its {service.data_names}"
         )
         yield Problem(where, reason, f"Run the same number of tasks on each of its nodes, or one service for each node. {DECLARE}")
+
+
+def changes_constraints(plan: Plan[Nodes]) -> bool:
+    """Whether a plan changes the labels or the role of a node. Docker then stops the tasks whose constraints it no longer meets."""
+    before = {node.id: node.values for node in plan.before}
+    for node in plan.after:
+        old = before.get(node.id, node.values)
+        if old["role"] != node.values["role"] or _user_labels(old["labels"]) != _user_labels(node.values["labels"]):
+            return True
+    return False
+
+
+def _user_labels(labels: Mapping[str, str]) -> dict[str, str]:
+    return {name: value for name, value in labels.items() if not name.startswith(OUR_LABELS)}
+
+
+def with_evictions(plan: Plan[Nodes], services: Sequence[Service], away: Away, accepted: Collection[str]) -> Plan[Nodes]:
+    """The plan with what the rule for data says about tasks that new labels or roles drive from their nodes."""
+    changes = []
+    for service in services:
+        if not service.data or service.name in accepted:
+            continue
+        unsuitable = set(service.suitable(plan.before)).difference(service.suitable(plan.after), away)
+        if unsuitable.intersection(service.placed):
+            storage = service.storage[0] if service.storage else Storage()
+            # Docker stops such a task first, whatever the order is
+            spec = with_order(service.spec, "stop-first")
+            changes.append(Change(spec, spec, plan.after, service.tasks, storage, replaces_all=False))
+    verdict = judge(*changes)
+    return replace(plan, problems=(*plan.problems, *verdict.problems), warnings=(*plan.warnings, *verdict.warnings))

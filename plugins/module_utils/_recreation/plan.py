@@ -25,7 +25,7 @@ from .._networks.subnets import complete_pools
 from .._services.model import stopping_seconds
 from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
-from .problems import capacity_problems, lost_request_warnings, option_problems, replacement_problems, subnet_problems
+from .problems import capacity_problems, data_verdict, lost_request_warnings, option_problems, replacement_problems, subnet_problems
 from .service import ServiceMove, has_saved_settings, names_in_hosts, stops_first, update_settings_for_move
 from .stages import (
     CONNECT,
@@ -117,6 +117,9 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
     stage = find_stage(replacement, current)
     problems = [*container_problems(replacement, stage, current, new_network), *replacement_problems(replacement, stage, current)]
     problems += subnet_problems(replacement, others, hosts) or option_problems(replacement, stage, current, new_network, others)
+    verdict = data_verdict(stage, current)
+    if not replacement.parallel:
+        problems += verdict.problems
     parallel = replacement.parallel
     if parallel is None and (stage.services or stage.on_network):
         parallel = _parallel_network(replacement, current, new_network, hosts)
@@ -129,7 +132,7 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
         steps = _resume_steps(replacement, current)
         actions = remaining_actions(stage)
         steps += [_step(before, action, replacement, parallel or new_network, new_network, current) for before, action in actions]
-    warnings = (*lost_request_warnings(stage, current), *container_warnings(replacement, stage, current))
+    warnings = (*lost_request_warnings(stage, current), *verdict.warnings, *container_warnings(replacement, stage, current))
     return Plan(current, after, tuple(steps), tuple(problems), warnings)
 
 

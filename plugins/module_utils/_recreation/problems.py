@@ -17,11 +17,12 @@ from .._networks.capacity import Demand, NetworkSpace, count_addresses
 from .._networks.model import NETWORK, requested_driver, subnets_of
 from .._networks.problems import USE_INGRESS_MODULE, vni_problems, windows_problems
 from .._nodes.plan import held_by_paused
+from .._services.data_change import Change, publishes_host_port
+from .._services.data_rule import Verdict, judge, must_stop_first, with_order
 from .._services.model import is_job
-from .._services.pinning import data_warning
 from .._services.traefik import traefik_gap
 from .model import NetworkService, Replacement, UsedNetworks
-from .service import exclusive_data, publishes_host_port, stops_first
+from .service import exclusive_data, stops_first
 from .stages import NEW, OLD, Stage
 
 
@@ -134,7 +135,7 @@ def capacity_problems(
 
 
 def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...]:
-    """Services that can lose requests or their data when their tasks are replaced."""
+    """Services that can lose requests when their tasks are replaced."""
     warnings = []
     for service in stage.services:
         spec = current.services[service.name].spec
@@ -149,9 +150,20 @@ def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...
                 "Requests to this port fail in the meantime."
             )
         if data := exclusive_data(spec):
+            fix = "" if must_stop_first(spec) else " If two tasks may write there at once, set `update_config.order: start-first`."
             warnings.append(
                 f"service {service.name}: it writes to {data}, so each old task stops before the new one starts. Requests can fail in "
-                "the meantime. If two tasks may write there at once, set `update_config.order: start-first`."
+                f"the meantime.{fix}"
             )
-        warnings += filter(None, (data_warning(spec, current.all_nodes), traefik_gap(spec)))
+        warnings += filter(None, [traefik_gap(spec)])
     return tuple(warnings)
+
+
+def data_verdict(stage: Stage, current: UsedNetworks) -> Verdict:
+    """What the updates of the services do to their data, with the order that they have during the move."""
+    changes = []
+    for service in stage.services:
+        spec = current.services[service.name].spec
+        order = "stop-first" if stops_first(spec) else "start-first"
+        changes.append(Change(spec, with_order(spec, order), current.all_nodes))
+    return judge(*changes)

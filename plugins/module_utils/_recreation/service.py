@@ -15,6 +15,8 @@ from .._core.formats import read_json, write_json
 from .._core.item import JOURNAL
 from .._core.table import Json
 from .._networks.model import networks_of
+from .._services.data_change import publishes_host_port
+from .._services.data_rule import must_stop_first
 from .._services.local_data import written_data
 from .._services.model import DEFAULT_UPDATE
 
@@ -78,11 +80,13 @@ def _added_by_move(entry: str) -> bool:
 def update_settings_for_move(spec: Mapping[str, Any]) -> Json | None:
     """The UpdateConfig during the move: start-first, and no further tasks after a failure. None if the service's own one is suitable.
 
-    A service for which `stops_first` is true keeps its order.
+    A service for which `stops_first` is true keeps its order, unless the rule for data refuses it.
     """
     own: Mapping[str, Any] | None = spec.get("UpdateConfig")
     settings: Json = dict(DEFAULT_UPDATE if own is None else own)
-    if not stops_first(spec):
+    if must_stop_first(spec):
+        settings["Order"] = "stop-first"
+    elif not stops_first(spec):
         settings["Order"] = "start-first"
     if settings.get("FailureAction") == "continue":
         settings["FailureAction"] = "pause"
@@ -97,14 +101,8 @@ def stops_first(spec: Mapping[str, Any]) -> bool:
 
 def exclusive_data(spec: Mapping[str, Any]) -> str:
     """The mounts that two tasks must not write to at once, as text. Only the user knows that a program allows it, and sets start-first."""
-    allowed = (spec.get("UpdateConfig") or {}).get("Order") == "start-first"
+    allowed = (spec.get("UpdateConfig") or {}).get("Order") == "start-first" and not must_stop_first(spec)
     return "" if allowed else ", ".join(map(str, written_data(spec)))
-
-
-def publishes_host_port(spec: Mapping[str, Any]) -> bool:
-    """Whether a service publishes a fixed port in host mode."""
-    ports = (spec.get("EndpointSpec") or {}).get("Ports") or ()
-    return any(port.get("PublishMode") == "host" and port.get("PublishedPort") for port in ports)
 
 
 def has_saved_settings(spec: Mapping[str, Any]) -> bool:

@@ -4,7 +4,7 @@
 
 """Which mounts of a service are local data: a task on another node would find them empty, or with an old copy.
 
-The user exempts mounts with two labels of the service. Labels work in the inventory, in Compose files and with the docker CLI, and
+The user exempts mounts with labels of the service. Labels work in the inventory, in Compose files and with the docker CLI, and
 adding one replaces no task. Their prefix is not OUR_LABELS, because the user writes them.
 """
 
@@ -22,6 +22,10 @@ DISPOSABLE_LABEL = "meshwork.swarm.disposable"
 """Mounts whose data may be lost, such as a cache. The value has volume names and paths, separated by commas."""
 SHARED_LABEL = "meshwork.swarm.shared"
 """Mounts that have the same data on all nodes. The value is like that of DISPOSABLE_LABEL."""
+CONCURRENT_LABEL = "meshwork.swarm.concurrent"
+"""Mounts to which several tasks may write at once. The value is like that of DISPOSABLE_LABEL."""
+ABANDON_LABEL = "meshwork.swarm.abandon"
+"""Data that the service may leave behind: earlier mounts, and hostnames of nodes, separated by commas."""
 PINNED_LABEL = OUR_LABELS + "pinned"
 """The label of the option `pinned`."""
 HOLD_LABEL = OUR_LABELS + "hold"
@@ -64,28 +68,44 @@ class LocalData:
 
 def local_data(spec: Document, storage: Storage | None = None) -> tuple[LocalData, ...]:
     """The mounts of a service (its `Spec`) that are local data."""
-    return _undeclared(spec, [mount for mount in _mounts(spec) if _is_local(mount, storage or Storage())], (DISPOSABLE_LABEL, SHARED_LABEL))
+    return _undeclared(
+        spec, [mount for mount in mounts_of(spec) if _is_local(mount, storage or Storage())], (DISPOSABLE_LABEL, SHARED_LABEL)
+    )
 
 
 def written_data(spec: Document) -> tuple[LocalData, ...]:
     """As `local_data`, and the mounts on shared storage. Two tasks that run at the same time would both write to these."""
-    mounts = [mount for mount in _mounts(spec) if dig(mount, ("VolumeOptions", "DriverConfig", "Options", "type")) != "tmpfs"]
+    mounts = [mount for mount in mounts_of(spec) if dig(mount, ("VolumeOptions", "DriverConfig", "Options", "type")) != "tmpfs"]
     written = [mount for mount in mounts if _is_local({**mount, "VolumeOptions": None}, Storage())]
     return _undeclared(spec, written, (DISPOSABLE_LABEL,))
 
 
 def _undeclared(spec: Document, mounts: Iterable[Document], labels: Collection[str]) -> tuple[LocalData, ...]:
-    declared = [name for label, name in _declared(spec) if label in labels]
-    return tuple(
-        LocalData("folder" if mount.get("Type") == "bind" else "volume", str(mount["Source"]), str(mount.get("Target") or ""))
-        for mount in mounts
-        if not any(_names(name, mount, spec) for name in declared)
-    )
+    undeclared = []
+    for data in map(_as_data, mounts):
+        if not any(declares(spec, label, data) for label in labels):
+            undeclared.append(data)
+    return tuple(undeclared)
+
+
+def _as_data(mount: Document) -> LocalData:
+    kind = "folder" if mount.get("Type") == "bind" else "volume"
+    return LocalData(kind, str(mount.get("Source") or ""), str(mount.get("Target") or ""))
+
+
+def declares(spec: Document, label: str, data: LocalData) -> bool:
+    """Whether a label of the service names this mount."""
+    return any(_names(name, data, spec) for name in label_entries(spec, label))
 
 
 def unknown_declarations(spec: Document) -> list[tuple[str, str]]:
-    """The label and the entry, for each entry of the two labels that names no mount of the service."""
-    return [(label, name) for label, name in _declared(spec) if not any(_names(name, mount, spec) for mount in _mounts(spec))]
+    """The label and the entry, for each entry that should name a mount of the service, and does not."""
+    unknown = []
+    for label in (DISPOSABLE_LABEL, SHARED_LABEL, CONCURRENT_LABEL):
+        for name in label_entries(spec, label):
+            if not any(_names(name, _as_data(mount), spec) for mount in mounts_of(spec)):
+                unknown.append((label, name))
+    return unknown
 
 
 def is_pinned(spec: Document) -> bool:
@@ -93,26 +113,26 @@ def is_pinned(spec: Document) -> bool:
     return PINNED_LABEL in (spec.get("Labels") or {})
 
 
-def _mounts(spec: Document) -> list[Document]:
+def mounts_of(spec: Document) -> list[Document]:
     return list(dig(spec, ("TaskTemplate", "ContainerSpec", "Mounts")) or ())
 
 
-def _declared(spec: Document) -> list[tuple[str, str]]:
-    """In a Compose file, `labels` outside of `deploy` are those of the container. They count, too."""
-    places = (spec.get("Labels") or {}, dig(spec, ("TaskTemplate", "ContainerSpec", "Labels")) or {})
-    values = [(label, str(labels.get(label) or "")) for labels in places for label in (DISPOSABLE_LABEL, SHARED_LABEL)]
-    return [(label, name.strip()) for label, value in values for name in value.split(",") if name.strip()]
+def label_entries(spec: Document, label: str) -> list[str]:
+    """The entries of a label. It can also be a label of the container, as `labels` outside of `deploy` are in a Compose file."""
+    entries = []
+    for path in (("Labels", label), ("TaskTemplate", "ContainerSpec", "Labels", label)):
+        entries += str(dig(spec, path) or "").split(",")
+    return [entry.strip() for entry in entries if entry.strip()]
 
 
-def _names(name: str, mount: Document, spec: Document) -> bool:
+def _names(name: str, data: LocalData, spec: Document) -> bool:
     """Whether an entry of a label is the target of the mount, its source, or a folder above its source. A stack's prefix is optional."""
-    source = str(mount.get("Source") or "")
     if name.startswith("/"):
-        return posixpath.normpath(name) == posixpath.normpath(str(mount.get("Target") or "")) or _within(source, name)
-    return source in (name, f"{(spec.get('Labels') or {}).get(STACK_LABEL, '')}_{name}")
+        return posixpath.normpath(name) == posixpath.normpath(data.target) or is_within(data.source, name)
+    return data.source in (name, f"{(spec.get('Labels') or {}).get(STACK_LABEL, '')}_{name}")
 
 
-def _within(path: str, folder: str) -> bool:
+def is_within(path: str, folder: str) -> bool:
     return path.startswith("/") and f"{posixpath.normpath(path)}/".startswith(f"{posixpath.normpath(folder).rstrip('/')}/")
 
 
@@ -146,9 +166,9 @@ def _is_local_volume(driver: str, options: Mapping[str, str], storage: Storage) 
 def _is_local_path(path: str, storage: Storage) -> bool:
     if path in storage.sockets or path.endswith((".sock", ".socket")):
         return False
-    if any(_within(path, each) for each in _WITHOUT_DATA) and not any(_within(path, each) for each in _MEDIA):
+    if any(is_within(path, each) for each in _WITHOUT_DATA) and not any(is_within(path, each) for each in _MEDIA):
         return False
-    point = max((each for each in storage.filesystems if _within(path, each)), key=len, default="")
+    point = max((each for each in storage.filesystems if is_within(path, each)), key=len, default="")
     return not _is_network(storage.filesystems.get(point, ""))
 
 

@@ -16,14 +16,16 @@ from typing import Any
 
 from .._core.item import Item
 from .._core.plan import Call, Problem, Step
-from .._core.table import Document, dig, read
+from .._core.table import Document, write
 from .._nodes.model import hostname
 from .._nodes.plan import DATA_LABELS
-from .local_data import DISPOSABLE_LABEL, HOLD_LABEL, SHARED_LABEL, STOPPED_LABEL, local_data, unknown_declarations
+from .data_change import Change, data_nodes
+from .data_rule import judge
+from .local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
 from .model import SERVICE
 from .placement import meets
 from .scheduling import Candidates
-from .tasks import created, is_running
+from .tasks import is_running
 
 CONSTRAINTS = "placement.constraints"
 _HELD = (CONSTRAINTS, "placement.replicas_max_per_node")
@@ -41,6 +43,7 @@ class Pins:
 
     nodes: Sequence[Item]
     tasks: Mapping[str, Sequence[Document]]
+    storage: Storage = field(default_factory=Storage)
     problems: list[Problem] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
 
@@ -86,20 +89,37 @@ class Pins:
 
     def _choose(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
         """The node of the running tasks, else the one that had the service before, else the one with the fewest pinned services."""
-        by_id = {node.id: node for node in self.nodes}
-        tasks = [task for task in self.tasks.get(current.id if current else "", ()) if task.get("NodeID") in by_id]
-        running = [by_id[each] for each in sorted({task["NodeID"] for task in tasks if is_running(task)})]
+        tasks = self.tasks.get(current.id, ()) if current else ()
+        running = data_nodes(list(filter(is_running, tasks)), self.nodes)
         known = [node for node in self.nodes if node_label(item.name) in node.values["labels"]]
         if len(running) > 1:
             reason = f"its tasks run on {', '.join(sorted(map(hostname, running)))}, and `pinned` keeps all tasks on one node"
             self.problems.append(Problem(item.where, reason, "use one service for each node, or `mode: global`"))
             return None
-        if running and known and running[0] not in known:
-            moved = f"it was pinned to {hostname(known[0])}, and runs on {hostname(running[0])}"
-            self.warnings.append(f"{item.where}: {moved}. It stays there, and {hostname(known[0])} has its earlier data.")
-        started = [task for task in tasks if dig(task, ("Status", "ContainerStatus", "ContainerID")) and task["Status"]["State"] != "ready"]
-        found = running or known or [by_id[task["NodeID"]] for task in sorted(started, key=created, reverse=True)]
-        return found[0] if found else self._emptiest(item, current, values)
+        if current and running and known and running[0] not in known:
+            return self._one_of_two_copies(item, current, known[0], running[0])
+        homes = running or known or data_nodes(tasks, self.nodes)
+        return homes[0] if homes else self._emptiest(item, current, values)
+
+    def _one_of_two_copies(self, item: Item, current: Item, earlier: Item, running: Item) -> Item:
+        """The node for a service that has lost its pin and moved. Only the user knows which copy counts."""
+        labels = {option: item.values[option] for option in ("labels", "container_labels") if option in item.values}
+        spec = write(SERVICE, labels, current.document)["Spec"]
+        abandoned = label_entries(spec, ABANDON_LABEL)
+        left = [node for node in (earlier, running) if hostname(node) in abandoned]
+        if left == [running]:
+            return earlier
+        if left != [earlier] and local_data(spec, self.storage):
+            reason = (
+                f"it was pinned to {hostname(earlier)}, which has its data, but runs on {hostname(running)}. "
+                "Another client, such as `docker stack deploy`, has removed the pin"
+            )
+            fix = (
+                f"To return to {hostname(earlier)}, set the service label {ABANDON_LABEL}={hostname(running)}. "
+                f"To stay on {hostname(running)} without the earlier data, set it to {hostname(earlier)}"
+            )
+            self.problems.append(Problem(item.where, reason, fix))
+        return running
 
     def _emptiest(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
         def load(node: Item) -> tuple[int, bool, str]:
@@ -117,7 +137,7 @@ class Pins:
         for constraint in constraints:
             if not meets(constraint, node):
                 reason = f"it is pinned to {hostname(node)}, which has its data and does not meet the constraint {constraint!r}"
-                self.problems.append(Problem(item.where, reason, "change the constraint. To leave the data behind, turn `pinned` off"))
+                self.problems.append(Problem(item.where, reason, "change the constraint, or first run the playbook move_volume"))
 
     def constraint(self, node: Item) -> str:
         """The constraint that only this node meets."""
@@ -146,18 +166,7 @@ def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
 
 def data_warning(spec: Document, nodes: Sequence[Item]) -> str:
     """The warning for a plan that replaces the tasks of a service (its `Spec`). Empty if the new tasks find their data."""
-    data = local_data(spec)
-    if not data or "Replicated" not in spec["Mode"]:
-        return ""
-    values = read(SERVICE, {"Spec": spec})
-    active, replicas = len(Candidates(nodes).active(values)), 1 if values["replicas"] is None else int(values["replicas"])
-    if active < 2 or not replicas or (values["placement.replicas_max_per_node"] == 1 and replicas >= active):
-        return ""
-    keep = "Set `pinned` to keep it on its node" if replicas == 1 else "Use one pinned service for each replica"
-    return (
-        f"service {spec['Name']}: Docker can start a new task on another node, where {', '.join(map(str, data))} is empty or old. "
-        f"{keep}, or name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}."
-    )
+    return " ".join(judge(Change(spec, spec, nodes)).warnings)
 
 
 def declaration_warnings(item: Item, spec: Document) -> list[str]:

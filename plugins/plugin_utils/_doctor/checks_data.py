@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import Cluster, HostState
-from ...module_utils._services.local_data import DISPOSABLE_LABEL
+from ...module_utils._services.local_data import ABANDON_LABEL, DISPOSABLE_LABEL
 from .cases import TASKS, Case
 from .model import Finding, duration, listed
 
@@ -63,7 +63,8 @@ def _new_volume(host: HostState, service: str, volume: str, older: dict[str, flo
         expected="",
         cause="a local volume stays on its node. Docker created a new one when the task moved",
         impact=f"service {service} runs without the data on {oldest}, unless you have copied it",
-        fix=f"Compare the two volumes. To return to the older data, add the constraint `node.hostname == {oldest}`. To keep the new data, "
+        fix=f"Compare the two volumes. To return to the older data, add the constraint `node.hostname == {oldest}` "
+        f"and the label {ABANDON_LABEL}={host.name}. To keep the new data, "
         f"set `pinned: true`, and save and remove the older volume. For a cache, add the label {DISPOSABLE_LABEL}={volume}",
     )
     return Case(finding, TASKS, frozenset((host.name,)), proven=True)

@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Passes the steps of the module `services` through the rule for data: updates, creations and rollbacks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from .._core.item import Item
+from .._core.plan import Step
+from .._core.table import Document, dig
+from .._secrets.use import CAN_ROLL_BACK
+from .data_change import Change
+from .data_rule import Verdict, judge, must_stop_first, with_order
+from .local_data import PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
+from .logins import Logins, registry_for
+from .tasks import of_template
+
+
+@dataclass(frozen=True)
+class Backup:
+    """An entry of swarm_backups that names a service. `dump` is true if it dumps a database of this service."""
+
+    name: str
+    service: str
+    volumes: Sequence[str] = ()
+    dump: bool = False
+
+
+@dataclass(frozen=True)
+class DataFacts:
+    """What the specs do not say about data. `tasks` has those of the requested services with data, by service ID."""
+
+    tasks: Mapping[str, Sequence[Document]] = field(default_factory=dict)
+    storage: Storage = field(default_factory=Storage)
+    backups: Sequence[Backup] = ()
+
+
+def judge_steps(
+    entries: Sequence[Item], steps: Sequence[Step], current: Mapping[str, Item], nodes: Sequence[Item], facts: DataFacts, logins: Logins
+) -> Verdict:
+    """Judge the requested services. `steps` update or create some of them, and `current` has all services by name."""
+    before = {name: service.document["Spec"] for name, service in current.items()}
+    planned = {step.name: step.call.body for step in steps}
+    created = {step.name for step in steps if step.action == "create"}
+    with_data = [spec for spec in {**planned, **before}.values() if written_data(spec)]
+    changes = []
+    warnings: list[str] = []
+    for entry in entries:
+        after = planned.get(entry.name) or before[entry.name]
+        service = current.get(entry.name)
+        backups = [backup for backup in facts.backups if backup.service == entry.name]
+        warnings += _unmounted_volumes(after, backups)
+        if not mounts_of(after) and not mounts_of(before.get(entry.name, {})):
+            continue
+        # the old tasks of a recreated service stop while its new ones start
+        recreated = service is not None and entry.name in created
+        change = Change(
+            before.get(entry.name),
+            after,
+            nodes,
+            tasks=facts.tasks.get(service.id, ()) if service else (),
+            storage=facts.storage,
+            replaces_all=recreated or bool(service and entry.name in planned and _replaces_all(service, after, logins)),
+            dumped=any(backup.dump for backup in backups),
+            others=[spec for spec in with_data if recreated or spec["Name"] != entry.name],
+        )
+        changes.append(change)
+    verdict = judge(*changes)
+    return Verdict(verdict.problems, (*verdict.warnings, *warnings))
+
+
+def _replaces_all(service: Item, after: Document, logins: Logins) -> bool:
+    """Whether an update also replaces the tasks on suitable nodes (swarmkit: IsTaskDirty)."""
+    template = service.document["Spec"]["TaskTemplate"]
+    resumes = dig(service.document, ("UpdateStatus", "State")) in CAN_ROLL_BACK
+    if resumes or not of_template({"Spec": after}, [{"Spec": template}]):
+        return True
+    new_placement = (template.get("Placement") or {}) != (after["TaskTemplate"].get("Placement") or {})
+    return new_placement and logins.may_differ(registry_for(service, None), service)
+
+
+def _unmounted_volumes(spec: Document, backups: Sequence[Backup]) -> Iterator[str]:
+    """Such a backup saves a volume that no longer changes. Of a name with a template, only the beginning is known."""
+    sources = [str(mount.get("Source") or "") for mount in mounts_of(spec)]
+    beginnings = tuple(source.partition("{{")[0] for source in sources if "{{" in source)
+    for backup in backups:
+        for volume in backup.volumes:
+            if volume not in sources and not volume.startswith(beginnings):
+                yield (
+                    f"service {backup.service}: it does not mount volume {volume}, which backup {backup.name} saves. "
+                    "Correct `volumes` of the backup, or the mounts of the service."
+                )
+
+
+def safe_previous_spec(service: Document) -> Document | None:
+    """The spec for an update that takes the place of a rollback. None if the rollback does no harm to data.
+
+    A rollback follows the orders and the placement of the previous spec. So it would undo a correction
+    of these that came with the failed update.
+    """
+    spec = service["Spec"]
+    previous = service.get("PreviousSpec") or spec
+    orders = [dig(previous, (section, "Order")) for section in ("UpdateConfig", "RollbackConfig")]
+    loses_pin = is_pinned(spec) and not is_pinned(previous)
+    if must_stop_first(previous) and "start-first" in orders:
+        previous = with_order(previous, "stop-first")
+    elif not loses_pin:
+        return None
+    if loses_pin:
+        template = {**previous["TaskTemplate"], "Placement": spec["TaskTemplate"].get("Placement") or {}}
+        labels = {**(previous.get("Labels") or {}), PINNED_LABEL: "true"}
+        previous = {**previous, "TaskTemplate": template, "Labels": labels}
+    return dict(previous)
