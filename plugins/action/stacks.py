@@ -35,6 +35,7 @@ def options() -> dict[str, Any]:
         "image_references": {"type": "dict", "default": {}},
         "_host_addresses": {"type": "dict", "default": {}},
         "_planned": {"type": "dict", "default": {}},
+        "_backups": {"type": "list", "elements": "dict", "default": []},
         "_plans": {"type": "dict", "default": {}},
         "_only_changed": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},

@@ -58,6 +58,11 @@ options:
     description:
       - For internal use by the action plugin of this module, which shows the progress.
     type: dict
+  _backups:
+    description: Private. What the backups of the inventory save of each service.
+    type: list
+    elements: dict
+    default: []
   _only_changed:
     description:
       - Internal. Wait only for the services that this task changes. The playbooks wait for the others after all changes.

@@ -142,6 +142,11 @@ options:
     description: Private. The plans that the playbook has just shown, so that the stacks are not planned again.
     type: dict
     default: {}
+  _backups:
+    description: Private. What the backups of the inventory save of each service.
+    type: list
+    elements: dict
+    default: []
   _only_changed:
     description: Private. A later task waits for the services that do not change.
     type: bool

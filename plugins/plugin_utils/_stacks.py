@@ -59,6 +59,8 @@ def load_stacks(options: Mapping[str, Any]) -> Request:
     common = {name: options[name] for name in COMMON if name in options}
     # the roles give the subnets and MTUs of the hosts, with which the networks are compared
     more = {"networks": {**common, **options.get("_host_addresses", {})}}
+    if options.get("_backups"):
+        more["services"] = {**more.get("services", common), "_backups": options["_backups"]}
     with_common = tuple({**entry, "options": {**entry["options"], **more.get(entry["module"], common)}} for entry in entries)
     return Request(tuple(stacks), with_common, tuple(problems), tuple(warning for stack in stacks for warning in stack.warnings))
 

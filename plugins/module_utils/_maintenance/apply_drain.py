@@ -19,7 +19,7 @@ from .._nodes.plan import UpdateNode
 from .._nodes.read import list_nodes
 from .._services.local_data import HOLD_LABEL
 from .apply_move import apply_move, update_twice
-from .data import DRAIN, REMOVAL, data_problems, hold_steps, release_steps
+from .data import DRAIN, REMOVAL, changes_constraints, data_problems, hold_steps, release_steps, with_evictions
 from .drain import newly_drained, with_moves
 from .hold import Hold, held_spec
 from .move import Move, interrupted, is_moving
@@ -49,7 +49,7 @@ class NodesWork(nodes.NodesWork):
     def read(self) -> Nodes:
         """After the first step, only a drain that is still to come needs the services: the others wait for the next run."""
         found = super().read()
-        due = not self.assumed and (newly_drained(Plan(found, found), self.drained) or (not self._began and self._has_work()))
+        due = not self.assumed and (newly_drained(Plan(found, found), self.drained) or (not self._began and self._has_work(found)))
         self._services = list_services(self.engine, self._storage) if due else ()
         lasting = [node.id for node in newly_drained(Plan(found, found), self.drained) if self._away[node.id] == DRAIN]
         if lasting and not self._began:
@@ -63,8 +63,8 @@ class NodesWork(nodes.NodesWork):
         missing = missing_services([self._remaining], found, list_services(self.engine, self._storage), (), None)
         return [*super().pending(found), *missing.values()]
 
-    def _has_work(self) -> bool:
-        if set(self._away.values()) - {DRAIN}:
+    def _has_work(self, found: Nodes) -> bool:
+        if set(self._away.values()) - {DRAIN} or changes_constraints(super().plan(found)):
             return True
         return any(
             is_moving(each["Spec"]) or HOLD_LABEL in (each["Spec"].get("Labels") or {}) for each in self.engine.get("/services") or ()
@@ -72,6 +72,7 @@ class NodesWork(nodes.NodesWork):
 
     def plan(self, found: Nodes) -> Plan[Nodes]:
         plan, services = super().plan(found), self._services
+        plan = with_evictions(plan, services, self._away, self._accepted)
         drained = newly_drained(plan, self.drained)
         away = {node: kind for node, kind in self._away.items() if kind != DRAIN or any(each.id == node for each in drained)}
         first = [*interrupted(each.document for each in services), *release_steps(services, away)]

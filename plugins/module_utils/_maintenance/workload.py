@@ -16,6 +16,7 @@ from .._core.item import Item
 from .._core.table import Document, dig
 from .._nodes.model import takes_tasks
 from .._services.convergence import tasks_by_service
+from .._services.data_rule import must_stop_first
 from .._services.local_data import LocalData, Storage, local_data
 from .._services.placement import has_platform, meets
 from .hold import read_hold, released_spec
@@ -88,6 +89,8 @@ class Service:
         """Why a new task must not start before the old one stops, "" if it can."""
         if self.data:
             return f"the data of its {self.data_names} does not move"
+        if must_stop_first(self.spec):
+            return "two tasks must not write to its database at once"
         if not self.start_first:
             return "its update order is stop-first"
         if any(mount.get("Type") == "cluster" for mount in self.template("ContainerSpec", "Mounts") or ()):

@@ -17,11 +17,13 @@ from .._core.plan import Call, Plan, Step
 from .._core.table import argument_spec, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork, apply_call
+from .._nodes.read import list_nodes
 from .._secrets.digest import SALT_BYTES
 from .._secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content
 from .._secrets.read import has_content, needs_comparison
 from .._secrets.use import IN_PROGRESS, with_successors
 from .._services.convergence import unfinished
+from .._services.local_data import local_data
 from .._services.read import ServiceList
 from .plan import UPDATED, Contents, Move, RequestedContents, plan_contents
 
@@ -81,7 +83,9 @@ class ContentsWork(ManagerWork[Contents]):
         for name, content in self.requested.contents.items() if self.family is SECRET else ():
             if name in newest and newest[name].id not in self._same and needs_comparison(newest[name]):
                 self._same[newest[name].id] = has_content(self.engine, newest[name], content)
-        return Contents(items, tuple(self.listed.documents), frozenset(identity for identity, same in self._same.items() if not same))
+        outdated = frozenset(identity for identity, same in self._same.items() if not same)
+        has_data = any(local_data(service["Spec"]) for service in self.listed.documents)
+        return Contents(items, tuple(self.listed.documents), outdated, list_nodes(self.engine) if has_data else ())
 
     def plan(self, found: Contents) -> Plan[Contents]:
         if self._forced:

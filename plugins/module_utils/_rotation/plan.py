@@ -33,6 +33,8 @@ from .._secrets.model import (
     without_content,
 )
 from .._secrets.use import CAN_ROLL_BACK, IN_PROGRESS, can_roll_back_to, used, users, with_successors
+from .._services.data_change import Change
+from .._services.data_rule import judge
 from .._services.model import is_job, update_parts
 
 UPDATED = "updated"
@@ -45,11 +47,13 @@ class Contents:
     """All secrets or all configs, and the services of the swarm (GET /services?status=true).
 
     `outdated` has the IDs of secrets without a digest whose content is not the requested one.
+    `nodes` is empty unless a service has local data.
     """
 
     items: tuple[Item, ...] = ()
     services: tuple[Mapping[str, Any], ...] = ()
     outdated: frozenset[str] = frozenset()
+    nodes: Sequence[Item] = field(default=(), compare=False)
 
 
 @dataclass(frozen=True)
@@ -126,6 +130,11 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
         else:
             _plan_present(draft, item, objects, requested)
     after = _plan_moves(draft)
+    moved = {step.name for step in draft.moves}
+    specs = [service["Spec"] for service in found.services if service["Spec"]["Name"] in moved]
+    verdict = judge(*(Change(spec, spec, found.nodes) for spec in specs))
+    draft.problems += verdict.problems
+    draft.warnings += verdict.warnings
     steps = (*draft.creations, *draft.labels, *draft.waits, *draft.moves, *draft.removals)
     return Plan(found, Contents(_in_order(draft.kept, found.items), after), steps, tuple(draft.problems), tuple(draft.warnings))
 

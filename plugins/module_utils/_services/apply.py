@@ -42,6 +42,7 @@ from .plan import RequestedServices, Services, plan_services, updating
 from .port_change import PortChange
 from .ports import read_ports, show_ports
 from .read import ServiceList, tasks_held
+from .read_data import DataReader
 from .registry import credentials, host, registry_of, registry_options
 from .spec import has_placement, with_placement
 from .suspended_ports import mesh_ports
@@ -84,6 +85,7 @@ class ServicesWork(ManagerWork[Services]):
         self._announced: dict[str, Sequence[str] | None] = {}
         self._ids: dict[str, str] = {}
         super().__init__(module, "services")
+        self._data = DataReader(self.engine, module.params["_backups"])
         # in the plan for a new host, no Engine is installed yet
         api = getattr(self.engine, "services_api", client.SERVICES_API)
         for item in items:
@@ -113,6 +115,7 @@ class ServicesWork(ManagerWork[Services]):
         if self.forced:
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
+        services = replace(services, data=self._data.read(self.listed, present))
         # an entry that only scales a service, or waits for it, replaces no task
         defined = {item.name for item in present if {"image", "publish"} & set(item.values)}.difference(self.updated, self.created)
         return services if self.watch and self.watch.applied else replace(services, stale=self.listed.stale(defined, self._announced))
@@ -290,6 +293,7 @@ def options() -> dict[str, Any]:
         "wait": {"type": "bool", "default": True},
         "only_possible": {"type": "bool", "default": False},
         "logs": {"type": "bool"},
+        "_backups": {"type": "list", "elements": "dict", "default": []},
         "_progress": {"type": "dict"},
         "_only_changed": {"type": "bool", "default": False},
     }

@@ -15,6 +15,7 @@ from .._core.item import Item
 from .._core.plan import Call, Step
 from .._core.table import dig
 from .convergence import Progress
+from .data_steps import safe_previous_spec
 from .model import JOBS, forced_updates, with_forced
 from .port_change import PortChange, update_call
 from .spec import has_placement, with_placement
@@ -87,14 +88,15 @@ def _roll_back(service: Item, found: Progress) -> Step:
     query: dict[str, Any] = {"version": service.version, "rollback": "previous"}
     call = Call("POST", f"/services/{service.id}/update", query, service.document["Spec"])
     description = f"roll back service {service.name} to its previous version"
-    previous = service.document.get("PreviousSpec") or service.document["Spec"]
+    corrected = safe_previous_spec(service.document)
+    previous = corrected or service.document.get("PreviousSpec") or service.document["Spec"]
     restored = {"Spec": with_placement(previous)}
     update = update_call(service, dict(with_forced(restored, forced_updates(service.document) + 1)["Spec"]))
     instead = Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
     # the load balancer of the previous ports has ended with their last task
     if isinstance(update, PortChange) and not found.old:
         return instead
-    if has_placement(service.document["Spec"]) and not has_placement(previous):
+    if corrected or (has_placement(service.document["Spec"]) and not has_placement(previous)):
         return replace(instead, call=Call(update.method, update.path, update.query, restored["Spec"]))
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)
 

@@ -18,11 +18,12 @@ from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
 from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
+from .data_steps import DataFacts, judge_steps
 from .descriptions import describe_changes
 from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .logins import Logins, registry_for
 from .model import SERVICE, forced_updates, is_job, with_forced
-from .pinning import ONE_NODE, Pins, data_warning, declaration_warnings
+from .pinning import ONE_NODE, Pins, declaration_warnings
 from .port_change import update_call
 from .port_order import order_updates
 from .ports import Port, ports_text
@@ -70,6 +71,7 @@ class Services:
     ingress: str = "ingress"
     tasks: Mapping[str, Sequence[Document]] = field(default_factory=dict)
     stale: Mapping[str, int] = field(default_factory=dict)
+    data: DataFacts = field(default_factory=DataFacts)
 
     @property
     def names(self) -> Mapping[str, Collection[str]]:
@@ -148,7 +150,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     by_name = {item.name: item for item in found.items}
     items, interrupted = without_moving_options(requested.items, by_name, found.parallel)
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
-    pins, exact = Pins(found.nodes, found.tasks), requested.exact - moving
+    pins, exact = Pins(found.nodes, found.tasks, found.data.storage), requested.exact - moving
     known = {**requested.former, **by_name}
     items = tuple(pins.entry(item, known.get(item.name), item.name in exact) if item.state == "present" else item for item in items)
     requested = replace(requested, items=items, exact=exact)
@@ -191,7 +193,10 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     for step in (*draft.updates, *draft.creations):
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)
         if step.impact.startswith("replaces") or step.restore:
-            draft.warnings += filter(None, (data_warning(step.call.body, found.nodes), traefik_gap(step.call.body)))
+            draft.warnings += filter(None, [traefik_gap(step.call.body)])
+    verdict = judge_steps(present, [*draft.updates, *draft.creations], by_name, found.nodes, found.data, requested.logins)
+    draft.problems += verdict.problems
+    draft.warnings += verdict.warnings
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
 

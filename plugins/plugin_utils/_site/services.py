@@ -16,6 +16,7 @@ from .._compose.plan import planned_encryption
 from .._stacks import load_stacks
 from .networks import absent, host_addresses, names, present, requested_ingress
 from .run import Run
+from .service_backups import backups_option
 from .variables import Variables
 
 Options = Callable[[Run], "Json | None"]
@@ -125,6 +126,7 @@ def services(run: Run) -> Json | None:
         "services": own.services_list,
         "planned": {**planned_objects(own), **newest},
         **_references(run, "services"),
+        **backups_option(own),
         **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
     }
 
@@ -134,6 +136,7 @@ def stacks(run: Run) -> Json | None:
     if not run.own.stacks_list:
         return None
     options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run)}
+    options.update(backups_option(run.own))
     options.update({"_planned": planned_objects(run.own)} if run.check_mode or run.planning else {})
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
 
