@@ -9,5 +9,12 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: meshwork.swarm.backup
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role backup
+          ansible.builtin.import_role:
+            name: meshwork.swarm.backup
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

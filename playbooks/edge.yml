@@ -29,8 +29,15 @@
   become: true
   serial: 1
   any_errors_fatal: true
-  roles:
-    - role: meshwork.swarm.edge
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role edge
+          ansible.builtin.import_role:
+            name: meshwork.swarm.edge
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml
 
 # The playbook site manages those of the nodes.
 - name: Configure the floating addresses of the edge hosts outside of the swarm
@@ -39,8 +46,13 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Configure keepalived and the firewall
-      ansible.builtin.include_role:
-        name: meshwork.swarm.floating
-        tasks_from: edge
-      when: swarm_floating_addresses is defined and inventory_hostname not in query('meshwork.swarm._hosts')
+    - name: Make the changes
+      block:
+        - name: Configure keepalived and the firewall
+          ansible.builtin.include_role:
+            name: meshwork.swarm.floating
+            tasks_from: edge
+          when: swarm_floating_addresses is defined and inventory_hostname not in query('meshwork.swarm._hosts')
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

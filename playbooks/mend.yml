@@ -8,6 +8,13 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: meshwork.swarm.mend
-      tags: [mend]
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role mend
+          ansible.builtin.import_role:
+            name: meshwork.swarm.mend
+          tags: [mend]
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -8,5 +8,12 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: meshwork.swarm.move_volume
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role move_volume
+          ansible.builtin.import_role:
+            name: meshwork.swarm.move_volume
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

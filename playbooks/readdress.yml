@@ -10,5 +10,12 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: meshwork.swarm.readdress
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role readdress
+          ansible.builtin.import_role:
+            name: meshwork.swarm.readdress
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

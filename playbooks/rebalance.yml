@@ -9,5 +9,12 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: meshwork.swarm.rebalance
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role rebalance
+          ansible.builtin.import_role:
+            name: meshwork.swarm.rebalance
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

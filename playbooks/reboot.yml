@@ -10,5 +10,12 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: meshwork.swarm.reboot
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role reboot
+          ansible.builtin.import_role:
+            name: meshwork.swarm.reboot
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -12,5 +12,12 @@
     - name: recover_confirmation
       prompt: "This makes recover_host the only manager. Do not start a majority of the lost managers again. To continue, type: force a new cluster"
       private: false
-  roles:
-    - role: meshwork.swarm.recover
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role recover
+          ansible.builtin.import_role:
+            name: meshwork.swarm.recover
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -12,5 +12,12 @@
     - name: reset_confirmation
       prompt: "This removes the swarm with all services, networks, secrets and configs. To continue, type: remove the swarm"
       private: false
-  roles:
-    - role: meshwork.swarm.reset
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role reset
+          ansible.builtin.import_role:
+            name: meshwork.swarm.reset
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

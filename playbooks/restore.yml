@@ -8,5 +8,12 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: meshwork.swarm.restore
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role restore
+          ansible.builtin.import_role:
+            name: meshwork.swarm.restore
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

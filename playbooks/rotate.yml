@@ -22,8 +22,13 @@
         live_manager_gather: []
         live_manager_needs: [swarm, manager]
 
-    - name: Rotate the join tokens, the unlock key or the root CA
-      meshwork.swarm.cluster:
-        rotate: "{{ rotate_plan.rotate }}"
-      run_once: true
-      delegate_to: "{{ live_manager_host }}"
+    - name: Make the changes
+      block:
+        - name: Rotate the join tokens, the unlock key or the root CA
+          meshwork.swarm.cluster:
+            rotate: "{{ rotate_plan.rotate }}"
+          run_once: true
+          delegate_to: "{{ live_manager_host }}"
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

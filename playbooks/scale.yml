@@ -22,9 +22,14 @@
         live_manager_gather: []
         live_manager_needs: [swarm, manager]
 
-    - name: Scale the services and wait for their tasks
-      meshwork.swarm.services:
-        services: "{{ scale_plan.services }}"
-        wait_timeout: "{{ scale_plan.wait_timeout }}"
-      run_once: true
-      delegate_to: "{{ live_manager_host }}"
+    - name: Make the changes
+      block:
+        - name: Scale the services and wait for their tasks
+          meshwork.swarm.services:
+            services: "{{ scale_plan.services }}"
+            wait_timeout: "{{ scale_plan.wait_timeout }}"
+          run_once: true
+          delegate_to: "{{ live_manager_host }}"
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -4,15 +4,20 @@
 ---
 # ansible-playbook -i inventory meshwork.swarm.stack -e stack=shop
 - name: Deploy stacks
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', 'managers_first') }}"
   strategy: linear
   gather_facts: false
   become: true
   vars:
     __stacks_kind: stack
   tasks:
-    - name: Plan and apply the selected entries
-      ansible.builtin.import_role:
-        name: meshwork.swarm.stacks
-        tasks_from: deploy
-        rolespec_validate: false
+    - name: Make the changes
+      block:
+        - name: Plan and apply the selected entries
+          ansible.builtin.import_role:
+            name: meshwork.swarm.stacks
+            tasks_from: deploy
+            rolespec_validate: false
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -10,5 +10,12 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: meshwork.swarm.upgrade
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role upgrade
+          ansible.builtin.import_role:
+            name: meshwork.swarm.upgrade
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -14,3 +14,8 @@ options:
   stack_options:
     description: Options that override those of the entry. The variables of C(env) that it does not name stay.
     type: dict
+  deploy_queue_timeout:
+    description: How many seconds the playbooks C(stack) and C(service) wait for earlier deploys of the same objects.
+    type: int
+    default: 1800
+    version_added: 1.4.0

@@ -37,7 +37,7 @@ class ActionModule(ActionBase):
         end_with_ansible()
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
         result: dict[str, Any] = self._execute_module(
-            MODULE, {**self._task.args, **this_run()}, task_vars=task_vars, wrap_async=in_background
+            MODULE, {**self._task.args, **this_run(self, task_vars)}, task_vars=task_vars, wrap_async=in_background
         )
         if in_background:
             return result
@@ -55,7 +55,7 @@ class ActionModule(ActionBase):
         if self._low_level_execute_command(CONFIRM_COMMAND)["rc"] == 0:
             return {"steps": [CONFIRM.shown()]}
         confirmation: dict[str, Any] = self._execute_module(
-            MODULE, {"state": "confirmed", **this_run()}, task_vars=task_vars, wrap_async=False
+            MODULE, {"state": "confirmed", **this_run(self, task_vars)}, task_vars=task_vars, wrap_async=False
         )
         return confirmation
 

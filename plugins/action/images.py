@@ -45,7 +45,7 @@ class ActionModule(ActionBase):
         """The result of the module."""
         super().run(tmp, task_vars)
         end_with_ansible()
-        arguments = {**self._task.args, **this_run()}
+        arguments = {**self._task.args, **this_run(self, task_vars)}
         archive = arguments.get("archive")
         if archive and not self._task.check_mode:
             arguments["archive"] = self._copy(str(archive), arguments.get("layers") or (), int(arguments.get("free") or 0))

@@ -25,7 +25,7 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         end_with_ansible()
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
-        arguments = {**self._task.args, **this_run()}
+        arguments = {**self._task.args, **this_run(self, task_vars)}
         result: dict[str, Any] = self._execute_module(module_args=arguments, task_vars=task_vars, wrap_async=in_background)
         if not in_background:
             self._remove_tmp_path(self._connection._shell.tmpdir)

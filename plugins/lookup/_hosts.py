@@ -16,7 +16,10 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 options:
   _terms:
-    description: V(managers) for the managers, V(outside) for those that are not in the play. Without a term, all hosts.
+    description:
+      - V(managers) for the managers, V(outside) for those that are not in the play. Without a term, all hosts.
+      - V(managers_first) for all hosts, beginning with the managers.
+      - V(locked) for the hosts whose locks the host of the task must release.
     type: list
     elements: str
 """
@@ -45,6 +48,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import groups as names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import targeted_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import lock_marker
 
 WITHOUT_A_RUN = ("syntax", "listhosts", "listtasks", "listtags")
 """The options of ansible-playbook that run nothing. Many inventories are missing then, as in an editor."""
@@ -57,13 +61,19 @@ class LookupModule(LookupBase):
         """The names. Raises AnsibleLookupError if a play would have no hosts."""
         own = Variables(variables if "inventory_hostname" in variables else self._with_inventory(variables), self._templar.template)
         groups = names.find_groups(variables["groups"], own.text, "live_manager_group")
-        if terms:
+        if "locked" in terms:
+            outside = set(groups.hosts).difference(variables["ansible_play_hosts_all"])
+            return [host for host in (variables["inventory_hostname"], *sorted(outside)) if lock_marker(host).exists()]
+        if "managers" in terms or "outside" in terms:
             inside = set(targeted_hosts(variables)) if terms[0] == "outside" else ()
             return [host for host in groups.managers if host not in inside]
         problem = next(iter(groups.problems), "") or ("" if groups.hosts else names.no_hosts(variables["groups"], own.text))
         if problem and not any(context.CLIARGS.get(option) for option in WITHOUT_A_RUN):
             raise AnsibleLookupError(f"{problem} Nothing was changed.")
-        return list(groups.hosts) or [names.SWARM]
+        hosts = list(groups.hosts)
+        if "managers_first" in terms:
+            hosts = [*dict.fromkeys([*(host for host in groups.managers if host in hosts), *hosts])]
+        return hosts or [names.SWARM]
 
     def _with_inventory(self, variables: Mapping[str, Any]) -> Mapping[str, Any]:
         """The variables of a play, with the names of the groups from the inventory.

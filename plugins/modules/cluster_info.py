@@ -261,75 +261,15 @@ unlock_key:
   type: str
 """
 
-from collections.abc import Mapping
-from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable, MissingLibrary
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._engine.plain import reading_engine
-from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read_interfaces import interfaces
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_host_addresses import host_addresses, name_addresses, peer_paths
-from ansible_collections.meshwork.swarm.plugins.module_utils._networks.read_overlays import overlays
-from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
-
-try:
-    from ansible.module_utils.secrets import register_secrets
-except ImportError:
-    HAS_MASKING = False
-else:
-    HAS_MASKING = True
-    """ansible-core 2.22 and newer mask registered secrets in all output of the run."""
-
-INTERFACES = "interfaces"
-ADDRESSES = "addresses"
-OVERLAYS = "overlays"
-
-
-def read(module: Any) -> Mapping[str, Any]:
-    """The return values: from the Engine, or from its files with `offline`."""
-    gather, name = module.params["gather"], module.params["_name"]
-    host: dict[str, Any] = {INTERFACES: {name: list(found) for name, found in interfaces().items()}} if INTERFACES in gather else {}
-    host.update({"_name_addresses": [] if name in host.get(INTERFACES, ()) else name_addresses(name)} if name else {})
-    try:
-        return {**host, **read_engine(module)}
-    except (EngineUnreachable, MissingLibrary) as error:
-        if not module.params["offline"]:
-            raise
-        from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read_files import read_cluster_files
-
-        return {**host, **read_cluster_files(error), **({ADDRESSES: host_addresses(None)} if ADDRESSES in gather else {})}
-
-
-def read_engine(module: Any) -> Mapping[str, Any]:
-    """The return values from the Engine and the kernel."""
-    gather, engine = module.params["gather"], reading_engine(module.params)
-    host = {ADDRESSES: host_addresses(engine)} if ADDRESSES in gather else {}
-    if OVERLAYS in gather:
-        host[OVERLAYS] = overlays(engine)
-    cluster = read_cluster(engine, gather, module.params["reference_clock"])
-    if ADDRESSES in gather:
-        host[ADDRESSES]["_paths"] = peer_paths({**cluster, **host})
-    if HAS_MASKING:
-        register_secrets([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
-    return {**cluster, **host}
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read_info import info_options, read_info
 
 
 def main() -> None:
     """Run the module."""
-    spec = {
-        **client.argument_spec(),
-        "gather": {
-            "type": "list",
-            "elements": "str",
-            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS],
-            "default": [],
-        },
-        "reference_clock": {"type": "float"},
-        "_name": {"type": "str"},
-        "offline": {"type": "bool", "default": False},
-    }
-    run_reading(AnsibleModule(argument_spec=spec, supports_check_mode=True), read)
+    module = AnsibleModule(argument_spec=info_options(), supports_check_mode=True)
+    run_reading(module, lambda _module: read_info(module.params))
 
 
 if __name__ == "__main__":

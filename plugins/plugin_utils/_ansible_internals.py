@@ -2,11 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""All uses of ansible-core's private interfaces. Each says why no public one does the job."""
+"""The uses of ansible-core's private interfaces. Each says why no public one does the job.
+
+The members that ActionBase gives to each action plugin, such as `_task` and `_execute_module`, are
+its documented interface despite their underscore, so other files use them, too.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any, NamedTuple
 
 from ansible import constants
@@ -70,3 +75,18 @@ def host_variables(task: Any, host: str, variables: Mapping[str, Any]) -> Mappin
 def without_origin(task: Any) -> None:
     """If this task fails, Ansible does not print the lines of its file below the message. No setting turns them off."""
     task._ds = None
+
+
+@contextmanager
+def without_log(action: Any) -> Iterator[None]:
+    """Keep the options of a module, which contain secrets, out of each log at any verbosity.
+
+    The keyword no_log would also hide the result. The connection reads it from the play context.
+    """
+    task, context = action._task, action._play_context
+    before = (task.no_log, context.no_log)
+    task.no_log = context.no_log = True
+    try:
+        yield
+    finally:
+        task.no_log, context.no_log = before

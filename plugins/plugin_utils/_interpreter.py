@@ -21,7 +21,7 @@ def execute_module(action: Any, module: str, options: Mapping[str, Any], variabl
         chosen = {**variables, "ansible_python_interpreter": python} if python else variables
         return action._execute_module(module, dict(options), task_vars=chosen, wrap_async=background)
 
-    if not options.get("offline"):
+    if not options.get("read", options).get("offline"):
         return execute(None if "gather" in options else (variables.get("live_manager_info") or {}).get(FALLBACK))
     result = execute(None)
     # without a Python, there is output, but no result

@@ -11,13 +11,29 @@ import multiprocessing
 import os
 import signal
 import threading
+from collections.abc import Mapping
+from pathlib import Path
 from typing import Any
+from urllib.parse import quote
 
 from ansible import constants, context
 
 
-def this_run() -> dict[str, dict[str, Any]]:
-    """The option `_run` of a module: the run of Ansible and its user."""
+def this_run(action: Any = None, variables: Mapping[str, Any] | None = None) -> dict[str, dict[str, Any]]:
+    """Return the option `_run`, with which a module takes its locks, and note its host for their release."""
+    variables = variables or {}
+    if "inventory_hostname" in variables and not action._task.check_mode:
+        lock_marker(action._task.delegate_to or variables["inventory_hostname"]).touch()
+    return {"_run": describe_run(variables)}
+
+
+def lock_marker(host: str) -> Path:
+    """Return the file that exists while this run can have a lock on a host. Tasks share no memory."""
+    return Path(constants.DEFAULT_LOCAL_TMP, f"meshwork-locked-{quote(host, safe='')}")
+
+
+def describe_run(variables: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the run of Ansible and its user, and for a deploy what it claims."""
     try:
         user = getpass.getuser()
     except (KeyError, OSError):
@@ -28,7 +44,12 @@ def this_run() -> dict[str, dict[str, Any]]:
     # each run of Ansible has its own temporary folder
     run = f"{controller}/{os.path.basename(constants.DEFAULT_LOCAL_TMP)}"
     command = " ".join(["ansible-playbook", *playbooks]) if playbook else "ansible"
-    return {"_run": {"id": run, "user": f"{user}@{controller}", "command": command, "playbook": playbook}}
+    described = {"id": run, "user": f"{user}@{controller}", "command": command, "playbook": playbook}
+    selection = variables.get("__stacks_selection")
+    # the result of an earlier play does not count
+    if selection and "__stacks_kind" in variables:
+        described.update(command=selection["subject"], deploy=selection["ticket"])
+    return described
 
 
 def end_with_ansible() -> None:

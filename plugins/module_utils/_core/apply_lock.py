@@ -7,15 +7,17 @@
 from __future__ import annotations
 
 import fcntl
+import grp
 import json
 import os
 import time
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
-from dataclasses import replace
+from contextlib import contextmanager, suppress
+from dataclasses import asdict, replace
 from typing import Any
 
-from .errors import SwarmError
+from .deploy_queue import Ticket
+from .errors import Interrupted, SwarmError
 from .lock_holder import OPTION, RESERVED_SECONDS, Holder
 
 FILE = "/run/meshwork-swarm.lock"
@@ -31,7 +33,10 @@ def this_process(run: Mapping[str, Any], module: str) -> Holder:
         boot = ""
     since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime())
     names = {name: str(run.get(name) or "") for name in ("user", "command")}
-    return Holder(str(run["id"]), module=module, host=os.uname().nodename, process=str(os.getpid()), since=since, boot=boot, **names)
+    holder = Holder(str(run["id"]), module=module, host=os.uname().nodename, process=str(os.getpid()), since=since, boot=boot, **names)
+    if run.get("deploy"):
+        return Ticket(**asdict(holder), **run["deploy"])
+    return holder
 
 
 def has_ended(holder: Holder, here: Holder) -> bool:
@@ -48,16 +53,18 @@ def has_ended(holder: Holder, here: Holder) -> bool:
 
 
 class HostLock:
-    """The lock of this host. Modules of the same run share it.
+    """The lock of this host. Modules of the same run share it, and so do all deploys.
 
-    The file contains the holder, and its modification time is the end of the reservation. Only root can write it, so other users work
-    without the lock.
+    The file contains the holder, and its modification time is the end of the reservation. Root
+    creates it, also for the group docker. Other users work without the lock.
     """
 
     what = "this host"
 
     def __init__(self, holder: Holder) -> None:
-        self._holder = holder
+        self._holder = holder.shared() if isinstance(holder, Ticket) else holder
+        # an earlier play of the same run can have reserved the host
+        self._own_runs = (holder.run, self._holder.run)
         self._file: int | None = None
 
     def take(self) -> Holder | None:
@@ -69,7 +76,9 @@ class HostLock:
         except OSError:
             return None
         exclusive = _flock(file, fcntl.LOCK_EX)
-        if exclusive and (_read(file).run == self._holder.run or not 0 < os.fstat(file).st_mtime - time.time() <= RESERVED_SECONDS):
+        reserved = 0 < os.fstat(file).st_mtime - time.time() <= RESERVED_SECONDS
+        if exclusive and (_read(file).run in self._own_runs or not reserved):
+            _open_to_docker_group(file)
             os.truncate(file, 0)
             os.pwrite(file, json.dumps(self._holder.shown()).encode(), 0)
         # flock(2) does not convert a lock atomically: another run can have taken it meanwhile
@@ -84,7 +93,9 @@ class HostLock:
         """Release the lock."""
         if self._file is not None:
             until = time.time() + (RESERVED_SECONDS if reserve else 0)
-            os.utime(self._file, (until, until))
+            # only the owner of a file can set its time
+            with suppress(PermissionError):
+                os.utime(self._file, (until, until))
             os.close(self._file)
             self._file = None
 
@@ -93,7 +104,8 @@ class HostLock:
 def locked(work: Any, module: Any) -> Iterator[None]:
     """Set the locks of the work (a Reconciliation), and release them in the end. Without the option `_run`, there are no locks.
 
-    They stay reserved for the next task of a playbook, unless this task has failed.
+    They stay reserved for the next task of a playbook, unless this task has failed. A deploy keeps
+    them after a failure, too, since it can still roll back.
     """
     run = module.params.get(OPTION)
     if run:
@@ -104,12 +116,19 @@ def locked(work: Any, module: Any) -> Iterator[None]:
     try:
         yield
         reserve = bool(run and run["playbook"])
-    except SwarmError:
-        reserve = False
+    except SwarmError as error:
+        reserve = bool(run and run.get("deploy")) and not isinstance(error, Interrupted)
         raise
     finally:
         for lock in reversed(work.locks):
             lock.release(reserve)
+
+
+def _open_to_docker_group(file: int) -> None:
+    """Let a deploy without sudo see the lock. The members of this group control the host anyway."""
+    with suppress(KeyError, OSError):
+        os.fchown(file, -1, grp.getgrnam("docker").gr_gid)
+        os.fchmod(file, 0o660)
 
 
 def _flock(file: int, kind: int) -> bool:

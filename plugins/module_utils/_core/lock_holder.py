@@ -11,10 +11,19 @@ from dataclasses import asdict, dataclass, fields
 from typing import Any, Protocol
 
 from .formats import versioned
+from .plan import Call
 
 OPTION = "_run"
 RESERVED_SECONDS = 15.0
 """How long a lock stays reserved for a playbook after a module, so that no other run starts between two tasks."""
+STALE_SECONDS = 30.0
+"""After so long without an update, the holder of the lock of a swarm has ended."""
+DEPLOYS = "deploys"
+"""All deploys hold a lock under this name of a run. So they share it, and exclude all other runs."""
+
+
+class LockCall(Call):
+    """A call that changes the lock of a swarm. A module that only plans can send it, too."""
 
 
 def run_option() -> dict[str, Any]:
@@ -48,8 +57,14 @@ class Holder:
         """The values by name, to store them. A lock of any version is a lock, so `read` refuses none."""
         return {name: str(value) for name, value in versioned("lock", asdict(self)).items()}
 
+    def describe(self) -> str:
+        """Name the run and its user."""
+        return f"{self.command} by {self.user}, since {self.since}"
+
     def refusal(self, what: str) -> str:
         """The error message for another run. A lock that is only reserved has no process."""
+        if self.run == DEPLOYS:
+            return f"{what}: a deploy is in progress: {self.describe()}. Run again when it has finished."
         stop = f", or stop it with `kill {self.process}` on {self.host}" if self.process else ""
         return (
             f"{what}: another run is in progress: {self.command} by {self.user} (module {self.module} on {self.host}, since {self.since})."

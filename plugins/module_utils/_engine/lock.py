@@ -6,6 +6,8 @@
 
 Names of configs are unique, so the module that creates the config has the lock. Its labels name the run. The module updates the config
 every few seconds. Without updates the module was killed, and the next run removes the config. Clocks of hosts are not compared.
+
+Deploys share the config. One label has their queue, and the last one to leave removes the config.
 """
 
 from __future__ import annotations
@@ -15,24 +17,26 @@ import contextlib
 import threading
 import time
 from collections.abc import Mapping
-from typing import Any
+from dataclasses import replace
 
 from .._core.apply_lock import has_ended
+from .._core.deploy_queue import Expiry, Ticket, ahead_of, queue_labels, read_queue, with_ticket
 from .._core.errors import EngineError, OutOfSequence, SwarmError
-from .._core.lock_holder import RESERVED_SECONDS, Holder
-from .._core.plan import Call
+from .._core.lock_holder import DEPLOYS, RESERVED_SECONDS, STALE_SECONDS, Holder, LockCall
+from .._core.table import Document
 from .client import Engine
 
 NAME = "meshwork.swarm.lock"
 CONTENT = base64.b64encode(b"The Ansible collection meshwork.swarm is changing this swarm. The labels show for whom.\n").decode()
 UNAVAILABLE = 503
 UPDATE_SECONDS = 10.0
-STALE_SECONDS = 30.0
-"""After so long without an update, the module has ended and its config is removed."""
+NOT_FOUND = 404
+ATTEMPTS = 10
+"""How often a module writes the config again at once, if another run has written it first."""
 
 
 class SwarmLock:
-    """The lock of a swarm. Modules of the same run share it."""
+    """The lock of a swarm. Modules of the same run share it. A holder that is a Ticket queues."""
 
     what = "this swarm"
 
@@ -42,13 +46,14 @@ class SwarmLock:
         self._id = ""
         self._other = Holder()
         self._version = -1
-        self._seen = self._reserved = float("-inf")
+        self._seen = self._reserved = self._written = float("-inf")
+        self._expiry = Expiry(holder.boot)
         self._released = threading.Event()
         self._updates = threading.Thread(target=self._update, daemon=True)
 
     def take(self) -> Holder | None:
         """Take the lock, or return the other run that has it. A host that is not a manager has no swarm to lock. Raises SwarmError."""
-        if self._id:
+        if self._updates.is_alive():
             return None
         try:
             other = self._hold()
@@ -61,46 +66,117 @@ class SwarmLock:
         return other
 
     def release(self, reserve: bool) -> None:
-        """Remove the config. If that fails, the next run removes it."""
-        if self._id:
+        """Release the lock. With `reserve`, a deploy keeps its place. After an error, the lock expires."""
+        if not self._id:
+            return
+        if self._updates.is_alive():
             self._released.set()
             self._updates.join()
-            with contextlib.suppress(SwarmError):
-                self._engine.do(Call("DELETE", f"/configs/{self._id}"))
-            self._id = ""
+        with contextlib.suppress(SwarmError):
+            if not isinstance(self._holder, Ticket):
+                self._remove(self._id)
+            elif reserve:
+                self._hold(idle=True)
+            else:
+                self.leave_queue()
+        self._id = ""
+
+    def deploys(self) -> list[Ticket]:
+        """Read the deploys that run or wait."""
+        return self._expiry.valid(_queue_of(self._read()) or (), time.monotonic())
+
+    def leave_queue(self) -> None:
+        """Remove this deploy from the queue, and the config after the last one. Raises SwarmError."""
+        for _attempt in range(ATTEMPTS):
+            config = self._read()
+            queue = _queue_of(config)
+            if not queue:
+                return
+            valid = self._expiry.valid(queue, time.monotonic())
+            others = [ticket for ticket in valid if ticket.run != self._holder.run]
+            # Docker removes a config of any version. No deploy joins an empty queue, so none is lost.
+            with contextlib.suppress(OutOfSequence):
+                self._write(config, queue_labels(others))
+                if not others:
+                    self._remove(self._id)
+                return
 
     def _update(self) -> None:
         while not self._released.wait(UPDATE_SECONDS):
             with contextlib.suppress(SwarmError):
                 self._hold()
 
-    def _hold(self) -> Holder | None:
-        """Create the config, or update the one that a module of this run has created. Returns the other run that has the lock."""
-        found = self._engine.get("/configs", {"filters": {"name": [NAME]}}) or ()
-        config = next((each for each in found if each["Spec"]["Name"] == NAME), None)
+    def _hold(self, idle: bool = False) -> Holder | None:
+        """Create or update the config, or return the run to wait for. A deploy is `idle` between modules."""
+        for _attempt in range(ATTEMPTS):
+            with contextlib.suppress(OutOfSequence):
+                return self._try_to_hold(idle)
+        return self._other
+
+    def _try_to_hold(self, idle: bool) -> Holder | None:
+        config = self._read()
+        queue = _queue_of(config)
+        if config and queue == []:
+            self._remove(config["ID"])
+            config = None
+        if queue and isinstance(self._holder, Ticket):
+            return self._queue(self._holder, config, idle)
         if config and Holder.read(config["Spec"]["Labels"]).run != self._holder.run:
             return self._held(config)
         if time.monotonic() < self._reserved:
             return self._other
-        spec = {"Name": NAME, "Labels": self._holder.shown()}
-        try:
-            if config:
-                self._engine.do(Call("POST", f"/configs/{config['ID']}/update", {"version": config["Version"]["Index"]}, spec))
-            else:
-                config = self._engine.do(Call("POST", "/configs/create", body={**spec, "Data": CONTENT}))
-        except OutOfSequence:
-            return self._other
-        self._id = str(config["ID"])
+        if isinstance(self._holder, Ticket):
+            return self._queue(self._holder, config, idle)
+        self._write(config, self._holder.shown())
         return None
 
-    def _held(self, config: Mapping[str, Any]) -> Holder:
+    def _queue(self, ticket: Ticket, config: Document | None, idle: bool) -> Holder | None:
+        """Add or renew the ticket. Returns the deploy that it must wait for."""
+        now = time.monotonic()
+        ticket = replace(ticket, renewed=now, seconds=ticket.seconds if idle else STALE_SECONDS)
+        queue = self._expiry.valid(with_ticket(_queue_of(config) or (), ticket), now)
+        ahead = ahead_of(ticket, queue)
+        # a deploy that waits asks twice a second, and each write goes to the disks of all managers
+        if ahead is None or now - self._written >= UPDATE_SECONDS:
+            self._write(config, queue_labels(queue))
+        return ahead
+
+    def _held(self, config: Document) -> Holder:
         """The other run that has the lock. Removes the config if that run has ended."""
         now = time.monotonic()
         self._other = Holder.read(config["Spec"]["Labels"])
         if self._version != config["Version"]["Index"]:
             self._version, self._seen = config["Version"]["Index"], now
-        stale = now - self._seen >= STALE_SECONDS or has_ended(self._other, self._holder)
-        if stale:
-            self._engine.do(Call("DELETE", f"/configs/{config['ID']}"))
-        self._reserved = now + (0 if stale else RESERVED_SECONDS)
+        if now - self._seen >= STALE_SECONDS or has_ended(self._other, self._holder):
+            self._remove(config["ID"])
+            self._reserved = now
+        elif self._other.run != DEPLOYS:
+            # only deploys keep the config between two modules
+            self._reserved = now + RESERVED_SECONDS
         return self._other
+
+    def _read(self) -> Document | None:
+        configs = self._engine.get("/configs", {"filters": {"name": [NAME]}}) or ()
+        return next((config for config in configs if config["Spec"]["Name"] == NAME), None)
+
+    def _write(self, config: Document | None, labels: Mapping[str, str]) -> None:
+        """Create or update the config. Raises OutOfSequence if it has changed since it was read."""
+        spec = {"Name": NAME, "Labels": labels}
+        if config:
+            version = {"version": config["Version"]["Index"]}
+            self._engine.do(LockCall("POST", f"/configs/{config['ID']}/update", version, spec))
+        else:
+            config = self._engine.do(LockCall("POST", "/configs/create", body={**spec, "Data": CONTENT}))
+        self._id = str(config["ID"])
+        self._written = time.monotonic()
+
+    def _remove(self, config_id: str) -> None:
+        try:
+            self._engine.do(LockCall("DELETE", f"/configs/{config_id}"))
+        except EngineError as error:
+            if error.status != NOT_FOUND:
+                raise
+
+
+def _queue_of(config: Document | None) -> list[Ticket] | None:
+    return read_queue(config["Spec"]["Labels"]) if config else None

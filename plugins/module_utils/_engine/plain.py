@@ -16,6 +16,7 @@ from typing import Any, Callable
 from urllib.parse import quote, urlencode
 
 from .._core.errors import EngineUnreachable, MissingLibrary
+from .._core.lock_holder import LockCall
 from .._core.plan import Call
 from .client import MINIMUM_API, SERVICES_API, TESTED_API, Engine, _message, _refused, _unreachable, _version, connect
 
@@ -57,7 +58,7 @@ class PlainEngine(Engine):
             return HTTPConnection("docker")
 
     def _send(self, call: Call, **options: Any) -> Any:
-        if call.method != "GET" and not isinstance(call, Question):
+        if call.method != "GET" and not isinstance(call, (Question, LockCall)):
             raise MissingLibrary("docker", "python3-docker")
         self.calls += 1
         query = {name: json.dumps(value) if isinstance(value, Mapping) else value for name, value in call.query.items()}

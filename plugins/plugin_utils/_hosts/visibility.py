@@ -44,6 +44,7 @@ class View:
     networks: tuple[Document, ...] = ()
     errors: Mapping[str, str] = field(default_factory=dict)
     lost: tuple[str, ...] = ()
+    become_failed: bool = False
 
     @property
     def silent_managers(self) -> list[str]:
@@ -103,6 +104,7 @@ def read_view(
         addresses=_addresses(inventory, managers),
         networks=tuple(networks),
         errors={name: error for name, host in zip(names, inventory) for error in [_error(host)] if error},
+        become_failed=any((host.get("live_manager_info") or {}).get("become_failed") for host in inventory),
         lost=tuple(name for name, host in zip(names, inventory) if name in failed and _is_up(host, info.get("nodes") or ())),
     )
 
@@ -200,6 +202,11 @@ def _no_live_manager(view: View) -> list[str]:
         return []
     states = {**view.errors, **{host.name: host.membership.error or host.membership.state for host in view.hosts}}
     managers = ", ".join(f"{name} ({states.get(name, 'no answer')})" for name in view.managers)
+    if view.become_failed:
+        return [
+            f"Ansible cannot become root on a manager: {managers}. A user in the group docker can deploy"
+            " without sudo: add -e ansible_become=false. Otherwise, allow sudo, or give its password with -K."
+        ]
     return [f"No manager of the inventory is a live manager of a swarm: {managers}. Start one, or correct the managers' group."]
 
 

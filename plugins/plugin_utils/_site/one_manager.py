@@ -20,7 +20,9 @@ def needed_hosts(run: Run) -> Json:
 
     The `first` runs the tasks for the manager, also if `--limit` excludes this one.
     """
-    tried = {each["stacks_host"]: each for each in run.result("__stacks_managers").get("results", ())}
+    tried = dict(run.result("__stacks_first").get("reports", {}))
+    for report in run.result("__stacks_managers").get("results", ()):
+        tried[report["stacks_host"]] = report
     manager = next((name for name, info in tried.items() if info.get("membership", {}).get("live_manager")), "")
     first = manager if manager in run.active else run.active[0]
     reasons = [*dict.fromkeys(_reasons(run, manager, tried[manager]))] if manager else []

@@ -20,6 +20,7 @@ from ...module_utils._core.table import Json
 from ...module_utils._networks.address_plan import list_names
 from .._compose.options import stack_options
 from .._inventory.variables import VARIABLES, Parsed, parse_variable
+from .claims import deploy_ticket, queue_timeout
 from .networks import names, present
 from .run import Run
 from .variables import OF_INVENTORY, Variables
@@ -108,7 +109,8 @@ def select(run: Run) -> Json:
     warnings = [*_check(own, kind, chosen)]
     used = _used(present([*own.services_list, *(each for stack in own.stacks for each in stack.services)]))
     subject = f"{kind}{'s' if len(chosen) > 1 else ''} {list_names(chosen)}"
-    return {kind: chosen, **used, "subject": subject, "managers": managers, "notes": warnings}
+    selection = {kind: chosen, **used, "subject": subject, "managers": managers, "notes": warnings}
+    return {**selection, "ticket": deploy_ticket(own, selection), "queue_timeout": queue_timeout(run.own)}
 
 
 def _chosen(own: Variables, kind: str) -> list[str]:

@@ -3,59 +3,34 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The playbooks stack and service. They plan and apply as site does: plugins/plugin_utils/_site/selection.py hides all other entries.
-- name: Select the entries
-  meshwork.swarm._decide:
-    what: selection
-  register: __stacks_selection
-  run_once: true
-
-- name: Find a live manager
-  ansible.builtin.include_tasks: read_manager.yml
-  run_once: true
-
-- name: Decide which hosts the plan needs
-  meshwork.swarm._decide:
-    what: needed_hosts
-  register: __stacks_hosts
+- name: Plan on the first manager
+  meshwork.swarm._deploy:
+  vars:
+    live_manager_needs: [swarm, manager]
+  register: __stacks_first
   run_once: true
 
 - name: Leave out the other hosts
   ansible.builtin.meta: end_host
-  when: inventory_hostname not in __stacks_hosts.kept
+  when: __stacks_first.plan is defined and inventory_hostname != __stacks_first.host
 
-- name: Read the hosts that the plan needs
-  ansible.builtin.include_tasks: read_others.yml
-  when: inventory_hostname in __stacks_hosts.read
+# Python reads the results by these names
+- name: Store the results  # noqa: var-naming[no-role-prefix]
+  ansible.builtin.set_fact:
+    __stacks_selection: "{{ __stacks_first.selection }}"
+    __stacks_managers: {}
+    __stacks_hosts: "{{ __stacks_first.needed | default({}) }}"
+    __stacks_plan: "{{ __stacks_first.plan | default({}) }}"
+    __live_manager_hosts: "{{ __stacks_first.compared | default({}) }}"
+    live_manager_info: "{{ __stacks_first.reports[inventory_hostname] | default({}) }}"
+    live_manager_host: "{{ __stacks_first.compared.live_manager | default('') }}"
+    live_manager_view: "{{ __stacks_first.compared.view | default({}) }}"
+  # with -v, Ansible would print all of them
+  no_log: true
 
-- name: Compare the hosts
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: view
-  vars:
-    live_manager_extra_hosts: []
-    live_manager_needs: [swarm, manager]
-
-- name: Read what else the plan needs
-  ansible.builtin.include_role: &phase
-    name: "meshwork.swarm.{{ site_phase.role }}"
-    tasks_from: "{{ site_phase.tasks }}"
-    rolespec_validate: false
-  loop: "{{ __live_manager_hosts.before_plan }}"
-  loop_control: &each
-    loop_var: site_phase
-    label: "{{ site_phase.tasks }}"
-
-- name: Plan the changes of the swarm
-  meshwork.swarm.host_plan:
-  register: __stacks_plan
-  run_once: true
-  delegate_to: "{{ live_manager_host }}"
-
-- name: Plan the changes of the other hosts
-  meshwork.swarm.host_plan:
-  # Python reads the result by this name
-  register: site_host_plan  # noqa: var-naming[no-role-prefix]
-  when: __stacks_hosts.all and inventory_hostname != live_manager_host and live_manager_info.membership is defined
+- name: Plan with other hosts
+  ansible.builtin.include_tasks: plan_with_hosts.yml
+  when: __stacks_first.plan is not defined
 
 - name: Show the plan
   meshwork.swarm.site_plan:
@@ -65,6 +40,11 @@
   run_once: true
 
 - name: Apply the plan
-  ansible.builtin.include_role: *phase
+  ansible.builtin.include_role:
+    name: "meshwork.swarm.{{ site_phase.role }}"
+    tasks_from: "{{ site_phase.tasks }}"
+    rolespec_validate: false
   loop: "{{ site_plan._includes }}"
-  loop_control: *each
+  loop_control:
+    loop_var: site_phase
+    label: "{{ site_phase.tasks }}"

@@ -2,20 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# deploy.yml includes this file once. The tasks here must not have run_once: it would end the play if a manager is unreachable.
+# plan_with_hosts.yml includes this file once. The comparison of the hosts reports the errors.
 - name: Read the managers until one is live
-  meshwork.swarm.cluster_info:
-    _phase: read
-    offline: true
-  loop: "{{ __stacks_selection.managers }}"
+  meshwork.swarm._deploy:
+    read: {}
+  loop: "{{ __stacks_first.untried }}"
   loop_control:
     loop_var: stacks_host
     break_when: __stacks_managers.membership.live_manager | default(false)
   register: __stacks_managers
   delegate_to: "{{ stacks_host }}"
-  # the comparison of the hosts reports the errors
-  ignore_unreachable: true
-  failed_when: false
 
 - name: Store their results and errors
   ansible.builtin.set_fact:

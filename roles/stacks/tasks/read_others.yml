@@ -3,15 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Read this host, because {{ __stacks_hosts.reason }}
-  meshwork.swarm.cluster_info:
-    _phase: read
-    offline: true
+  meshwork.swarm._deploy:
+    read: {}
   # Python reads the result by this name
   register: live_manager_info  # noqa: var-naming[no-role-prefix]
-  # the plan warns about a host that does not answer
-  ignore_unreachable: true
-  failed_when: false
 
+# the plan warns about it
 - name: Continue without a host that does not answer
   ansible.builtin.meta: end_host
   when: live_manager_info.membership is not defined and inventory_hostname != __stacks_hosts.first

@@ -38,6 +38,13 @@ import json, os, sys
 name = os.path.basename(sys.argv[1]).removeprefix("AnsiballZ_").removesuffix(".py")
 # modules with WANT_JSON get the path of their options; the modules of Ansible contain them
 options = json.load(open(sys.argv[2])) if len(sys.argv) > 2 else {{}}
+# this module does the jobs of others
+if name == "_deploy" and options.get("unlock"):
+    name = "_unlock"
+elif name == "_deploy" and "read" in options:
+    name, options = "cluster_info", options["read"]
+elif name == "_deploy":
+    name = "host_plan"
 with open({log!r}, "a") as log:
     given = {{key: value for key, value in options.items() if not key.startswith(("_ansible", "_run", "_progress"))}}
     log.write(json.dumps([{host!r}, name, given]) + "\\n")
@@ -104,7 +111,7 @@ class Played:
     @property
     def changes(self) -> list[tuple[str, str]]:
         """The modules that can change something, with their hosts."""
-        return [(call.host, call.module) for call in self.calls if call.module not in READING]
+        return [(call.host, call.module) for call in self.calls if call.module not in (*READING, "_unlock")]
 
     def of(self, module: str) -> dict[str, Mapping[str, Any]]:
         """The last options of a module on each host."""

@@ -1,0 +1,12 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The last task of each playbook that changes something, also after a failure.
+- name: Release the locks
+  meshwork.swarm._unlock:
+  loop: "{{ query('meshwork.swarm._hosts', 'locked') }}"
+  loop_control:
+    loop_var: locked_host
+  delegate_to: "{{ locked_host }}"
+  tags: [always]

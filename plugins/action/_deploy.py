@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plans a deploy in one task, if its host is a live manager and the plan needs no other host.
+
+Otherwise, the result has what is known so far, and roles/stacks/tasks/plan_with_hosts.yml continues.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Json
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._planning import decide, plan_host, read_host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.compare import compare_reports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.one_manager import needed_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import HOSTS_RESULT
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.selection import HOSTS, SELECTION, select
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import refusal
+
+
+class ActionModule(ActionBase):
+    """Selects the entries, reads the manager and plans. With the option `read`, it only reads."""
+
+    _supports_check_mode = True
+    _supports_async = False
+    _VALID_ARGS = frozenset(("read",))
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the results for the later tasks."""
+        super().run(tmp, task_vars)
+        variables = dict(task_vars or {})
+        try:
+            result = read_host(self, variables) if "read" in self._task.args else self._plan(variables)
+        except SwarmError as error:
+            return refusal(self, [str(error)])
+        finally:
+            self._remove_tmp_path(self._connection._shell.tmpdir)
+        return {**result, "_ansible_verbose_override": True}
+
+    def _plan(self, variables: Json) -> Json:
+        """Go as far as this host allows. Each result becomes a variable for the next decision."""
+        host = variables["inventory_hostname"]
+        # an earlier play can have deployed something else
+        variables.update({SELECTION: {}, HOSTS: {}, "__stacks_managers": {}})
+        selection = decide(self, variables, select)
+        result = {"host": host, "selection": selection, "reports": {}, "untried": selection["managers"]}
+        if selection["managers"][:1] != [host]:
+            return result
+
+        variables[SELECTION] = selection
+        report = read_host(self, variables)
+        result.update(reports={host: report}, untried=selection["managers"][1:])
+        if not report.get("membership", {}).get("live_manager"):
+            return result
+
+        result["untried"] = []
+        variables.update({"live_manager_info": report, "__stacks_first": result})
+        needed = decide(self, variables, needed_hosts)
+        if needed["all"]:
+            return result
+
+        # the next task ends the play for the other hosts
+        variables.update({HOSTS: needed, "ansible_play_batch": [host], "ansible_play_hosts": [host]})
+        compared = decide(self, variables, compare_reports)
+        if compared["before_plan"]:
+            return result
+
+        variables.update({HOSTS_RESULT: compared, "live_manager_host": host, "live_manager_view": compared["view"]})
+        plan = plan_host(self, variables)
+        if plan.get("failed"):
+            raise SwarmError(plan["msg"])
+        return {**result, "needed": needed, "compared": compared, "plan": plan}

@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Releases the locks that this run has on a host, so that the next run does not wait for them."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.apply_lock import FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import DEPLOYS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import describe_run, lock_marker
+
+
+def end_reservation(run_id: str, path: str = FILE) -> str:
+    """Return the command that ends the reservation of a host, if this run has it."""
+    holder = f'"run": {json.dumps(run_id)}'
+    return f"if grep -qsF {shlex.quote(holder)} {path}; then touch {path}; fi"
+
+
+class ActionModule(ActionBase):
+    """Does not fail if the host is lost: the work is done, and its locks expire."""
+
+    _supports_check_mode = True
+    _supports_async = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Release the locks."""
+        super().run(tmp, task_vars)
+        try:
+            return {"changed": False, "released": self._release(task_vars or {})}
+        except AnsibleError as error:
+            return {"changed": False, "released": False, "msg": str(error)}
+
+    def _release(self, variables: dict[str, Any]) -> bool:
+        host = self._task.delegate_to or variables["inventory_hostname"]
+        lock_marker(host).unlink(missing_ok=True)
+        run = describe_run(variables)
+        if "deploy" in run and host == variables.get("live_manager_host"):
+            options = {"unlock": True, "_run": run}
+            result = self._execute_module("meshwork.swarm._deploy", options, task_vars=variables)
+            self._remove_tmp_path(self._connection._shell.tmpdir)
+            return not result.get("failed")
+        # a module would cost each host ten times as much
+        command = end_reservation(DEPLOYS if "deploy" in run else run["id"])
+        return not self._low_level_execute_command(command)["rc"]

@@ -1,0 +1,102 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A deploy takes its locks with its plan, so that no other run makes the plan untrue."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, cast
+
+from .._core.apply_lock import HostLock, this_process
+from .._core.deploy_queue import Ticket, ahead_of
+from .._core.errors import EngineError, NotReady
+from .._core.lock_holder import DEPLOYS, Holder, Lock
+from .._core.read_controller import Controller
+from .._core.reconcile import LOCK_SECONDS, look_until
+from .._core.table import Json
+from .._engine.client import Engine
+from .._engine.lock import SwarmLock
+
+Plans = Mapping[str, Json]
+
+
+def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plans]) -> Json:
+    """Return the `plans` of a deploy. If they have steps, the deploy has its locks. Raises SwarmError.
+
+    A module cannot print. So unless the run has a `queue_timeout`, it only takes its place in the
+    queue, and returns which run it `waits_for`.
+    """
+    ticket = cast(Ticket, this_process(run, "plan"))
+    swarm_lock = SwarmLock(engine, ticket)
+    timeout = run.get("queue_timeout")
+    plans = None
+    if timeout is None and not ahead_of(ticket, swarm_lock.deploys()):
+        plans = plan()
+        if not any(part["steps"] for part in plans.values()):
+            return {"plans": plans}
+    locks = (HostLock(ticket), swarm_lock)
+    reserve = False
+    try:
+        if timeout is None:
+            other = _take(locks)
+            if other:
+                reserve = True
+                return {"waits_for": other.describe() if isinstance(other, Holder) else "the swarm"}
+        else:
+            _wait(locks, timeout)
+        plans = plans or plan()
+        reserve = True
+        return {"plans": plans, "locked": True}
+    finally:
+        for lock in reversed(locks):
+            lock.release(reserve)
+
+
+def unlock(engine: Engine, run: Mapping[str, Any]) -> None:
+    """End a deploy. The last one also ends the reservation of the host. Raises SwarmError."""
+    ticket = this_process(run, "unlock")
+    swarm_lock = SwarmLock(engine, ticket)
+    swarm_lock.leave_queue()
+    host_lock = HostLock(ticket)
+    if not swarm_lock.deploys() and host_lock.take() is None:
+        host_lock.release(reserve=False)
+
+
+def _take(locks: Sequence[Lock]) -> Holder | EngineError | None:
+    """Take the locks. Returns the run that has one, or an error that can pass, as in an election."""
+    for lock in locks:
+        try:
+            other = lock.take()
+        except EngineError as error:
+            return error
+        if other:
+            return other
+    return None
+
+
+def _wait(locks: Sequence[Lock], timeout: float) -> None:
+    """Wait `timeout` seconds for other deploys, and as long as each module for anything else."""
+    last_in_queue = time.monotonic()
+
+    def is_over(obstacle: Holder | EngineError | None) -> bool:
+        nonlocal last_in_queue
+        controller.check()
+        if isinstance(obstacle, Holder) and obstacle.run == DEPLOYS:
+            last_in_queue = time.monotonic()
+        return obstacle is None or time.monotonic() - last_in_queue >= LOCK_SECONDS
+
+    with Controller() as controller:
+        obstacle = look_until(lambda: _take(locks), is_over, timeout)
+    if obstacle is None:
+        return
+    if isinstance(obstacle, EngineError):
+        raise NotReady(str(obstacle))
+    if obstacle.run != DEPLOYS:
+        raise NotReady(obstacle.refusal(SwarmLock.what))
+    raise NotReady(
+        f"Timed out after {timeout:g} s waiting for another deploy: {obstacle.describe()}. Nothing"
+        " was changed. Run again when it has finished, or increase deploy_queue_timeout."
+    )

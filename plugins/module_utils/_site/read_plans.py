@@ -1,0 +1,222 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plans several modules on one host in one run, and changes nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from types import SimpleNamespace
+from typing import Any, Callable
+
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from .._core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
+from .._core.item import Item
+from .._core.plan import Step, planned
+from .._core.renames import renamed_options
+from .._core.table import write
+from .._core.work import Outcome, Reconciliation
+from .._engine import client
+from .._engine.plain import reading_engine
+from .._nodes.model import NODE
+
+Module = tuple[Mapping[str, Any], Callable[[Any], Reconciliation[Any]]]
+"""The argument spec of a module, and the function that builds its work."""
+NEWEST = ("secrets", "configs")
+LARGE_RESULTS = ("services", "networks", "nodes", "ingress_network", "images", "containers")
+"""Modules that return all their objects, which the plan of the site does not need."""
+
+
+class NoEngine:
+    """In place of an Engine that is not installed or not running yet: a host outside of a swarm, without any objects."""
+
+    api = client.TESTED_API
+    on_this_host = False
+    calls = 0
+
+    def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
+        """The answer of a new Engine."""
+        return {"Swarm": {"LocalNodeState": "inactive"}} if path == "/info" else []
+
+
+class PlannedEngine:
+    """An Engine whose lists are as an earlier part of the run will leave them. `changes` has a function for each changed list, by path."""
+
+    def __init__(self, engine: Any, changes: Mapping[str, Callable[[Any], Any]]) -> None:
+        self._engine = engine
+        self._changes = changes
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._engine, name)
+
+    def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
+        """The answer of the Engine with the planned changes."""
+        answer = self._engine.get(path, query)
+        return self._changes[path](answer or ()) if path in self._changes else answer
+
+
+def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str], Module]) -> dict[str, dict[str, Any]]:
+    """The plan of each entry, by its name. An entry has a `name`, a `module` and the `options` of the module.
+
+    If it also has `removed_networks`, the run removes these networks before.
+    All modules share one connection to the Engine. The services use the nodes, secrets and configs that were planned before them. Raises
+    NoLeader while the managers elect a leader.
+    With `prune`, the plan also removes the objects of these stacks whose name is not in `keep`. Its entries for them are in `pruned`.
+    """
+    hosts = [entry["options"]["docker_host"] for entry in entries if "docker_host" in entry["options"]]
+    try:
+        engine: Any = reading_engine({"docker_host": (*hosts, client.SOCKET)[0], "timeout": 60})
+    except (EngineUnreachable, MissingLibrary):
+        engine = NoEngine()
+    stopped = isinstance(engine, NoEngine)
+    plans: dict[str, dict[str, Any]] = {}
+    newest: dict[str, dict[str, str]] = {}
+    for entry in entries:
+        name, module, options = str(entry["name"]), str(entry["module"]), dict(entry["options"])
+        if module == "attachments" and stopped:
+            plans[name] = _plan_unknown_containers(options["attachments"])
+            continue
+        if module == "services":
+            options["planned"] = {**(options.get("planned") or {}), **newest}
+        pruned = _pruned(engine, module, entry) if entry.get("prune") else {}
+        if pruned:
+            options = {**options, **pruned, module: [*options[module], *pruned[module]]}
+        removed = entry.get("removed_networks") or ()
+        plans[name], after = _plan(module, module_of(module), options, _without_networks(engine, removed) if removed else engine)
+        if pruned:
+            plans[name]["pruned"] = pruned[module]
+        if module in NEWEST:
+            objects = {each["name"]: each["object"] for each in plans[name]["results"].get(module, ())}
+            newest.setdefault(f"newest_{module}", {}).update(objects)
+        if module == "nodes" and after:
+            engine = _with_nodes(engine, after)
+        if module == "services" and after:
+            engine = _with_services(engine, {item.name for item in after.items})
+        if name == "networks" and after:
+            engine = _without_networks(engine, _absent(options["networks"]) - {item.name for item in after.items})
+    return plans
+
+
+def _absent(entries: Sequence[Mapping[str, Any]]) -> set[str]:
+    """The names of the entries that are to be removed."""
+    return {str(each["name"]) for each in entries if each.get("state") == "absent"}
+
+
+def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any]:
+    """The options that remove what is no longer in the files of stacks."""
+    from .read_stacks import read_unlisted
+
+    return read_unlisted(engine, module, entry["prune"], entry["keep"])
+
+
+def _with_nodes(engine: Any, nodes: Sequence[Item]) -> PlannedEngine:
+    """The Engine after hosts have joined, and after their labels are set."""
+    documents = [{"ID": node.id, "Version": {"Index": 0}, **write(NODE, node.values, node.document)} for node in nodes]
+    return PlannedEngine(engine, {"/nodes": lambda _listed: documents})
+
+
+def _with_services(engine: Any, names: Collection[str]) -> PlannedEngine:
+    """The Engine after all services but these were removed. Others can then publish their ports."""
+    return PlannedEngine(engine, {"/services": lambda listed: [each for each in listed if each["Spec"]["Name"] in names]})
+
+
+def _without_networks(engine: Any, names: Collection[str]) -> PlannedEngine:
+    """The Engine after networks were removed."""
+    return PlannedEngine(engine, {"/networks": lambda listed: [each for each in listed if each["Name"] not in names]})
+
+
+def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) -> tuple[dict[str, Any], Any]:
+    """The plan of one module, as its check mode returns it, and the state after it. An error is a problem of the plan."""
+    shown = planned([])
+    spec, build = module
+    options, renamed = renamed_options(name, options)
+    validated = ArgumentSpecValidator(spec).validate(options)
+    if validated.error_messages:
+        return {**shown, "problems": validated.error_messages}, None
+    outcome = Outcome()
+    try:
+        params = {**validated.validated_parameters, client.OPEN_ENGINE: engine}
+        work: Any = build(SimpleNamespace(params=params, check_mode=True))
+        current = work.read()
+        plan = work.plan(current)
+        outcome.planned(work, plan)
+        shown.update(_digests(name, spec, options, work, plan, engine, params))
+        shown["pending"] = [] if plan.problems else _pending(name, work, current, plan.steps)
+        shown.update({"awaited": [each.name for each in work.waiting.found if not each.done]} if name == "services" else {})
+    except NoLeader:
+        raise
+    except SwarmError as error:
+        return {**shown, "problems": str(error).splitlines()}, None
+    return {
+        **shown,
+        "steps": [step.shown() for step in plan.steps],
+        "problems": [str(problem) for problem in plan.problems],
+        "warnings": [*renamed, *plan.warnings],
+        "first_rules": name == "firewall" and not (work.show(current) or current.previous or options.get("published")),
+        "prepared": name == "host" and bool(current.files),
+        "results": {} if name in LARGE_RESULTS else outcome.returned,
+        "diff": outcome.diff[1:],
+    }, plan.after
+
+
+def _digests(
+    name: str, spec: Mapping[str, Any], options: Mapping[str, Any], work: Any, plan: Any, engine: Any, params: Mapping[str, Any]
+) -> dict[str, Any]:
+    """What an approved plan is compared with."""
+    if not plan.steps:
+        return {}
+    from .outcome_options import outcome_options
+    from .read_digests import step_digests
+
+    deciding = outcome_options(name, spec, params, plan.steps)
+    return {"_digests": [{**each, "options": own} for each, own in zip(step_digests(name, options, work, plan, engine), deciding)]}
+
+
+def _pending(name: str, work: Any, current: Any, steps: Sequence[Step]) -> list[str]:
+    """What the module will wait for besides its steps. An update that has failed is no problem: the other changes can be the fix."""
+    changed = {each for step in steps for each in (step.name, step.item.partition(" ")[2])}
+    if name == "services":
+        work.awaited = [service for service in work.awaited if service not in changed]
+    elif name in ("containers", "networks"):
+        work.requested = replace(work.requested, items=tuple(item for item in work.requested.items if item.name not in changed))
+    elif steps:
+        # the module has one object, or waits only for its own steps
+        return []
+    try:
+        return list(work.pending(current))
+    except NotReady as error:
+        return [str(error)]
+
+
+def _plan_unknown_containers(attachments: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """The plan for containers of a stopped Engine, which it does not list. The role attachments checks them after the start."""
+    requested = [each for each in attachments if each.get("state") != "absent"]
+    return planned([("connect", f"connect container {each.get('container')} to network {each.get('network')}") for each in requested])
+
+
+def deploy_module(name: str) -> Module:
+    """Return one of the modules that a deploy uses, and import no other."""
+    if name == "images":
+        from .._images import apply as images
+
+        return images.options(), images.ImagesWork
+    if name == "volumes":
+        from .._volumes import apply as volumes
+
+        return volumes.options(), volumes.VolumesWork
+    if name == "networks":
+        from .._recreation import apply as networks
+
+        return networks.options(), networks.NetworksWork
+    if name == "services":
+        from .._services import apply as services
+
+        return services.options(), services.ServicesWork
+    from .._rotation import apply as secrets
+    from .._secrets.model import CONFIG, SECRET
+
+    family = SECRET if name == "secrets" else CONFIG
+    return secrets.contents_options(family), lambda module: secrets.ContentsWork(module, family)
