@@ -19,17 +19,16 @@
       ansible.builtin.include_role:
         name: meshwork.swarm.live_manager
       vars:
-        live_manager_gather: []
+        live_manager_gather: [services]
         live_manager_needs: [swarm, manager]
 
     - name: Make the changes
       block:
         - name: Scale the services and wait for their tasks
-          meshwork.swarm.services:
-            services: "{{ scale_plan.services }}"
-            wait_timeout: "{{ scale_plan.wait_timeout }}"
-          run_once: true
-          delegate_to: "{{ live_manager_host }}"
+          ansible.builtin.import_role:
+            name: meshwork.swarm.services
+            tasks_from: scale
+            rolespec_validate: false
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml

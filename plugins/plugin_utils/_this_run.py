@@ -48,7 +48,9 @@ def describe_run(variables: Mapping[str, Any]) -> dict[str, Any]:
     selection = variables.get("__stacks_selection")
     # the result of an earlier play does not count
     if selection and "__stacks_kind" in variables:
-        described.update(command=selection["subject"], deploy=selection["ticket"])
+        ticket = dict(selection["ticket"])
+        ticket["claims"] = [*ticket["claims"], *variables["__stacks_hosts"].get("claims", ())]
+        described.update(command=selection["subject"], deploy=ticket)
     return described
 
 

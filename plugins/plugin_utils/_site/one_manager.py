@@ -14,6 +14,8 @@ from . import networks
 from .networks import names, present, stack_networks
 from .run import Run
 
+NEW_NETWORK = "a network is new"
+
 
 def needed_hosts(run: Run) -> Json:
     """The hosts that stay in the play, and those of them that it must still `read`.
@@ -30,7 +32,9 @@ def needed_hosts(run: Run) -> Json:
     unread = [name for name in run.active if name not in tried] if reasons else []
     # without a live manager, the message has the state of each one
     kept = [first, *(answered if reasons or not manager else ()), *unread]
-    return {"first": first, "kept": kept, "read": unread, "all": bool(reasons), "reason": " and ".join(reasons)}
+    # two plans at the same time would choose the same subnet
+    claims = ["free subnets"] if NEW_NETWORK in reasons else []
+    return {"first": first, "kept": kept, "read": unread, "all": bool(reasons), "reason": " and ".join(reasons), "claims": claims}
 
 
 def _reasons(run: Run, manager: str, info: Mapping[str, Any]) -> Iterator[str]:
@@ -40,7 +44,7 @@ def _reasons(run: Run, manager: str, info: Mapping[str, Any]) -> Iterator[str]:
     existing = names(info.get("networks", ()))
     replaced = [each for each in stack_networks(own) if each.get("replace", "never") != "never"]
     if replaced or any(name not in existing for name in names([*own.networks_list, *stack_networks(own)])):
-        yield "a network is new"
+        yield NEW_NETWORK
     listed = {each["name"]: each for each in info.get("services", ())}
     for service in present([*own.services_list, *(each for stack in own.stacks for each in stack.services)]):
         if _needs_other_mounts(service, listed.get(service["name"], {})):
