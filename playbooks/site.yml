@@ -46,7 +46,12 @@
       tags: [attachments, cluster, containers, engine, firewall, floating, host, images, ingress, networks, nodes, preflight, services, stacks,
              volume_backups, volumes]
 
-    - name: Apply the plan
-      ansible.builtin.include_role: *phase
-      loop: "{{ site_plan._includes }}"
-      loop_control: *each
+    - name: Make the changes
+      block:
+        - name: Apply the plan
+          ansible.builtin.include_role: *phase
+          loop: "{{ site_plan._includes }}"
+          loop_control: *each
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -30,8 +30,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey impo
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.targets import url_targets
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Json
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, refusal
 

@@ -29,7 +29,7 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         end_with_ansible()
         try:
-            return self._step({**self._task.args, **this_run()}, task_vars or {})
+            return self._step({**self._task.args, **this_run(self, task_vars)}, task_vars or {})
         finally:
             self._remove_tmp_path(self._connection._shell.tmpdir)
 

@@ -83,7 +83,7 @@ class ActionModule(ActionBase):
 
     def _module(self, options: Mapping[str, Any], task_vars: dict[str, Any] | None, in_background: bool) -> dict[str, Any]:
         logs = {"logs": True} if self._switch("swarm_task_logs", task_vars or {}, Display().verbosity > 0) else {}
-        arguments = {**logs, **self._task.args, **options, **this_run()}
+        arguments = {**logs, **self._task.args, **options, **this_run(self, task_vars)}
         result: dict[str, Any] = self._execute_module(MODULE, arguments, task_vars=task_vars, wrap_async=in_background)
         for name, lines in (result.get("logs") or {}).items():
             if lines and lines != self._logs.get(name) and not self._task.no_log:

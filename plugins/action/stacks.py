@@ -16,9 +16,10 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import PREFIX, module_runs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import merge_results, without_log
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import COMMON, load_stacks, readable, waits_last
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible

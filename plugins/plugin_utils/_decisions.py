@@ -10,14 +10,13 @@ from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
 from ._operations import batches, commands, data, readdress, recovery, removal, restarts, turns
-from ._site import cluster, compare, engine, floating, hosts, networks, one_manager, selection, services
+from ._site import cluster, compare, engine, floating, hosts, networks, one_manager, services
 from ._site.run import Run
 from ._verify import role as verify
 
 DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "view": compare.compare_reports,
     "role": compare.compare_for_role,
-    "selection": selection.select,
     "needed_hosts": one_manager.needed_hosts,
     "engine_waiting": engine.waiting,
     "engine_restarts": restarts.engine,
@@ -56,5 +55,5 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "verify_plan": verify.plan,
     "verify_report": verify.combine,
 }
-BEFORE_PLAN = ("view", "role", "selection", "needed_hosts", "images_source", "verify_plan", "verify_report")
+BEFORE_PLAN = ("view", "role", "needed_hosts", "images_source", "verify_plan", "verify_report")
 """These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""

@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._site import read, read_digests
+from ansible_collections.meshwork.swarm.plugins.module_utils._site import read, read_digests, read_plans
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.approval import parse_plan
@@ -143,7 +143,7 @@ def test_other_hosts_use_their_machine_id(content: str | None, key: bytes, tmp_p
     monkeypatch.setattr(read_digests, "MACHINE_ID", tmp_path / "machine-id")
     if content:
         (tmp_path / "machine-id").write_text(content)
-    assert read_digests._read_key(read.NoEngine()) == key
+    assert read_digests._read_key(read_plans.NoEngine()) == key
 
 
 def test_hidden_values_are_not_approved_without_a_key(plan: Planner, monkeypatch: pytest.MonkeyPatch) -> None:
