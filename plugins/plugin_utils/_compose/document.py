@@ -44,7 +44,7 @@ class Node:
 
 
 @dataclass(frozen=True)
-class Document:
+class YamlDocument:
     """One YAML document. `replaced` has the shape of the values, with True for each value that replaces what earlier files set."""
 
     place: Place
@@ -52,12 +52,12 @@ class Document:
     replaced: Json
 
 
-def read_document(node: Node, place: Place, variables: Mapping[str, str]) -> Document:
+def read_document(node: Node, place: Place, variables: Mapping[str, str]) -> YamlDocument:
     """The document with this root node. Raises InvalidFile."""
     if node.tag in ("!reset", "!override"):
         raise place.error(f"{node.tag} is not valid for a whole file. Put it before the value of an option.")
     reader = _Reader(place, variables)
-    return Document(place, reader.value(node, place, ()), reader.replaced)
+    return YamlDocument(place, reader.value(node, place, ()), reader.replaced)
 
 
 def name_in(node: Node) -> str:

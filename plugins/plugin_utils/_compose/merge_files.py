@@ -12,8 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
-from ...module_utils._core.table import Document
-from .document import Node, read_document, within, without
+from .document import Node, YamlDocument, read_document, within, without
 from .env_file import parse_env_file, parse_raw_file, parse_short_file
 from .limits import MAX_LEVELS, OverLimit, Tally
 from .model import Json, Place
@@ -110,7 +109,7 @@ class Files:
         kept = {name: each for name, each in options.items() if name != "environment"}
         return {**kept, "content": self.variables[options["environment"]]}
 
-    def _below_env_files(self, earlier: Json, later: Json, document: Document, name: str) -> Json:
+    def _below_env_files(self, earlier: Json, later: Json, document: YamlDocument, name: str) -> Json:
         """The earlier service without the variables that the env files of a later file set.
 
         `docker stack deploy` reads the env files of each Compose file before it merges them. It knows only their short syntax.
@@ -139,13 +138,13 @@ class Files:
                 parse_env_file(text, variables, found, there)
         return found
 
-    def _documents(self, file: str, place: Place) -> list[Document]:
+    def _documents(self, file: str, place: Place) -> list[YamlDocument]:
         """The documents of a file that `place` refers to, in the long syntax, with `include` and `extends`."""
         there = self.place(file)
         documents = [read_document(node, there, self.variables) for node in self.texts.nodes(there, place)]
         return [replace(each, values=COMPOSE.parse(each.values, each.place)) for each in documents if each.values is not None]
 
-    def _complete(self, document: Document) -> Json:
+    def _complete(self, document: YamlDocument) -> Json:
         """The content of a document with the services that it includes and extends."""
         values: Json = {}
         entries = enumerate(document.values.get("include", ()))
@@ -180,7 +179,7 @@ class Files:
             self.known[key] = inner.load(entry["path"], place)
         return dict(self.known[key])
 
-    def _extend(self, name: str, document: Document, chain: tuple[tuple[str, str], ...], done: Extended) -> tuple[Json, int]:
+    def _extend(self, name: str, document: YamlDocument, chain: tuple[tuple[str, str], ...], done: Extended) -> tuple[Json, int]:
         """A service, merged with the service that it extends, and its number of levels."""
         service, key = document.values["services"][name], (document.place.folder, document.place.file, name)
         if "extends" not in service or key in done:
@@ -202,7 +201,7 @@ class Files:
         done[key] = SERVICE.merge(extended, without(service, {"extends": True})), levels + 1
         return done[key]
 
-    def _other_file(self, file: str, place: Place) -> Document:
+    def _other_file(self, file: str, place: Place) -> YamlDocument:
         """A file with a service that another file extends. Its relative paths begin at its own folder."""
         key = (file, self.defaults)
         if key not in self.known:
@@ -213,12 +212,12 @@ class Files:
                 _remove(merged, each)
                 _add(merged, each.values, each.place)
                 replaced = each.replaced or replaced
-            self.known[key] = Document(there.place(file), merged, replaced)
-        found: Document = self.known[key]
+            self.known[key] = YamlDocument(there.place(file), merged, replaced)
+        found: YamlDocument = self.known[key]
         return found
 
 
-def _remove(merged: Json, document: Document) -> None:
+def _remove(merged: Json, document: YamlDocument) -> None:
     """Remove what a later document replaces."""
     for section, objects in merged.items():
         replaced = within(document.replaced, section)
