@@ -18,6 +18,7 @@ from ansible import constants
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._release import end_failed_release, listed_group, read_release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
@@ -34,6 +35,8 @@ class ActionModule(ActionBase):
 
     _supports_check_mode = True
     _supports_async = True
+    whole_release = True
+    """False if the task is one wave of stacks. The plugin `stacks` then ends a failed release."""
 
     @with_phase
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
@@ -46,6 +49,8 @@ class ActionModule(ActionBase):
             result = self._module({}, task_vars, in_background)
         else:
             result = self._run_with_progress(task_vars)
+        if result.get("failed") and "_release" in result and self.whole_release:
+            result = self._end_failed_release(result, task_vars)
         if not in_background:
             self._remove_tmp_path(self._connection._shell.tmpdir)
         if not result.get("failed"):
@@ -55,6 +60,15 @@ class ActionModule(ActionBase):
                 "\n".join(line for lines in result["failures"].values() for line in ("", *lines)), color=constants.COLOR_ERROR
             )
         return result
+
+    def _end_failed_release(self, result: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
+        """Apply `rollback_all`, and add the services that stay on the new release to the message."""
+
+        def run_services(options: dict[str, Any]) -> dict[str, Any]:
+            return self._module({**options, "exclusive": False}, task_vars, False)
+
+        groups = listed_group(self._task.args["services"], read_release(result))
+        return end_failed_release(result, groups, run_services)
 
     def _shows_progress(self, task_vars: Mapping[str, Any]) -> bool:
         """Whether to show the progress: always, unless swarm_progress is false."""

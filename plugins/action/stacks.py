@@ -18,9 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import P
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.plan import PREFIX, module_runs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import merge_results
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import COMMON, load_stacks, readable, waits_last
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import COMMON, apply_stacks, load_stacks, readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import with_phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible
 
@@ -39,6 +37,8 @@ def options() -> dict[str, Any]:
         "_backups": {"type": "list", "elements": "dict", "default": []},
         "_plans": {"type": "dict", "default": {}},
         "_only_changed": {"type": "bool", "default": False},
+        "_skip_checks": {"type": "bool", "default": False},
+        "_checks": {"type": "list", "elements": "dict", "default": []},
         "wait_timeout": {"type": "int", "default": 300},
         "docker_host": {"type": "str", "default": "unix:///var/run/docker.sock"},
         "timeout": {"type": "int", "default": 60},
@@ -72,16 +72,13 @@ class ActionModule(ActionBase):
             return {"failed": True, "changed": False, "msg": "\n".join(map(readable, problems)), "warnings": result["warnings"]}
         if self._task.check_mode or not any(plan["steps"] or plan["pending"] for plan in plans.values()):
             return result
-        result = {"changed": False, "steps": [], "diff": [], "warnings": [*request.warnings]}
-        stacks = waits_last(request.stacks, plans.get(f"{PREFIX}services", {}), not arguments["_only_changed"])
-        for module, module_options in module_runs(stacks, request.entries, plans):
-            if not module_options[module]:
-                continue
-            common = {name: arguments[name] for name in COMMON}
-            result = merge_results(result, self._run_module(module, {**module_options, **common}, task_vars))
-            if result.get("failed"):
-                break
-        shown = ("changed", "steps", "diff", "failed", "unreachable", "msg")
+        common = {name: arguments[name] for name in COMMON}
+
+        def run_module(name: str, module_options: dict[str, Any]) -> dict[str, Any]:
+            return self._run_module(name, {**module_options, **common}, task_vars)
+
+        result = apply_stacks(request, plans, not arguments["_only_changed"], run_module)
+        shown = ("changed", "steps", "diff", "failed", "unreachable", "msg", "_release")
         # Ansible has turned the warnings of modules into objects
         warnings = [readable(each) if isinstance(each, str) else each for each in result["warnings"]]
         return {**{name: result[name] for name in shown if name in result}, "warnings": warnings}
@@ -99,6 +96,7 @@ class ActionModule(ActionBase):
             templar=self._templar,
             shared_loader_obj=self._shared_loader_obj,
         )
+        plugin.whole_release = False
         result: dict[str, Any] = plugin.run(task_vars=task_vars)
         return result
 

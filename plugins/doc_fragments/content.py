@@ -31,8 +31,8 @@ options:
     description:
       - Services that a later task of the same play updates with M(meshwork.swarm.services). This module does not update them, so that a new
         content and all other changes, such as a new image, are one rolling update.
-      - The old object stays as long as one of these services uses it or can roll back to it. The return value C(old_objects) lists it. To
-        remove it, run the module again without this option.
+      - The old object stays as long as one of these services uses it or can roll back to it. The return value C(old_objects) lists it.
+        With C(keep_previous=false), run the module again without this option to remove it.
     type: list
     elements: str
     default: []
@@ -42,8 +42,9 @@ notes:
     keeps its name.
   - The module updates all services that use an older object, including those that it did not create. Each service has its own rolling
     update, and all updates run at the same time. O(services_updated_later) excludes services.
-  - After the updates, the module removes the older objects. If an update stops, the older object stays, so that
-    C(docker service rollback) works. After the removal, a rollback to the old object fails.
+  - An older object stays while the previous spec of a service uses it, so that C(docker service rollback) works. The next update of
+    these services by this module or by M(meshwork.swarm.services) removes it.
+  - If an object is removed earlier, the current spec of these services also becomes their previous one. A rollback then changes nothing.
   - After an interrupted run, the next run continues the work.
   - The contents are never in a result, a diff or a log.
 """

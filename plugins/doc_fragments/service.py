@@ -66,17 +66,28 @@ options:
             rolls back an update that Docker has paused before this run. New services are not rolled back.
           - V(pause) sets O(services[].update_config.failure_action=pause). Docker then pauses the update if a task fails. It cannot pause
             an update that is only slow.
-          - Jobs support only V(fail), because they have no updates.
+          - V(rollback_all), since version 1.4.0, then also rolls back the other services that the task has updated. It removes those
+            that the task has created, unless the task has updated none or removed one. Jobs are not undone. With C(async), it is the same
+            as V(rollback).
+          - Jobs support only V(fail) and V(rollback_all), because they have no updates.
         type: str
-        choices: [fail, pause, rollback]
+        choices: [fail, pause, rollback, rollback_all]
         default: fail
       failure_timeout:
         description:
           - The module gives up if a task fails again after no task of any service in the list has started to run for this many seconds.
-          - Raise it for a program that exits until another service is ready. With V(0), the module waits until O(wait_timeout).
+          - Without it, the module waits until O(wait_timeout), since a program can exit until another service is ready.
+          - It is also the time in which the ports and checks of a running service must answer, 40 seconds if it is not set.
+          - With V(0), the module waits until O(wait_timeout) in both cases.
         type: int
-        default: 40
         version_added: 1.3.0
+      check_image:
+        description:
+          - Before it starts new tasks or changes credentials, the module asks the registry for the image. It changes nothing if the
+            registry refuses new credentials, or an image that the nodes must pull. A registry that is silent for 5 s is a warning.
+          - V(false) turns this off, for example for an image that you have loaded on the workers.
+        type: bool
+        version_added: 1.4.0
       stack:
         description:
           - The name of the stack to which the service belongs, if C(docker stack deploy) created it.

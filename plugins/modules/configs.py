@@ -57,6 +57,13 @@ options:
           - A version of your choice, such as a date or a number. A change creates a new object. The label C(io.meshwork.swarm.version) has
             the current version.
         type: str
+      keep_previous:
+        description:
+          - Keep an old object while the previous spec of a service uses it, so that C(docker service rollback) works.
+          - With V(false), old objects are removed as soon as the services run with the new one. Use it for a content that has leaked.
+        type: bool
+        default: true
+        version_added: 1.4.0
       force:
         description:
           - Create a new object in each run, even without a change.

@@ -69,6 +69,28 @@ options:
     type: bool
     default: false
     version_added: 1.3.0
+  _skip_checks:
+    description: Private. Send no checks, not even those in the labels of services.
+    type: bool
+    default: false
+    version_added: 1.4.0
+  _checks:
+    description: Private. The entries of C(swarm_checks) that name a service.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.4.0
+  _compare_tags:
+    description: Private. Warn if the tag of a service has another build in its registry than its tasks.
+    type: bool
+    default: false
+    version_added: 1.4.0
+  _roll_back:
+    description: Private. The services to roll back after a failed release, in this order.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.4.0
   supersede_updates:
     description:
       - What to do if a service must change while another update or rollback of it is in progress. With V(false), the module waits for its

@@ -108,15 +108,27 @@ options:
         type: str
         version_added: 1.2.0
       on_failure:
-        description: What to do if the tasks of an updated service do not run. See M(meshwork.swarm.services).
+        description:
+          - What to do if the tasks of an updated service do not run. See M(meshwork.swarm.services).
+          - V(rollback) restores only this service. V(rollback_all), since version 1.4.0, restores all changed services of the stack.
         type: str
-        choices: [fail, pause, rollback]
+        choices: [fail, pause, rollback, rollback_all]
         default: fail
       failure_timeout:
         description: After how many seconds without progress the module gives up on tasks that fail. See M(meshwork.swarm.services).
         type: int
-        default: 40
         version_added: 1.3.0
+      check_image:
+        description: With V(false), the module does not ask the registries for the images. See M(meshwork.swarm.services).
+        type: bool
+        version_added: 1.4.0
+      keep_previous:
+        description:
+          - Keep the secrets, configs and networks that a rollback of a service needs, until its next update.
+          - With V(false), old contents and pruned objects are removed as soon as the services run without them.
+        type: bool
+        default: true
+        version_added: 1.4.0
       pinned:
         description:
           - The services of the Compose file that stay on the node with their data. See M(meshwork.swarm.services).
@@ -151,6 +163,17 @@ options:
     description: Private. A later task waits for the services that do not change.
     type: bool
     default: false
+  _skip_checks:
+    description: Private. Send no checks, not even those in the labels of services.
+    type: bool
+    default: false
+    version_added: 1.4.0
+  _checks:
+    description: Private. The entries of C(swarm_checks) that name a service.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.4.0
   _host_addresses:
     description: Private. The subnets and MTUs of the hosts, with which the networks are compared.
     type: dict

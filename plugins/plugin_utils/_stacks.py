@@ -8,26 +8,34 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from functools import partial
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..module_utils._core.errors import SwarmError
+from ..module_utils._core.table import Json
 from ..module_utils._services.image_references import with_references
 from ..module_utils._services.model import JOBS
+from ..module_utils._services.on_failure import ROLLBACK_ALL
+from ..module_utils._services.release import Release
 from ._compose.convert import Stack, convert_project
 from ._compose.convert_service import normalized
 from ._compose.limits import Tally
 from ._compose.load import load_project
 from ._compose.options import stack_options, with_stack_options
-from ._compose.plan import plan_entries
+from ._compose.plan import PREFIX, module_runs, plan_entries
 from ._compose.read_files import read_bytes, read_text
 from ._inventory.source import WORDS, Sources
+from ._release import end_failed_release, read_release
+from ._results import merge_results
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
+FOR_SERVICES = ("_backups", "_checks", "_skip_checks", "_compare_tags")
+"""Private options that the playbooks have for the module `services`."""
 _ENTRY = re.compile(r"\b(network|secret|config|service)s\[\d+\] \(([^)]+)\)")
 
 
@@ -59,8 +67,7 @@ def load_stacks(options: Mapping[str, Any]) -> Request:
     common = {name: options[name] for name in COMMON if name in options}
     # the roles give the subnets and MTUs of the hosts, with which the networks are compared
     more = {"networks": {**common, **options.get("_host_addresses", {})}}
-    if options.get("_backups"):
-        more["services"] = {**more.get("services", common), "_backups": options["_backups"]}
+    more["services"] = {**common, **{name: options[name] for name in FOR_SERVICES if options.get(name)}}
     with_common = tuple({**entry, "options": {**entry["options"], **more.get(entry["module"], common)}} for entry in entries)
     return Request(tuple(stacks), with_common, tuple(problems), tuple(warning for stack in stacks for warning in stack.warnings))
 
@@ -81,6 +88,40 @@ def waits_last(stacks: Sequence[Stack], plan: Mapping[str, Any], waits: bool) ->
         last = tuple(name for wave in stack.waves for name in wave if name in later and waits)
         found.append(replace(stack, waves=(*waves, *[()] * (2 * longest - len(waves)), last)))
     return found
+
+
+def apply_stacks(request: Request, plans: Mapping[str, Any], waits: bool, run_module: Callable[[str, Json], Json]) -> Json:
+    """Run the modules that have something to do, and return their results as one. See `waits_last` for `waits`."""
+    result: Json = {"changed": False, "steps": [], "diff": [], "warnings": [*request.warnings]}
+    services_plan = plans.get(f"{PREFIX}services", {})
+    release = Release()
+    unfinished = {step["item"] for step in services_plan.get("steps", ())}
+    for module, options in module_runs(waits_last(request.stacks, services_plan, waits), request.entries, plans):
+        if not options[module]:
+            continue
+        outcome = run_module(module, options)
+        release.add(read_release(outcome))
+        result = {**merge_results(result, outcome), "_release": asdict(release)}
+        if result.get("unreachable"):
+            break
+        # if a run fails before its wait, no service of it is known to work
+        if not outcome.get("failed") or release.failed:
+            failed = {f"service {name}" for name in release.failed}
+            unfinished -= {step["item"] for step in outcome.get("steps", ())} - failed
+        if result.get("failed"):
+            return end_failed_release(result, _to_roll_back(request.stacks, unfinished), partial(run_module, "services"))
+    return result
+
+
+def _to_roll_back(stacks: Sequence[Stack], unfinished: Collection[str]) -> dict[str, list[str]]:
+    """Return the services of each stack with `rollback_all` for which the plan has `unfinished` items."""
+    groups = {}
+    for stack in stacks:
+        names = [service["name"] for service in stack.services]
+        returns = any(service.get("on_failure") == ROLLBACK_ALL for service in stack.services)
+        if returns and any(f"service {name}" in unfinished for name in names):
+            groups[stack.name] = names
+    return groups
 
 
 def readable(message: str) -> str:
@@ -117,6 +158,9 @@ def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], tally: 
     references = {**{normalized(image): each for image, each in image_references.items()}, **image_references}
     team = {"team": entry["team"]} if entry.get("team") else {}
     stack = replace(stack, services=tuple(with_stack_options(stack.services, entry)))
+    if not entry["keep_previous"]:
+        secrets = _with_option(stack.secrets, entry, "keep_previous")
+        stack = replace(stack, secrets=secrets, configs=_with_option(stack.configs, entry, "keep_previous"), keep_previous=False)
     return replace(
         stack,
         networks=_with_option(stack.networks, entry, "replace"),

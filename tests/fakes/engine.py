@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import copy
 import itertools
+import json
 import threading
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -21,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._engine import clie
 
 from . import authority, containers, contents, documents, networks
 from .refusal import NO_LEADER, Refusal
+from .registry import Registry
 
 Json = dict[str, Any]
 
@@ -171,6 +173,7 @@ class FakeEngine:
     log: list[bytes] = field(default_factory=list)
     version: str = "20.10.24+dfsg1"
     data_root: str = "/var/lib/docker"
+    registry: Registry = field(default_factory=Registry)
 
     def __post_init__(self) -> None:
         self.hosts[self.address] = self
@@ -191,6 +194,8 @@ class FakeEngine:
 
     def raw(self, call: Call, timeout: float) -> bytes:
         """As Engine.raw, for the log of a task and for a call that takes long."""
+        if call.path.startswith("/distribution/"):
+            return json.dumps(self.do(call)).encode()
         if call.method == "POST":
             self.do(call)
             return b""
@@ -207,6 +212,8 @@ class FakeEngine:
         """As Engine.do."""
         with ANSWERING:
             self.calls += 1
+            if call.path.startswith("/distribution/"):
+                return self._answer(lambda: self.registry.inspect(call), call)
             if call.method == "GET":
                 self._pass_time()
                 return copy.deepcopy(self._answer(lambda: self._read(call), call))
@@ -248,7 +255,7 @@ class FakeEngine:
             listed = [networks.listed(each, self.major) for each in self._networks()]
             return [each for each in listed if all(each[_FIELDS[name]] in requested for name, requested in filters.items())]
         if path.startswith(("/containers/", "/images/", "/volumes")):
-            return containers.read(self, path)
+            return self._read_local(path)
         if path.startswith("/networks/"):
             identity = path.rpartition("/")[2]
             network = next(
@@ -272,6 +279,15 @@ class FakeEngine:
         if path == "/tasks":
             return [task for task in [*swarm.tasks, *swarm.attachments] if _passes(task, filters)]
         raise AssertionError(f"the fake does not support {call}")
+
+    def _read_local(self, path: str) -> Any:
+        if path.startswith("/images/") and path != "/images/json":
+            name = path.removeprefix("/images/").removesuffix("/json")
+            if name in self.images:
+                return self.images[name]
+            if not any(image["Id"] in path for image in self.images.values()):
+                raise Refusal(404, f"No such image: {name}")
+        return containers.read(self, path)
 
     def _networks(self) -> list[Json]:
         if self.swarm is None or self.pending:

@@ -35,7 +35,9 @@ def served(engine: FakeEngine) -> Iterator[str]:
             status, answer = 200, {"ApiVersion": "1.41"}
             if not parts.path.endswith("/version"):
                 try:
-                    answer = engine.do(Call(self.command, "/" + parts.path.split("/", 2)[2], query, body))
+                    answer = engine.do(
+                        Call(self.command, "/" + parts.path.split("/", 2)[2], query, body, self.headers.get("X-Registry-Auth", ""))
+                    )
                 except EngineError as error:
                     status, answer = error.status, {"message": error.message}
             text = json.dumps(answer).encode()

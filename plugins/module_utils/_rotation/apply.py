@@ -21,9 +21,11 @@ from .._nodes.read import list_nodes
 from .._secrets.digest import SALT_BYTES
 from .._secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content
 from .._secrets.read import has_content, needs_comparison
-from .._secrets.use import IN_PROGRESS, with_successors
+from .._secrets.use import IN_PROGRESS, previous_users, with_successors
 from .._services.convergence import unfinished
 from .._services.local_data import local_data
+from .._services.model import is_job
+from .._services.old_objects import ContentRemoval
 from .._services.read import ServiceList
 from .plan import UPDATED, Contents, Move, RequestedContents, plan_contents
 
@@ -64,6 +66,8 @@ class ContentsWork(ManagerWork[Contents]):
             exclusive=module.params["exclusive"],
             updated_earlier=frozenset(module.params["services_updated_earlier"] if module.check_mode else ()),
             updated_later=frozenset(module.params["services_updated_later"]),
+            without_previous=frozenset(entry["name"] for entry in entries if not entry["keep_previous"]),
+            whole_run=client.OPEN_ENGINE in module.params,
         )
         self.listed: ServiceList | None = None
         self._ids: dict[str, str] = {}
@@ -96,7 +100,22 @@ class ContentsWork(ManagerWork[Contents]):
 
     def apply(self, step: Step) -> None:
         """Apply a step. Raises EngineError."""
+        if isinstance(step.call, ContentRemoval):
+            self._prevent_rollback_to(step.call.identity)
         apply_call(self.engine, replace(step, call=self._update(step.call)) if isinstance(step.call, Move) else step)
+
+    def _prevent_rollback_to(self, identity: str) -> None:
+        """Overwrite each previous spec that uses an object, since a rollback without it stops the service.
+
+        An update without a change does that, and replaces no task. But it would run a job again.
+        """
+        noun = self.family.noun
+        if self.listed is None or not previous_users(self.listed.documents, noun, identity):
+            return
+        for service in previous_users(self.engine.get("/services"), noun, identity):
+            if not is_job(service):
+                version = {"version": service["Version"]["Index"]}
+                self.engine.do(Call("POST", f"/services/{service['ID']}/update", version, service["Spec"]))
 
     def _update(self, move: Move) -> Call:
         """The update of a service, based on its last read version. The Engine refuses it if another client has changed the service since.

@@ -2,14 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The plan of secrets and configs: create a new object for a new content, update the services, then remove the old object.
+"""The plan of secrets and configs: create a new object for a new content, and update the services.
 
+An old object stays while the previous spec of a service uses it. The update that overwrites this spec removes it.
 An interrupted run needs no record. The next run sees the new object, the services that still use an old one, and old objects.
 """
 
 from __future__ import annotations
 
 import base64
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -28,14 +30,26 @@ from .._secrets.model import (
     generation,
     generations,
     labels_of,
+    logical_name,
     object_name,
     read_content,
     without_content,
 )
-from .._secrets.use import CAN_ROLL_BACK, IN_PROGRESS, can_roll_back_to, used, users, with_successors
+from .._secrets.use import (
+    CAN_ROLL_BACK,
+    IN_PROGRESS,
+    can_roll_back_to,
+    lost_objects,
+    previous_users,
+    used,
+    used_with_previous,
+    users,
+    with_successors,
+)
 from .._services.data_change import Change
 from .._services.data_rule import judge
 from .._services.model import is_job, update_parts
+from .._services.old_objects import removal
 
 UPDATED = "updated"
 ENDED = "ended"
@@ -63,6 +77,8 @@ class RequestedContents:
     `salt` is for the digests of new objects. The objects of `without_digest` get no digest. The newest object of each name in `newer_than`
     must have a higher number (`force`). `updated_earlier` are services that an earlier task of the run updates or removes, in check mode.
     `updated_later` are services that a later task updates, with the new object and all other changes.
+    The old objects of the names in `without_previous` do not stay for a rollback. With `whole_run`, the plan is only shown, and also has
+    the removals that follow the later task.
     """
 
     items: tuple[Item, ...]
@@ -73,6 +89,8 @@ class RequestedContents:
     exclusive: bool = False
     updated_earlier: frozenset[str] = frozenset()
     updated_later: frozenset[str] = frozenset()
+    without_previous: frozenset[str] = frozenset()
+    whole_run: bool = False
 
 
 @dataclass(frozen=True)
@@ -89,7 +107,10 @@ class Move:
 
 @dataclass
 class _Draft:
-    """The parts of the plan, while it is built. `replaced` has pairs of an old object and its successor, `names` all names in use."""
+    """The parts of the plan, while it is built. `replaced` has pairs of an old object and its successor, `names` all names in use.
+
+    `lost` has the names of removed objects that services still use, by ID.
+    """
 
     family: Family
     services: tuple[Mapping[str, Any], ...]
@@ -105,6 +126,7 @@ class _Draft:
     warnings: list[str] = field(default_factory=list)
     replaced: list[tuple[Item, Item]] = field(default_factory=list)
     names: set[str] = field(default_factory=set)
+    lost: Mapping[str, str] = field(default_factory=dict)
 
     def named(self, item: Item) -> str:
         return f"{self.family.noun} {item.name}"
@@ -116,6 +138,7 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
     names = {item.name for item in requested.items}
     draft = _Draft(family, found.services, requested.updated_later, found.outdated)
     draft.names = {item.name for item in found.items}
+    draft.lost = lost_objects(found.services, family.noun, {item.id for item in found.items})
     others = [name for name, objects in current.items() if name not in names and requested.exclusive and owned(labels_of(objects[-1]))]
     draft.problems += empty_exclusive_list(family.plural, [item for item in requested.items if item.state == "present"], others)
     for name, objects in current.items():
@@ -129,7 +152,7 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
             _remove(draft, item, objects, requested.updated_earlier)
         else:
             _plan_present(draft, item, objects, requested)
-    after = _plan_moves(draft)
+    after = tuple(_plan_removals(draft, _plan_moves(draft), requested))
     moved = {step.name for step in draft.moves}
     specs = [service["Spec"] for service in found.services if service["Spec"]["Name"] in moved]
     verdict = judge(*(Change(spec, spec, found.nodes) for spec in specs))
@@ -157,17 +180,22 @@ def _remove(draft: _Draft, item: Item, objects: Sequence[Item], updated_earlier:
     elif returning:
         reason = f"the update of {_services(returning)} has not ended and could roll back to this {noun}"
         draft.problems.append(Problem(item.where, reason, "run again after the update"))
-    draft.removals += [_removal(draft, each) for each in objects]
+    draft.removals += [removal(draft.family, each) for each in objects]
+    if not using and not returning:
+        for content in objects:
+            _warn_of_lost_rollback(draft, content, draft.services)
 
 
-def _removal(draft: _Draft, item: Item) -> Step:
-    call = Call("DELETE", f"{draft.family.path}/{item.id}")
-    return Step("remove", draft.named(item), f"remove {draft.named(item)}", call, name=item.name)
+def _warn_of_lost_rollback(draft: _Draft, content: Item, services: Sequence[Mapping[str, Any]]) -> None:
+    names = [service["Spec"]["Name"] for service in previous_users(services, draft.family.noun, content.id)]
+    if names:
+        draft.warnings.append(f"{draft.named(content)}: after its removal, {_services(names)} cannot roll back to the previous version.")
 
 
 def _plan_present(draft: _Draft, item: Item, objects: Sequence[Item], requested: RequestedContents) -> None:
     """Keep the newest object, or create a newer one. The other objects are replaced."""
     newest = objects[-1] if objects else None
+    lost = _lost_versions(draft, item, requested)
     reasons = _reasons(draft, item, newest, requested)
     if newest is None or reasons:
         created = _new_object(draft, item, newest, requested)
@@ -180,10 +208,20 @@ def _plan_present(draft: _Draft, item: Item, objects: Sequence[Item], requested:
         call = Call("POST", f"{draft.family.path}/create", body=body)
         draft.creations.append(Step("create", draft.named(created), description, call, name=created.name))
         draft.kept.append(replace(created, document={**created.document, "Spec": body} if draft.family.readable else created.document))
-        draft.replaced += [(each, created) for each in objects]
+        draft.replaced += [(each, created) for each in (*lost, *objects)]
         return
     draft.kept.append(_with_labels(draft, item, newest, requested))
-    draft.replaced += [(each, newest) for each in objects[:-1]]
+    draft.replaced += [(each, newest) for each in (*lost, *objects[:-1])]
+
+
+def _lost_versions(draft: _Draft, item: Item, requested: RequestedContents) -> list[Item]:
+    """Return the removed objects of an entry that services still use. Only their names are left."""
+    versions = []
+    for identity, name in draft.lost.items():
+        taken = name in draft.names or any(entry.name == name for entry in requested.items)
+        if name == item.name or (not taken and re.fullmatch(rf"{re.escape(item.name)}-[0-9]+", name)):
+            versions.append(Item(f"{name} (removed)", id=identity))
+    return versions
 
 
 def _reasons(draft: _Draft, item: Item, newest: Item | None, requested: RequestedContents) -> list[str]:
@@ -290,14 +328,16 @@ def _plan_moves(draft: _Draft) -> tuple[Mapping[str, Any], ...]:
             after.append(service)
             continue
         updated.append(service)
-        draft.waits += _wait_for_update(service)
+        # a rollback to a removed object never ends
+        if not own.keys() & draft.lost.keys():
+            draft.waits += _wait_for_update(service)
         draft.moves.append(_move(draft, service, {identity: name for identity, (_id, name) in own.items()}))
         status = {"UpdateStatus": {"State": "completed"}, "PreviousSpec": service["Spec"]}
         after.append({**service, "Spec": with_successors(service["Spec"], noun, own), **status})
     awaited = [service for service in updated if not is_job(service)]
     if awaited:
         draft.moves.append(_wait_for_services(draft, awaited))
-    return tuple(_plan_removals(draft, after))
+    return tuple(after)
 
 
 def _wait_for_services(draft: _Draft, services: Sequence[Mapping[str, Any]]) -> Step:
@@ -313,23 +353,47 @@ def _services(names: Collection[str]) -> str:
     return f"service{'' if len(names) == 1 else 's'} {', '.join(sorted(names))}"
 
 
-def _plan_removals(draft: _Draft, services: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+def _stays_for_rollback(draft: _Draft, old: Item, newest: Item, services: Sequence[Mapping[str, Any]]) -> bool:
+    """Return whether an old object stays until a later release. `services` are as they will be."""
+    noun = draft.family.noun
+    if any(old.id in used_with_previous(service, noun) for service in services):
+        return True
+    # only a release removes it, so that an update by another client is no drift
+    using = set()
+    for version, successor in draft.replaced:
+        if successor.id == newest.id:
+            using.update(users(services, noun, version.id), users(services, noun, newest.id))
+    return bool(using) and not any(move.name in using for move in draft.moves)
+
+
+def _plan_removals(draft: _Draft, services: Sequence[Mapping[str, Any]], requested: RequestedContents) -> list[Mapping[str, Any]]:
     """Plan the removal of old objects after no update can roll back to them. Returns the services as they will be then."""
     noun = draft.family.noun
     awaited: set[str] = set()
     later = [each for each in services if each["Spec"]["Name"] in draft.updated_later]
-    for old, _new in draft.replaced:
-        if users(later, noun, old.id) or can_roll_back_to(later, noun, old.id, CAN_ROLL_BACK):
-            draft.kept.append(old)
+    others = [each for each in services if each["Spec"]["Name"] not in draft.updated_later]
+    for old, newest in draft.replaced:
+        if old.id in draft.lost:
             continue
-        paused = can_roll_back_to(services, noun, old.id, set(CAN_ROLL_BACK) - set(IN_PROGRESS))
+        paused = can_roll_back_to(others, noun, old.id, set(CAN_ROLL_BACK) - set(IN_PROGRESS))
         if paused:
             reason = f"{draft.named(old)} was not removed, because the update of {_services(paused)} is paused and could roll back to it"
             draft.warnings.append(f"{reason}. Fix the service, and run again.")
             draft.kept.append(old)
             continue
+        if logical_name(old) not in requested.without_previous and _stays_for_rollback(draft, old, newest, services):
+            draft.kept.append(old)
+            continue
+        needed_by = [*users(later, noun, old.id), *can_roll_back_to(later, noun, old.id, CAN_ROLL_BACK)]
+        if needed_by:
+            draft.kept.append(old)
+            if requested.whole_run:
+                impact = f"after the update of {_services(needed_by)}, which then cannot roll back"
+                draft.removals.append(replace(removal(draft.family, old), call=Wait("the updates have ended"), impact=impact))
+            continue
         awaited |= set(can_roll_back_to(services, noun, old.id, IN_PROGRESS))
-        draft.removals.append(_removal(draft, old))
+        draft.removals.append(removal(draft.family, old))
+        _warn_of_lost_rollback(draft, old, services)
     if awaited:
         description = f"wait until the update of {_services(awaited)} has ended"
         wait = Step("wait", draft.family.plural, description, Wait("the updates have ended"), awaits=f"{ENDED}:{' '.join(sorted(awaited))}")

@@ -80,6 +80,7 @@ def content_options() -> dict[str, Any]:
         "content_base64": dict(hidden),
         "src": {"type": "path"},
         "force": {"type": "bool", "default": False},
+        "keep_previous": {"type": "bool", "default": True},
     }
 
 

@@ -10,7 +10,7 @@ A service refers to an object by ID and name. The file in the container has its 
 from __future__ import annotations
 
 import copy
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from typing import Any
 
 from .._core.table import Json, dig
@@ -57,3 +57,27 @@ def with_successors(spec: Mapping[str, Any], noun: str, successors: Mapping[str,
     if noun == "config" and credential.get("Config") in successors:
         credential["Config"] = successors[credential["Config"]][0]
     return result
+
+
+def used_with_previous(service: Mapping[str, Any], noun: str) -> set[str]:
+    """Return the IDs of the objects that a service uses now, or would use after a rollback."""
+    return used(service["Spec"], noun) | used(service.get("PreviousSpec") or {}, noun)
+
+
+def previous_users(services: Iterable[Mapping[str, Any]], noun: str, identity: str) -> list[Mapping[str, Any]]:
+    """Return the services whose previous spec uses an object."""
+    return [service for service in services if identity in used(service.get("PreviousSpec") or {}, noun)]
+
+
+def lost_objects(services: Iterable[Mapping[str, Any]], noun: str, existing: Container[str]) -> dict[str, str]:
+    """Return the names of the objects that services use and that no longer exist, by ID.
+
+    Docker accepts a rollback to such an object. It then stops the tasks, and cannot start new ones.
+    """
+    key = noun.capitalize()
+    lost = {}
+    for service in services:
+        for reference in references(service["Spec"], noun):
+            if reference[f"{key}ID"] not in existing:
+                lost[reference[f"{key}ID"]] = reference[f"{key}Name"]
+    return lost

@@ -8,15 +8,16 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from contextlib import suppress
+from dataclasses import asdict, replace
 from time import monotonic
 from typing import Any
 
-from .._core.errors import InvalidOption, NotReady
+from .._core.errors import InvalidOption, NotReady, SwarmError
 from .._core.item import Item, parse_items
 from .._core.plan import Call, Plan, Step
 from .._core.progress import Watch
-from .._core.table import argument_spec, check_api, dig, show
+from .._core.table import Document, argument_spec, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork
 from .._secrets.digest import SALT_BYTES
@@ -24,17 +25,20 @@ from .apply_ports import VirtualIP
 from .apply_wait import Waiting
 from .check import check_service
 from .convergence import Progress, not_started, unfinished
-from .failures import FAILURE_TIMEOUT
 from .image_references import with_references
 from .impact import tasks_text
-from .logins import Logins
+from .logins import Logins, NewCredentials
 from .model import SERVICE, forced_updates, is_job
 from .mounts import without_defaults
+from .old_objects import ContentRemoval
 from .on_failure import (
+    POLICIES,
+    ROLLBACKS,
     ROLLED_BACK,
     RUNS,
     found_paused,
     plan_rollback,
+    requested_rollbacks,
     rollback_ended,
     with_on_failure,
 )
@@ -43,7 +47,9 @@ from .port_change import PortChange
 from .ports import read_ports, show_ports
 from .read import ServiceList, tasks_held
 from .read_data import DataReader
+from .read_pulls import PullTests
 from .registry import credentials, host, registry_of, registry_options
+from .release import Release
 from .spec import has_placement, with_placement
 from .suspended_ports import mesh_ports
 
@@ -84,6 +90,10 @@ class ServicesWork(ManagerWork[Services]):
         self.forced = frozenset(entry["name"] for entry in entries if entry["force"] and not continued)
         self._announced: dict[str, Sequence[str] | None] = {}
         self._ids: dict[str, str] = {}
+        self._specs: dict[str, Document] = {}
+        self._pulls: PullTests | None = None
+        self._tests_images = not (self.watch and self.watch.applied)
+        self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
         super().__init__(module, "services")
         self._data = DataReader(self.engine, module.params["_backups"])
         # in the plan for a new host, no Engine is installed yet
@@ -91,13 +101,14 @@ class ServicesWork(ManagerWork[Services]):
         for item in items:
             check_api(SERVICE, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, api, item.where)
 
-    def _continue(self, kept: dict[str, Any], timeouts: Mapping[str, int]) -> None:
+    def _continue(self, kept: dict[str, Any], timeouts: Mapping[str, int | None]) -> None:
         """The state that the runs of one wait share."""
         self.removed: list[str] = kept.setdefault("removed", [])
         self.updated: list[str] = kept.setdefault("updated", [])
         self.created: list[str] = kept.setdefault("created", [])
         self.replacing: dict[str, float | None] = kept.setdefault("replacing", {})
-        self.waiting = Waiting(kept, timeouts, bool(self._module.params["logs"]))
+        self.waiting = Waiting(kept, timeouts, bool(self._module.params["logs"]), self._module.params["_checks"])
+        self.release = Release(**kept.setdefault("release", asdict(Release())))
         self.rolled_back: list[str] = kept.setdefault("rolled_back", [])
         self.counts: dict[str, int] = kept.setdefault("forced", {})
 
@@ -108,6 +119,7 @@ class ServicesWork(ManagerWork[Services]):
         self.listed = ServiceList(self.engine)
         services = self.listed.services(self.requested)
         self._ids.update({item.name: item.id for item in services.items})
+        self._specs = {item.name: item.document["Spec"] for item in services.items}
         former = {item.name: item for item in services.items if item.name in self.requested.recreate}
         present = [item for item in self.requested.items if item.state == "present"]
         logins = self.requested.logins.with_labels(present, {item.name: item for item in services.items}, secrets.token_bytes(SALT_BYTES))
@@ -122,27 +134,62 @@ class ServicesWork(ManagerWork[Services]):
 
     def plan(self, found: Services) -> Plan[Services]:
         plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
+        if self._tests_images and not plan.problems and not self.assumed:
+            plan = self._with_tested_images(plan)
         changed = {*(step.name for step in plan.steps), *self.updated, *self.created, *self.rolled_back}
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
-        names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] == "rollback"]
-        return replace(plan, steps=(*plan.steps, *found_paused(found.items, self._progress(names)))) if names else plan
+        names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] in ROLLBACKS]
+        rollbacks = found_paused(found.items, self._progress(names))
+        requested = [name for name in self._module.params["_roll_back"] if name not in self.rolled_back]
+        rollbacks += requested_rollbacks(found.items, self._progress(requested), requested)
+        return replace(plan, steps=(*plan.steps, *rollbacks))
+
+    def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
+        """Return the plan with what the registries say about its images and credentials."""
+        if self._pulls is None:
+            self._pulls = PullTests(self.engine, self.requested.logins, self.here)
+        entries = [item for item in self.requested.items if item.state == "present" and item.name not in self._untested]
+        return self._pulls.tested(plan, entries, self._module.params["_compare_tags"])
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
         return self.listed.progress(names, self.clock, self.only_possible) if self.listed else []
 
     def apply(self, step: Step) -> None:
-        if step.action == "rollback" and step.name not in self.updated:
+        if isinstance(step.call, ContentRemoval):
+            super().apply(step)
+            return
+        if step.action in ("create", "update") and step.name:
+            step = self._before_change(step)
+        if step.action == "rollback" and step.name not in (*self.updated, *self._module.params["_roll_back"]):
             self.waiting.note_paused(self._progress([step.name])[0])
         super().apply(self._with_credentials(self._before_new_ports(self._keeping_placement(step))))
         self.waiting.restart()
+        self._record(step)
+
+    def _before_change(self, step: Step) -> Step:
+        """Note which checks pass before a service is created or updated. Return the step with the digest of its image."""
+        self._tests_images = False
+        if self.listed and not self._module.params["_skip_checks"]:
+            self.waiting.checks.begin(self.engine, self.awaited, self.listed.documents)
+        return self._pulls.labeled(step, self._specs.get(step.name, {})) if self._pulls else step
+
+    def _record(self, step: Step) -> None:
+        """Note an applied step."""
         if step.action == "rollback":
             self.rolled_back.append(step.name)
         if step.action == "remove":
             self.removed.append(self._ids[step.name])
+            self.release.removed.append(step.name)
         if step.action == "update" and step.impact:
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
             (self.updated if step.action == "update" else self.created).append(step.name)
+            if is_job({"Spec": step.call.body}):
+                self.release.jobs.append(step.name)
+            elif step.action == "create":
+                self.release.created.append(step.name)
+            elif not isinstance(step.call, NewCredentials):
+                self.release.updated.append(step.name)
 
     def _keeping_placement(self, step: Step) -> Step:
         """The step after which neither the service nor a rollback can lose the section Placement. See `with_placement`."""
@@ -193,7 +240,8 @@ class ServicesWork(ManagerWork[Services]):
             return []
         changed = {*self.updated, *self.created, *self.rolled_back}
         names = [name for name in self.awaited if name in changed or not self._module.params.get("_only_changed")]
-        self.waiting.look(self.listed, self._progress(names), monotonic())
+        checked = () if self._module.params["_skip_checks"] else (*self.updated, *self.created)
+        self.waiting.look(self.engine, self.listed, self._progress(names), checked, monotonic())
         since = {name: self.clock if seen is None else seen for name, seen in self.replacing.items()} if self.waits else {}
         self.replacing.update(since)
         try:
@@ -220,9 +268,17 @@ class ServicesWork(ManagerWork[Services]):
         return steps, [*additions, *(f"Service {name} is rolled back to its previous version" for name in self.waiting.paused)]
 
     def apply_results(self) -> Mapping[str, Any]:
-        for warning in self.waiting.ports.warnings:
+        for warning in (*self.waiting.ports.warnings, *self.waiting.checks.warnings):
             self._module.warn(warning)
-        return self.waiting.results(self.engine, self.here, self.updated, self.rolled_back)
+        rolled_back = {}
+        # the Engine can be the reason for the failure
+        with suppress(SwarmError):
+            rolled_back = {service.name: service for service in self._progress(self.rolled_back)}
+        results = self.waiting.results(self.engine, self.here, self.updated, rolled_back)
+        undone = self.waiting.undone(self.updated)
+        returned = [service.name for service in undone if service.updating.startswith("rollback")]
+        release = replace(self.release, returned=[*returned, *self.rolled_back], failed=[service.name for service in undone])
+        return results if release == Release() else {**results, "_release": asdict(release)}
 
     def show(self, state: Services) -> Mapping[str, Any]:
         return {item.name: show(SERVICE, item.values) for item in state.items}
@@ -240,10 +296,10 @@ class ServicesWork(ManagerWork[Services]):
         return [item for item in state.items if item.name in names]
 
 
-def _failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]) -> dict[str, int]:
+def _failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]) -> dict[str, int | None]:
     """The option `failure_timeout` by service. Raises InvalidOption."""
     for item, entry in zip(items, entries):
-        if entry["failure_timeout"] < 0:
+        if (entry["failure_timeout"] or 0) < 0:
             raise InvalidOption(f"{item.where}.failure_timeout", "seconds, or 0 to wait until wait_timeout", entry["failure_timeout"])
     return {entry["name"]: entry["failure_timeout"] for entry in entries}
 
@@ -265,8 +321,10 @@ def options() -> dict[str, Any]:
         "recreate": {"type": "bool", "default": False},
         "stack": {"type": "str"},
         "force": {"type": "bool", "default": False},
-        "on_failure": {"type": "str", "choices": ["fail", "pause", "rollback"], "default": "fail"},
-        "failure_timeout": {"type": "int", "default": FAILURE_TIMEOUT},
+        "on_failure": {"type": "str", "choices": POLICIES, "default": "fail"},
+        # an approved plan compares the options that have a default
+        "failure_timeout": {"type": "int", "default": None},
+        "check_image": {"type": "bool"},
         **argument_spec(SERVICE),
     }
     return {
@@ -296,4 +354,8 @@ def options() -> dict[str, Any]:
         "_backups": {"type": "list", "elements": "dict", "default": []},
         "_progress": {"type": "dict"},
         "_only_changed": {"type": "bool", "default": False},
+        "_compare_tags": {"type": "bool", "default": False},
+        "_roll_back": dict(names),
+        "_skip_checks": {"type": "bool", "default": False},
+        "_checks": {"type": "list", "elements": "dict", "default": []},
     }

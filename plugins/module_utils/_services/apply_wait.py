@@ -11,10 +11,12 @@ from dataclasses import replace
 from typing import Any
 
 from .._core.reconcile import look_until
+from .._core.table import Document
 from .._engine.client import Engine
+from .apply_checks import CheckTests
 from .apply_ports import PortTests
 from .convergence import Progress, with_attempts
-from .failures import DELETED, can_be_unhealthy, failure_report, with_repeats
+from .failures import DELETED, can_be_unhealthy, failure_report, seconds_to_fail, with_repeats
 from .read import ServiceList, read_health, read_log
 
 SHOWN_FAILURES = 5
@@ -26,12 +28,13 @@ WATCH_SECONDS, WATCH_PAUSE = 12.0, 0.05
 class Waiting:
     """What one wait has seen. `kept` is the part that its runs share, as JSON. `timeouts` has the `failure_timeout` of each service."""
 
-    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int], logs: bool) -> None:
+    def __init__(self, kept: dict[str, Any], timeouts: Mapping[str, int | None], logs: bool, checks: Sequence[Document]) -> None:
         self._timeouts, self._shows_logs = timeouts, logs
         self._attempts: dict[str, dict[str, str]] = kept.setdefault("attempts", {})
         self._history: dict[str, Any] = kept.setdefault("history", {})
         self.paused: dict[str, dict[str, Any]] = kept.setdefault("paused", {})
         self.ports = PortTests(kept.setdefault("ports", {}))
+        self.checks = CheckTests(kept.setdefault("checks", {}), checks)
         self.found: list[Progress] = []
         self._logs: dict[str, list[str]] = {}
 
@@ -43,14 +46,19 @@ class Waiting:
         """The run rolls back an update that it has found paused. The service still counts as failed."""
         self.paused[found.name] = {field: getattr(found, field) for field in ("name", "running", "requested", "updating", "failure")}
 
-    def look(self, listed: ServiceList, found: Sequence[Progress], now: float) -> None:
-        """Judge the progress of the awaited services, and test the new ports of those that run."""
+    def look(self, engine: Engine, listed: ServiceList, found: Sequence[Progress], changed: Collection[str], now: float) -> None:
+        """Judge the progress of the awaited services, and test the ports and checks of the `changed` ones that run."""
         judged = with_repeats([with_attempts(each, self._attempts) for each in found], self._history, self._timeouts, now)
         services = {each["Spec"]["Name"]: each for each in listed.documents}
         self.found = []
         for each in judged:
-            tests = each.name in self.ports and each.done and each.running and not each.updating.startswith("rollback")
-            tested = self.ports.judged(each, services, self._timeouts[each.name], now) if tests else each
+            tested = each
+            timeout = seconds_to_fail(self._timeouts[each.name])
+            if each.done and each.running and not each.updating.startswith("rollback"):
+                if each.name in self.ports:
+                    tested = self.ports.judged(each, services, timeout, now)
+                if tested.done and each.name in changed:
+                    tested = self.checks.judged(tested, engine, services[each.name], timeout, now)
             self.found.append(Progress(**self.paused[each.name]) if each.name in self.paused else tested)
 
     def find_causes(self, engine: Engine, listed: ServiceList) -> None:
@@ -74,13 +82,16 @@ class Waiting:
         if self._shows_logs and found.exited and found.name not in self._logs:
             self._logs[found.name] = read_log(engine, found.exited)
 
-    def results(self, engine: Engine, here: str, updated: Collection[str], rolled_back: Collection[str]) -> dict[str, Any]:
+    def undone(self, updated: Collection[str]) -> list[Progress]:
+        """Return the services that do not run as requested, with those that Docker has rolled back."""
+        return [each for each in self.found if not each.done or (each.name in updated and each.updating.startswith("rollback"))]
+
+    def results(self, engine: Engine, here: str, updated: Collection[str], rolled_back: Mapping[str, Progress]) -> dict[str, Any]:
         """The return values `logs` and `failures`. Only the node `here` shows the health checks of its containers."""
-        undone = [each for each in self.found if not each.done or (each.name in updated and each.updating.startswith("rollback"))]
-        failed = sorted(undone, key=lambda each: not each.failure)
+        failed = sorted(self.undone(updated), key=lambda each: not each.failure)
         reports = {}
         for each in failed[:SHOWN_FAILURES]:
             self._read_log(engine, each)
             health = read_health(engine, each.exited) if can_be_unhealthy(each) and each.exited.get("NodeID") == here else ""
-            reports[each.name] = failure_report(each, health, each.name in rolled_back)
+            reports[each.name] = failure_report(each, health, rolled_back.get(each.name))
         return {name: value for name, value in {"logs": self._logs, "failures": reports}.items() if value}

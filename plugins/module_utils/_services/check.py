@@ -14,7 +14,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from .._core.errors import InvalidOption, OptionErrors
+from .._checks.model import label_problem
+from .._core.errors import InvalidOption, OptionErrors, SwarmError
 from .._core.item import Item, check_labels
 from .model import JOBS
 from .ports import Port, ranges
@@ -36,6 +37,9 @@ class Conflict(NamedTuple):
 def check_service(item: Item) -> None:
     """Raises InvalidOption if the name, the labels or the combination of the options is not valid."""
     check_labels(item)
+    problem = label_problem(item.values.get("labels") or {})
+    if problem:
+        raise SwarmError(f"{item.where}: {problem}")
     if not _NAME.fullmatch(item.name) or len(item.name) > LONGEST_NAME:
         expected = f"up to {LONGEST_NAME} letters and digits, with - and _ between them"
         raise InvalidOption(f"{item.where}.name", expected, item.name)

@@ -73,6 +73,7 @@ class Progress:
     `completed` tasks of a one-shot service count as running. `old` tasks of an earlier spec still run, and `moved` ones have an earlier
     placement. `tasks` has the slot of each task of the newest spec by ID, `active` the IDs of those that start or run, and `failures` of
     those that have ended. `repeats` is set if the wait has given up after that many failures. `closed` says which ports answer wrongly.
+    `stalled` is set if tasks have failed for a long time, and `retries` if Docker still starts tasks of a job.
     """
 
     name: str
@@ -98,6 +99,8 @@ class Progress:
     active: frozenset[str] = frozenset()
     repeats: int = 0
     closed: str = ""
+    stalled: bool = False
+    retries: bool = False
 
     @property
     def done(self) -> bool:
@@ -115,6 +118,8 @@ class Progress:
         parts = [f"{self.name} {self.running}/{self.requested} {self._state}", *self.stages]
         parts += [f"{self.failed} failed ({self.failure})"] if self.failed and self.failure else []
         parts += [f"update {self.updating}"] if self.updating not in ("", "completed") else []
+        if self.stalled and not self.ended:
+            parts.append("no progress (set failure_timeout to end such a wait earlier)")
         return ", ".join(filter(None, [*parts, self.closed]))
 
     @property
@@ -320,6 +325,7 @@ def _job_progress(
         stages=_stages(active, hostnames),
         failed=len(failed),
         job=True,
+        retries=bool(active or endless) or any(has_failed(task) and task.get("DesiredState") == "complete" for task in own),
         ended=bool(endless) or (bool(failed) and not active and not any(_monitor_left(task, service, clock) for task in own)),
         **_attempts(service, own, ends, hostnames, eligible_nodes),
     )

@@ -15,11 +15,11 @@ from .convergence import STOPPED_UPDATES, Progress
 from .tasks import health_check, stays_ended
 
 FAILURE_TIMEOUT = 40
-"""The default of the option `failure_timeout`, in seconds."""
+"""Without the option `failure_timeout`: after so many seconds, a port or a check has failed, and the progress names the option."""
 DELETED = "Docker has already deleted the failed task"
 
 
-def with_repeats(found: Sequence[Progress], history: dict[str, Any], timeouts: Mapping[str, int], now: float) -> list[Progress]:
+def with_repeats(found: Sequence[Progress], history: dict[str, Any], timeouts: Mapping[str, int | None], now: float) -> list[Progress]:
     """The progress of each service, `ended` if a slot fails again after no service has made progress for its `failure_timeout`.
 
     A program can exit until its database is ready, so a task of any service that starts to run is progress. `history` collects what one
@@ -46,14 +46,21 @@ def _note(found: Progress, seen: dict[str, Any], now: float) -> None:
     seen.update(tasks={task: found.tasks[task] for task in found.active}, failure=found.failure or seen["failure"])
 
 
-def _judged(found: Progress, seen: Mapping[str, Any], progress: float, timeout: int) -> Progress:
+def _judged(found: Progress, seen: Mapping[str, Any], progress: float, timeout: int | None) -> Progress:
     if found.running == found.requested and not found.updating.startswith("rollback"):
         return found
     repeats = max(Counter(seen["failed"].values()).values(), default=0)
-    hopeless = repeats > 1 and 0 < timeout <= seen["failed_at"] - progress
+    stalled = repeats > 1 and 0 < seconds_to_fail(timeout) <= seen["failed_at"] - progress
+    # a program can exit for minutes until its database is up, so only the user sets a limit
+    hopeless = stalled and timeout is not None
     deleted = repeats or found.updating in STOPPED_UPDATES
     failure = found.failure or seen["failure"] or (DELETED if deleted else "")
-    return replace(found, failure=failure, ended=found.ended or hopeless, repeats=repeats if hopeless else 0)
+    return replace(found, failure=failure, ended=found.ended or hopeless, repeats=repeats if hopeless else 0, stalled=stalled)
+
+
+def seconds_to_fail(timeout: int | None) -> int:
+    """Return the seconds of the option `failure_timeout`, which can be unset."""
+    return FAILURE_TIMEOUT if timeout is None else timeout
 
 
 def can_be_unhealthy(found: Progress) -> bool:
@@ -61,21 +68,36 @@ def can_be_unhealthy(found: Progress) -> bool:
     return bool(found.exited) and ("unhealthy" in found.failure or found.exited["Status"]["State"] == "complete")
 
 
-def failure_report(found: Progress, health: str, rolled_back: bool) -> list[str]:
-    """The lines about a service that has failed. `health` is the output of its last failed health check, if that could be read."""
+def failure_report(found: Progress, health: str, after_rollback: Progress | None) -> list[str]:
+    """Return the lines about a service that has failed.
+
+    `health` is the output of its last failed health check, if that could be read. `after_rollback` is set if the run has rolled it back.
+    """
     cause = found.closed or found.failure or ", ".join(found.waiting[:3]) or f"update {found.updating}"
     rows = [("Cause", cause + (f"; {found.repeats} attempts without progress (failure_timeout)" if found.repeats else ""))]
     test = health_check(found.exited["Spec"]) if can_be_unhealthy(found) else ()
     rows += [("Check", " ".join(test[1:]))] if test else []
     rows += [("Output", health)] if health else []
-    rolled_back = rolled_back or found.updating.startswith("rollback")
-    rows += [] if found.job else [("Serving", "the previous version, after a rollback" if rolled_back else _serving(found))]
+    rolled_back = after_rollback is not None or found.updating.startswith("rollback")
+    if not found.job:
+        rows.append(("Serving", _serving(after_rollback or found, rolled_back)))
+    elif found.retries:
+        rows.append(("Job", f"Docker continues to run it. To stop it: docker service rm {found.name}"))
+    else:
+        rows.append(("Job", f"It has stopped. To run it again: docker service update --force --detach {found.name}"))
     rows += [("Next", each) for each in _next_steps(found, bool(health), rolled_back)]
     return [f"Service {found.name} has failed.", *(f"  {name + ':':<9}{text}" for name, text in rows)]
 
 
-def _serving(found: Progress) -> str:
-    return f"{found.old} old and {found.running} new of {found.requested} tasks" if found.old or found.running else "no task"
+def _serving(found: Progress, rolled_back: bool) -> str:
+    if not rolled_back:
+        return f"{found.old} old and {found.running} new of {found.requested} tasks" if found.old or found.running else "no task"
+    restored = found.running + found.monitored
+    if not restored and not found.old:
+        return "no task"
+    if restored < found.requested:
+        return f"{restored} of {found.requested} tasks of the previous version, and {found.old} of the failed one"
+    return "the previous version, after a rollback"
 
 
 def _next_steps(found: Progress, has_health: bool, rolled_back: bool) -> list[str]:

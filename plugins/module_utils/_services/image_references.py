@@ -62,4 +62,14 @@ def reference(image: Mapping[str, Any], digests: Mapping[str, str], current: Seq
 
 def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[str, str]) -> list[Json]:
     """The services with the references of their images."""
-    return [{**each, "image": references[each["image"]]} if each.get("image") in references else {**each} for each in services]
+    entries = []
+    for service in services:
+        entry = dict(service)
+        image = entry.get("image")
+        if image in references and references[image] != image:
+            entry["image"] = references[image]
+            # no registry has an image that is copied to the nodes
+            if entry["image"].startswith(f"{familiar(image)}-"):
+                entry["check_image"] = False
+        entries.append(entry)
+    return entries

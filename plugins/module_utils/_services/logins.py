@@ -12,15 +12,21 @@ from dataclasses import dataclass, field, replace
 from .._core.errors import SwarmError
 from .._core.formats import KEY, VERSIONS, readable
 from .._core.item import OUR_LABELS, Item
+from .._core.plan import Call
 from .._core.table import Json, dig
 from .._secrets.digest import digest, same_content
-from .model import JOBS
+from .model import has_completed
 from .registry import registry_of
 
 LABEL = OUR_LABELS + "registry-auth"
 """Its value is the version of its format, a colon and the digest."""
 COST = (14, 8, 5)
 """People choose these passwords, so the digest has the cost of scrypt that OWASP recommends for passwords."""
+
+
+@dataclass(frozen=True)
+class NewCredentials(Call):
+    """An update of a service that changes only its registry credentials."""
 
 
 @dataclass(frozen=True)
@@ -58,7 +64,7 @@ class Logins:
 
     def outdated(self, registry: str, service: Item) -> bool:
         """Whether a service needs an update for the credentials alone. An update would run a completed job again."""
-        if not self.labels.get(registry) or _completed(service):
+        if not self.labels.get(registry) or has_completed(service):
             return False
         return self.may_differ(registry, service) if _stored(service) else registry in self.resend
 
@@ -72,7 +78,7 @@ class Logins:
         unknown: dict[str, list[str]] = {}
         for service in unchanged:
             registry = registry_for(service, None)
-            if self.labels.get(registry) and not _stored(service) and not _completed(service):
+            if self.labels.get(registry) and not _stored(service) and not has_completed(service):
                 unknown.setdefault(registry, []).append(service.name)
         return [
             f"registry {registry}: it is not known which credentials these services have: {', '.join(names)}. They get the current ones "
@@ -100,8 +106,3 @@ def _stored(service: Item) -> str:
     if label:
         readable("registry-auth", {KEY: label.partition(":")[0]}, f"service {service.name}, label {LABEL}")
     return label
-
-
-def _completed(service: Item) -> bool:
-    completed = int(dig(service.document, ("ServiceStatus", "CompletedTasks")) or 0)
-    return service.values["mode"] in JOBS and completed >= int(service.values["total_completions"] or 1)

@@ -57,6 +57,12 @@ def is_job(document: Mapping[str, Any]) -> bool:
     return _get_mode(document) in JOBS
 
 
+def has_completed(service: Item) -> bool:
+    """Return whether a service is a job whose tasks have completed."""
+    completed = int(dig(service.document, ("ServiceStatus", "CompletedTasks")) or 0)
+    return service.values["mode"] in JOBS and completed >= int(service.values["total_completions"] or 1)
+
+
 def update_parts(service: Mapping[str, Any]) -> int:
     """How many batches an update of the service has. A parallelism of 0 replaces all tasks at once."""
     tasks = int((service.get("ServiceStatus") or {}).get("DesiredTasks") or 0)

@@ -25,6 +25,10 @@ ROLLED_BACK = "rolled-back:"
 RUNS = "runs:"
 """The same for a rollback that is an update for Docker."""
 ACTION = "update_config.failure_action"
+ROLLBACK_ALL = "rollback_all"
+"""The module rolls back the service that has failed. Its action plugin then rolls back the others."""
+ROLLBACKS = ("rollback", ROLLBACK_ALL)
+POLICIES = ["fail", "pause", *ROLLBACKS]
 
 
 def with_on_failure(item: Item, policy: str) -> Item:
@@ -32,7 +36,7 @@ def with_on_failure(item: Item, policy: str) -> Item:
 
     Raises InvalidOption if the two contradict each other, and for a job.
     """
-    if policy == "fail":
+    if policy in ("fail", ROLLBACK_ALL):
         return item
     if item.values.get("mode") in JOBS:
         raise InvalidOption(f"{item.where}.on_failure", "fail for a job, since jobs have no updates", policy)
@@ -57,11 +61,11 @@ def plan_rollback(
     explanations: list[str] = []
     for each in found:
         policy = policies.get(each.name, "fail")
-        if each.done or each.job or policy == "fail" or each.name not in by_name or _rolls_back(by_name[each.name]):
+        if each.done or each.job or policy == "fail" or each.name not in by_name or rolls_back(by_name[each.name]):
             continue
-        if policy == "rollback" and each.name in updated:
+        if policy in ROLLBACKS and each.name in updated:
             steps.append(_roll_back(by_name[each.name], each))
-        elif policy == "rollback" and each.name in created:
+        elif policy in ROLLBACKS and each.name in created:
             explanations.append(f"Service {each.name} is new, so there is no previous version for a rollback")
         elif policy == "pause" and each.name in updated and each.updating != "paused":
             explanations.append(f"Docker pauses the update of service {each.name} only when a task fails")
@@ -75,11 +79,24 @@ def found_paused(items: Sequence[Item], found: Sequence[Progress]) -> list[Step]
     return [replace(_roll_back(by_name[each.name], each), impact="its update has failed, and the run fails afterwards") for each in paused]
 
 
+def requested_rollbacks(items: Sequence[Item], found: Sequence[Progress], names: Sequence[str]) -> list[Step]:
+    """Return the rollbacks of the named services, in this order. A second one would undo the first."""
+    services = {item.name: item for item in items}
+    progress = {service.name: service for service in found}
+    steps = []
+    for name in names:
+        if name not in services or progress[name].job or rolls_back(services[name]):
+            continue
+        if services[name].document.get("PreviousSpec"):
+            steps.append(_roll_back(services[name], progress[name]))
+    return steps
+
+
 def _update_state(service: Item) -> str:
     return str(dig(service.document, ("UpdateStatus", "State")) or "")
 
 
-def _rolls_back(service: Item) -> bool:
+def rolls_back(service: Item) -> bool:
     """Whether the last update of the service was a rollback, which can be complete."""
     return _update_state(service).startswith("rollback")
 

@@ -21,8 +21,9 @@ from .._secrets.use import IN_PROGRESS
 from .data_steps import DataFacts, judge_steps
 from .descriptions import describe_changes
 from .impact import TASK_OPTIONS, tasks_text, update_impact
-from .logins import Logins, registry_for
-from .model import SERVICE, forced_updates, is_job, with_forced
+from .logins import Logins, NewCredentials, registry_for
+from .model import SERVICE, forced_updates, has_completed, is_job, with_forced
+from .old_objects import remove_old_objects
 from .pinning import ONE_NODE, Pins, declaration_warnings
 from .port_change import update_call
 from .port_order import order_updates
@@ -57,6 +58,7 @@ class Services:
     `secrets` and `configs` have the ID and the name of the newest object of each name. These and the nodes are empty if no requested
     service depends on them. `encrypted` has the names of the encrypted networks, and `ingress` that of the ingress network.
     `tasks` has those of the services that an entry pins, and `stale` the number of tasks with old published ports, both by service ID.
+    `contents` has all objects of secrets and configs by their noun, and `broken` the names of the services that use a removed one.
     """
 
     items: tuple[Item, ...] = ()
@@ -71,6 +73,8 @@ class Services:
     ingress: str = "ingress"
     tasks: Mapping[str, Sequence[Document]] = field(default_factory=dict)
     stale: Mapping[str, int] = field(default_factory=dict)
+    contents: Mapping[str, Sequence[Item]] = field(default_factory=dict)
+    broken: frozenset[str] = frozenset()
     data: DataFacts = field(default_factory=DataFacts)
 
     @property
@@ -174,7 +178,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
             _plan_new(draft, item, requested, found)
     _check(draft, present, requested, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
-    steps = (*draft.waits, *pins.steps(), *draft.removals, *updates, *draft.creations)
+    changes = (*draft.removals, *updates, *draft.creations)
+    steps = (*draft.waits, *pins.steps(), *changes, *remove_old_objects(changes, found.items, found.contents))
     return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
 
 
@@ -182,7 +187,7 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     """Add the problems and warnings about the services as they will be."""
     by_name = {item.name: item for item in found.items}
     draft.problems += option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
-    draft.problems += ports_of_several_services(draft.after)
+    draft.problems += ports_of_several_services(draft.after, present)
     draft.warnings += names_of_several_services(draft.after, draft.changed)
     draft.warnings += unreachable_by_traefik(draft.after, draft.changed)
     draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout)
@@ -247,6 +252,8 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     exact = item.name in requested.exact
     values = all_options(item) if exact else item.values
     changes = differences(SERVICE, values, current.values)
+    if exact and _only_limits_completed_job(current, changes) and item.name not in requested.force:
+        changes = ()
     immutable = any(not change.mutable for change in changes)
     draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes)
     if has_suspended_ports(current.document.get("Spec") or {}):
@@ -273,13 +280,24 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     current = without_old_platforms(item, current)
     after = replace(current, values=merged(SERVICE, values, current.values), document=with_forced(current.document, forced))
     draft.after[item.name] = after
-    if updating(current) and not requested.supersede:
+    # a rollback to a removed secret or config never ends
+    if updating(current) and not requested.supersede and current.name not in found.broken:
         draft.waits.append(_wait(current))
     current = replace(current, document=after.document)
     # a new spec can differ in empty sections, for which Docker would replace the tasks
     renewed = exact and any(change.option.partition(".")[0] not in TASK_OPTIONS for change in changes)
     spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
     draft.updates.append(_update(item, current, changes, spec, found, requested.logins))
+
+
+def _only_limits_completed_job(current: Item, changes: Sequence[Difference]) -> bool:
+    """Return whether a completed job would run again only to get its first restart policy.
+
+    `docker stack deploy` and releases before 1.4.0 create a job with `restart: "no"` without one.
+    """
+    if not has_completed(current) or dig(current.document, ("Spec", "TaskTemplate", "RestartPolicy")):
+        return False
+    return all(change.option.startswith("restart_policy.") for change in changes)
 
 
 def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices, found: Services) -> None:
@@ -291,7 +309,8 @@ def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices
         draft.waits.append(_wait(current))
     step = _update(current, current, (), dict(current.document["Spec"]), found, requested.logins)
     description = f"update service {current.name}: new credentials of {registry}"
-    draft.updates.append(replace(step, description=description, impact=step.impact if is_job(current.document) else ""))
+    call = NewCredentials(step.call.method, step.call.path, step.call.query, step.call.body)
+    draft.updates.append(replace(step, description=description, call=call, impact=step.impact if is_job(current.document) else ""))
     draft.resent.add(current.name)
 
 

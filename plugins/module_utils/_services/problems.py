@@ -9,8 +9,9 @@ from __future__ import annotations
 import difflib
 from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 
-from .._core.item import STACK_LABEL, Item
+from .._core.item import STACK_LABEL, Item, owned
 from .._core.plan import Problem
+from .._core.stack import stack_of
 from .._core.table import Difference
 from .._core.wording import value_text
 from .check import conflicts
@@ -91,7 +92,7 @@ def option_conflicts(present: Sequence[Item], after: Mapping[str, Item], before:
     return problems
 
 
-def ports_of_several_services(services: Mapping[str, Item]) -> list[Problem]:
+def ports_of_several_services(services: Mapping[str, Item], present: Sequence[Item]) -> list[Problem]:
     """Ports that two services publish, at least one of them in ingress mode. The swarm refuses them."""
     publishers: dict[tuple[int, str], list[tuple[str, str]]] = {}
     for item in services.values():
@@ -107,10 +108,28 @@ def ports_of_several_services(services: Mapping[str, Item]) -> list[Problem]:
         Problem(
             ("port " if len(numbers) == 1 else "ports ") + f"{ranges(numbers)}/{protocol}",
             f"services {' and '.join(names)} publish the same port" + ("" if len(numbers) == 1 else "s"),
-            "use different ports",
+            _fix_for_shared_port([services[name] for name in names], present),
         )
         for (names, protocol), numbers in shared.items()
     ]
+
+
+def _fix_for_shared_port(publishers: Sequence[Item], present: Sequence[Item]) -> str:
+    """Return the fix for services with the same port. One without an entry can have been renamed."""
+    listed = {entry.name for entry in present}
+    deployed_stacks = {(entry.values.get("labels") or {}).get(STACK_LABEL) for entry in present}
+    for service in publishers:
+        if service.name in listed:
+            continue
+        stack = stack_of(service.document)
+        if stack in deployed_stacks:
+            return (
+                f"service {service.name} is no longer in the files of stack {stack}. "
+                "Set `prune: true` in the entry of the stack to remove it, or use different ports"
+            )
+        if not stack and owned(service.document["Spec"].get("Labels") or {}):
+            return f"use different ports. If {service.name} is an old name, remove it with `state: absent`"
+    return "use different ports"
 
 
 def names_of_several_services(services: Mapping[str, Item], changed: set[str]) -> list[str]:

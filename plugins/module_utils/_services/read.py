@@ -26,6 +26,7 @@ from .._networks.read_overlays import read_endpoints
 from .._nodes.model import Nodes, hostname, paused, ready
 from .._nodes.read import HELD_STATES, is_up, list_nodes, show_node
 from .._secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
+from .._secrets.use import lost_objects, users
 from .convergence import Progress, progress, tasks_by_service
 from .model import PREDEFINED, SERVICE, named_networks, read_service
 from .plan import RequestedServices, Services, lists_needed
@@ -111,6 +112,12 @@ class ServiceList:
         secrets = self._contents(SECRET, newest) if any(secret_names(item.values) for item in relevant) else []
         configs = self._contents(CONFIG, newest) if any(config_names(item.values) for item in relevant) else []
         names = {**names_by_id(secrets), **names_by_id(configs)}
+        broken = set()
+        if requested:
+            for noun in (SECRET.noun, CONFIG.noun):
+                for identity, name in lost_objects(self.documents, noun, names).items():
+                    names[identity] = f"{name} (removed)"
+                    broken.update(users(self.documents, noun, identity))
         items = tuple(self._item(document, names) for document in self.documents) if names else tuple(raw)
         desired = {str(each["ID"]): int((each.get("ServiceStatus") or {}).get("DesiredTasks") or 0) for each in self.documents}
         pinned = {item.name for item in (requested.items if requested else ()) if item.values.get("pinned")}
@@ -123,6 +130,8 @@ class ServiceList:
             spaces=self._spaces() if "spaces" in needed else {},
             secrets=newest_objects(secrets),
             configs=newest_objects(configs),
+            contents={SECRET.noun: secrets, CONFIG.noun: configs},
+            broken=frozenset(broken),
             parallel=self._parallel,
             encrypted=frozenset(str(each["Name"]) for each in self._usable if ENCRYPTED_OPTION in (each.get("Options") or {})),
             ingress=self.network_names.get(self.mesh or "", "ingress"),

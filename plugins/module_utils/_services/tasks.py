@@ -59,6 +59,11 @@ def of_template(service: Document, tasks: Iterable[Document]) -> list[Document]:
     return [task for task in tasks if _comparable(task["Spec"]) == template]
 
 
+def same_template(spec: Document, other: Document) -> bool:
+    """Return whether an update from one spec of a service to the other keeps its tasks."""
+    return _comparable(spec["TaskTemplate"]) == _comparable(other["TaskTemplate"])
+
+
 def moved_tasks(service: Document, tasks: Iterable[Document]) -> list[Document]:
     """The running tasks that differ from their service only in the placement, as after a move."""
     placement = service["Spec"]["TaskTemplate"].get("Placement")

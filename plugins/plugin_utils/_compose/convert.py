@@ -48,6 +48,8 @@ class Stack:
     problems: tuple[str, ...] = ()
     dependencies: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """The services that must be healthy or completed before each service starts."""
+    keep_previous: bool = True
+    """Whether `prune` leaves what a rollback of a service needs."""
 
 
 def convert_project(project: Project, read: Callable[[str], bytes], ignored: Collection[str] = ()) -> Stack:

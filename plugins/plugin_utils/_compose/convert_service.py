@@ -104,16 +104,21 @@ def _mode(service: Mapping[str, Any], deploy: Mapping[str, Any], completes: bool
         found.update(total_completions=replicas, max_concurrent=replicas)
     elif replicas is not None and (mode == "replicated" or "replicas" in deploy):
         found["replicas"] = replicas
-    restart = deploy.get("restart_policy") or ({} if mode in JOBS else _restart(str(service.get("restart", ""))))
+    restart = deploy.get("restart_policy") or _restart(str(service.get("restart", "")), mode in JOBS)
     if restart:
         found["restart_policy"] = restart
     rolling = {} if mode in JOBS else {option: deploy[option] for option in ("update_config", "rollback_config") if deploy.get(option)}
     return {**found, **rolling}
 
 
-def _restart(policy: str) -> Json:
-    """The restart policy of `restart`. Docker Swarm restarts tasks in any case, also with `restart: no`."""
+def _restart(policy: str, job: bool) -> Json:
+    """Return the restart policy of `restart`. As in `docker stack deploy`, a server restarts in spite of `no`."""
     condition, _colon, attempts = policy.partition(":")
+    if job and condition == "no":
+        return {"condition": "none"}
+    # without a policy, Docker repeats a job until it completes
+    if job and not attempts:
+        return {}
     found: Json = {"condition": RESTART[condition]} if condition in RESTART else {}
     return {**found, "max_attempts": int(attempts)} if found and attempts.isdigit() else found
 

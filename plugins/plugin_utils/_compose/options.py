@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils._core.errors import InvalidOption
-from ...module_utils._services.failures import FAILURE_TIMEOUT
+from ...module_utils._services.on_failure import POLICIES
 from .unsupported import DANGEROUS, DANGEROUS_VALUES
 
 
@@ -25,8 +25,10 @@ def stack_options() -> dict[str, Any]:
         "prune": {"type": "bool", "default": False},
         "ignore": {"type": "list", "elements": "str", "choices": [*DANGEROUS, *DANGEROUS_VALUES], "default": []},
         "team": {"type": "str"},
-        "on_failure": {"type": "str", "choices": ["fail", "pause", "rollback"], "default": "fail"},
-        "failure_timeout": {"type": "int", "default": FAILURE_TIMEOUT},
+        "on_failure": {"type": "str", "choices": POLICIES, "default": "fail"},
+        "failure_timeout": {"type": "int"},
+        "check_image": {"type": "bool"},
+        "keep_previous": {"type": "bool", "default": True},
         "pinned": {"type": "list", "elements": "str"},
         "replace": {"type": "str", "choices": ["never", "unused", "rolling"], "default": "never"},
         "force": {"type": "bool", "default": False},
@@ -34,11 +36,11 @@ def stack_options() -> dict[str, Any]:
 
 
 def with_stack_options(services: Sequence[Mapping[str, Any]], entry: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """The services with the options `pinned` and `failure_timeout` of their stack. Raises InvalidOption for an unknown service."""
+    """The services with the options that their stack sets for them. Raises InvalidOption for an unknown service."""
     prefix, pinned = f"{entry['name']}_", entry.get("pinned")
     names = [each["name"].removeprefix(prefix) for each in services]
     for name in pinned or ():
         if name not in names:
             raise InvalidOption(f"stack {entry['name']}: pinned", f"services of its active profiles: {', '.join(names)}", name)
-    timeout = {"failure_timeout": entry["failure_timeout"]} if entry.get("failure_timeout") not in (None, FAILURE_TIMEOUT) else {}
-    return [{**each, **timeout, **({} if pinned is None else {"pinned": name in pinned})} for name, each in zip(names, services)]
+    shared = {option: entry[option] for option in ("failure_timeout", "check_image") if entry.get(option) is not None}
+    return [{**each, **shared, **({} if pinned is None else {"pinned": name in pinned})} for name, each in zip(names, services)]

@@ -38,7 +38,8 @@ def plan_entries(
     entries = [entry for entry in entries if entry["options"][entry["module"]] or entry.get("prune")]
     if pruned:
         removals = [(f"absent_{kind}", kind) for kind in ("networks", *CONTENTS)]
-        entries += [{**_entry(kind, {kind: []}, name), "prune": [*pruned], "keep": names[kind]} for name, kind in removals]
+        pruning = {"prune": [*pruned], "keep_previous": [stack.name for stack in stacks if stack.keep_previous]}
+        entries += [{**_entry(kind, {kind: []}, name), **pruning, "keep": names[kind]} for name, kind in removals]
     return entries
 
 
@@ -63,7 +64,7 @@ def module_runs(stacks: Sequence[Stack], entries: Sequence[Json], plans: Mapping
         if entry["module"] == "services":
             options = {option: value for option, value in entry["options"].items() if option != "planned"}
             yield from (("services", {**options, "services": wave}) for wave in _waves(stacks, plans[entry["name"]].get("pruned") or ()))
-            yield from _old_objects(plans)
+            yield from _old_objects(stacks, plans)
         elif "prune" in entry:
             yield entry["module"], {entry["module"]: plans[entry["name"]]["pruned"]}
         else:
@@ -78,10 +79,11 @@ def _waves(stacks: Sequence[Stack], pruned: Sequence[Json]) -> Iterator[list[Jso
     yield from ([*(pruned if not number else ()), *wave] for number, wave in enumerate(named or [[]]))
 
 
-def _old_objects(plans: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, Json]]:
-    """The runs that remove old objects of secrets and configs, after all services use the new ones."""
+def _old_objects(stacks: Sequence[Stack], plans: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, Json]]:
+    """The runs that remove old objects for `keep_previous: false`, after all services use the new ones."""
     for kind in CONTENTS:
         results = (plans.get(PREFIX + kind) or {}).get("results") or {}
-        names = [each["name"] for each in results.get(kind, ()) if each.get("old_objects")]
+        at_once = {entry["name"] for stack in stacks if not stack.keep_previous for entry in getattr(stack, kind)}
+        names = [each["name"] for each in results.get(kind, ()) if each.get("old_objects") and each["name"] in at_once]
         if names:
-            yield kind, {kind: [{"name": name} for name in names]}
+            yield kind, {kind: [{"name": name, "keep_previous": False} for name in names]}

@@ -69,13 +69,16 @@ def _is_change(value: Any) -> bool:
 
 def compare_plans(approved: Json, plan: SitePlan) -> Comparison:
     """The differences, one for each line. Their order does not count, since Docker lists its objects in any order."""
+    approved = _without_passwords(approved, plan)
     # the outcome and the options are in all plans after 1.2.1
     shown, earlier = plan.shown(), "outcome" not in approved
     old, new = _digests(_reworded(approved, shown) if earlier else approved), _digests(shown)
     old_options, new_options = _options(approved), _options(shown)
     hidden = {_key({**vars(change), "role": change.role}) for change in plan.changes if change.hidden}
     found = [f"only in the approved plan: {key}" for key in old if key not in new]
-    found += [f"only in the new plan: {key}" for key in new if key not in old]
+    # each job of a pipeline can have its own token, and the plan has tested it
+    renewals = {_key({**vars(change), "role": change.role}) for change in plan.changes if change.only_credentials}
+    found += [f"only in the new plan: {key}" for key in new if key not in old and key not in renewals]
     unsigned = False
     for key in (key for key in new if key in old):
         if key in hidden and (old[key][""] or new[key][""]):
@@ -92,6 +95,16 @@ def compare_plans(approved: Json, plan: SitePlan) -> Comparison:
     found += [f"{host} has a plan only in the new one" for host in sorted(missing.difference(plan.unplanned))]
     found += [f"{host} is unreachable or has failed, so it has no plan" for host in plan.unplanned if host not in missing]
     return Comparison(found, unsigned, sorted({each for key in new for each in new_options[key]}) if earlier else [])
+
+
+def _without_passwords(approved: Json, plan: SitePlan) -> Json:
+    """Return an approved plan with today's digests. Before 1.4.0, they also covered the passwords of registries."""
+    today = {change.digest_with_passwords: change.digest for change in plan.changes if change.digest_with_passwords}
+    changes = []
+    for change in approved["changes"]:
+        digest = change.get("digest", "")
+        changes.append({**change, "digest": today.get(digest, digest)})
+    return {**approved, "changes": changes}
 
 
 def _reworded(approved: Json, plan: Json) -> Json:

@@ -31,6 +31,7 @@ class Change:
     The table has one line for all changes with the same `topic`, such as the files and values that prepare a kernel.
     The `digest` stands for all values that the change writes. `hidden` is true if no output shows some of them.
     `options` decide how the change ends, such as "on_failure=rollback".
+    `digest_with_passwords` is the digest of releases before 1.4.0. `only_credentials` is true if the change only renews a registry login.
     """
 
     phase: str
@@ -43,6 +44,8 @@ class Change:
     digest: str = field(default="", compare=False)
     hidden: bool = field(default=False, compare=False)
     options: Sequence[str] = field(default=(), compare=False)
+    digest_with_passwords: str = field(default="", compare=False)
+    only_credentials: bool = field(default=False, compare=False)
 
     @property
     def role(self) -> str:
@@ -124,14 +127,18 @@ def plan_site(
 
 def _merged(same: Sequence[Change]) -> Change:
     """One change for the same one on several hosts. It has no digest unless each of them has one."""
-    digests = sorted(change.digest for change in same)
     return replace(
         same[0],
         where=tuple(dict.fromkeys(place for change in same for place in change.where)),
-        digest=hashlib.sha256(" ".join(digests).encode()).hexdigest() if all(digests) else "",
+        digest=_one_digest([change.digest for change in same]),
+        digest_with_passwords=_one_digest([change.digest_with_passwords for change in same]),
         hidden=any(change.hidden for change in same),
         options=sorted({option for change in same for option in change.options}),
     )
+
+
+def _one_digest(digests: Sequence[str]) -> str:
+    return hashlib.sha256(" ".join(sorted(digests)).encode()).hexdigest() if all(digests) else ""
 
 
 def places_text(places: Sequence[str], hosts: int) -> str:

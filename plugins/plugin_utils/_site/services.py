@@ -14,6 +14,7 @@ from ...module_utils._networks.address_plan import list_names
 from ...module_utils._services.image_references import requested_images
 from .._compose.plan import planned_encryption
 from .._stacks import load_stacks
+from .answers import compares, service_checks
 from .networks import absent, host_addresses, names, present, requested_ingress
 from .run import Run
 from .service_backups import backups_option
@@ -75,24 +76,48 @@ def _references(run: Run, role: str) -> Json:
     return {"image_references": run.own.value(f"{role}_image_references") or resolved}
 
 
+def _tests(run: Run) -> Json:
+    """Return the options for the checks of the user, and for moved tags, which only the plan of a deploy looks for."""
+    options = {"_checks": service_checks(run), "_skip_checks": not compares(run), "_compare_tags": bool(run.selection and run.planning)}
+    return {name: value for name, value in options.items() if value}
+
+
 def contents(kind: str) -> Options:
     """Secrets or configs are created before the services change. These switch to them together with their other changes."""
 
     def options(run: Run) -> Json | None:
         own, kept = run.own, present(run.own.value(f"services_{kind}"))
         users = [service for service in own.services_list if service.get("state") == "absent" or set(USERS[kind]) & set(service)]
-        return {kind: kept, "services_updated_later": sorted(names(users)), **own.options("services", "wait_timeout")} if kept else None
+        if not kept:
+            return None
+        later = sorted([*names(users), *_services_of_stacks(run)])
+        return {kind: kept, "services_updated_later": later, **own.options("services", "wait_timeout")}
 
     return options
 
 
+def _services_of_stacks(run: Run) -> list[str]:
+    """Return the services that the run deploys from Compose files. A second update would overwrite their previous spec."""
+    if not (run.planning or run.in_site) or not run.selects("stacks"):
+        return []
+    return [service["name"] for stack in run.own.stacks for service in stack.services]
+
+
 def old_contents(kind: str) -> Options:
-    """The objects of earlier contents are removed after the services have changed. In check mode, these still use them."""
+    """Old objects that no rollback may use are removed after the services have changed. In check mode, these still use them."""
 
     def options(run: Run) -> Json | None:
         found = run.result(f"services_{kind}_result").get(kind, ())
-        old = [{"name": each["name"], "state": "present"} for each in found if "old_objects" in each]
-        return {kind: old, **run.own.options("services", "wait_timeout")} if old and not run.check_mode else None
+        old: list[Json] = [{"name": each["name"], "state": "present"} for each in found if "old_objects" in each]
+        if not old or run.check_mode:
+            return None
+        at_once = {entry["name"] for entry in run.own.value(f"services_{kind}") if entry.get("keep_previous") is False}
+        for entry in old:
+            if entry["name"] in at_once:
+                entry["keep_previous"] = False
+        stacks = _services_of_stacks(run)
+        later = {"services_updated_later": stacks} if stacks and at_once.isdisjoint(names(old)) else {}
+        return {kind: old, **later, **run.own.options("services", "wait_timeout")}
 
     return options
 
@@ -126,6 +151,7 @@ def services(run: Run) -> Json | None:
         "services": own.services_list,
         "planned": {**planned_objects(own), **newest},
         **_references(run, "services"),
+        **_tests(run),
         **backups_option(own),
         **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
     }
@@ -135,7 +161,7 @@ def stacks(run: Run) -> Json | None:
     """The stacks of the inventory."""
     if not run.own.stacks_list:
         return None
-    options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run)}
+    options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run), **_tests(run)}
     options.update(backups_option(run.own))
     options.update({"_planned": planned_objects(run.own)} if run.check_mode or run.planning else {})
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}

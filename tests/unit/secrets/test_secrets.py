@@ -62,28 +62,30 @@ def test_stopped_update_fails_the_run_and_keeps_the_old_secret(run_module: Runne
         again = rotate(run_module, engine, HIGH)
         assert (again["failed"], again["changed"], objects(engine)) == (False, False, ["key", "key-2"])
     api(engine)["UpdateStatus"]["State"] = "completed"
-    assert rotate(run_module, engine, HIGH)["changed"]
-    assert objects(engine) == ["key-2"]
+    assert not rotate(run_module, engine, HIGH)["changed"]
+    assert run_module("secrets", engine, {"secrets": [{"name": "key", "keep_previous": False}]})["changed"]
+    assert objects(engine) == ["key-2"] and api(engine)["PreviousSpec"] == api(engine)["Spec"]
 
 
 def test_service_is_updated_again_after_a_rollback(run_module: Runner, engine: FakeEngine) -> None:
     rotate(run_module, engine, HIGH)
     service, previous = api(engine), api(engine)["PreviousSpec"]
-    (old,) = previous["TaskTemplate"]["ContainerSpec"]["Secrets"]
-    engine.managed().secrets[old["SecretID"]] = {
-        **next(iter(engine.managed().secrets.values())),
-        "ID": old["SecretID"],
-    }
-    engine.managed().secrets[old["SecretID"]]["Spec"] = {"Name": "key", "Labels": {"io.meshwork.swarm.name": "key"}}
     service["Spec"] = previous
     engine._run_tasks(service)
     result = rotate(run_module, engine, HIGH)
-    assert [step["action"] for step in result["steps"]] == ["update", "wait", "remove"]
-    assert objects(engine) == ["key-2"]
+    assert [step["action"] for step in result["steps"]] == ["update", "wait"]
+    assert objects(engine) == ["key", "key-2"]
+
+
+def test_third_content_removes_the_first(run_module: Runner, engine: FakeEngine) -> None:
+    rotate(run_module, engine, HIGH)
+    assert rotate(run_module, engine, "third", check=True)["steps"][-1]["description"] == "remove secret key"
+    rotate(run_module, engine, "third")
+    assert objects(engine) == ["key-2", "key-3"]
 
 
 def test_new_content_and_new_image_are_one_update(run_module: Runner, engine: FakeEngine) -> None:
-    """The module services updates a service of the same run. The old object is removed after that."""
+    """The module services updates a service of the same run. The old object stays for a rollback."""
     entry = {"name": "api", "image": "shop:2", "secrets": [{"source": "key"}]}
     before = len(engine.done)
     planned = rotate(run_module, engine, HIGH, check=True, services_updated_later=["api"])
@@ -95,11 +97,11 @@ def test_new_content_and_new_image_are_one_update(run_module: Runner, engine: Fa
     done = run_module("services", engine, {"services": [entry]})
     assert not done["failed"] and [step["description"] for step in done["steps"]] == [step["description"] for step in dry["steps"]]
     last = run_module("secrets", engine, {"secrets": [{"name": "key"}]})
-    assert (last["failed"], last["secrets"], objects(engine)) == (False, [{"name": "key", "object": "key-2"}], ["key-2"])
+    assert (last["failed"], last["secrets"], objects(engine)) == (False, created["secrets"], ["key", "key-2"])
     calls = [(call.method, call.path.split("/")[1], call.path.rpartition("/")[2]) for call in engine.done[before:]]
-    assert [(method, kind) for method, kind, _what in calls] == [("POST", "secrets"), ("POST", "services"), ("DELETE", "secrets")]
+    assert [(method, kind) for method, kind, _what in calls] == [("POST", "secrets"), ("POST", "services")]
     again = rotate(run_module, engine, HIGH, services_updated_later=["api"])
-    assert (again["changed"], "old_objects" in again["secrets"][0]) == (False, False)
+    assert (again["changed"], "old_objects" in again["secrets"][0]) == (False, True)
 
 
 def test_concurrent_change_of_a_service_is_no_error(run_module: Runner, engine: FakeEngine) -> None:
@@ -112,7 +114,7 @@ def test_concurrent_change_of_a_service_is_no_error(run_module: Runner, engine: 
     engine.interfere = interfere
     # the service is read directly before its update, so only a change between the two matters
     result = rotate(run_module, engine, HIGH)
-    assert (result["failed"], objects(engine)) == (False, ["key-2"]), result
+    assert (result["failed"], objects(engine)) == (False, ["key", "key-2"]), result
 
 
 def test_contents_are_never_shown(run_module: Runner, engine: FakeEngine, caplog: pytest.LogCaptureFixture) -> None:

@@ -48,7 +48,7 @@ def given_up(history_limit=5, timeout=40, database_at=None, state="failed", stat
 def test_program_that_exits_at_its_start_fails_soon_with_its_cause():
     seconds, found = given_up()
     assert seconds == 42
-    assert failure_report(found, "", False) == [
+    assert failure_report(found, "", None) == [
         "Service app has failed.",
         "  Cause:   node1: task: non-zero exit (3); 8 attempts without progress (failure_timeout)",
         "  Serving: no task",
@@ -71,14 +71,14 @@ def test_failures_count_although_docker_deletes_their_tasks():
 
 def test_program_that_exits_with_0_and_is_restarted_fails_too():
     seconds, found = given_up(state="complete", status={})
-    assert (seconds, found.failure) == (42, "node1: exit code 0") and "replicated-job" in failure_report(found, "", False)[-1]
+    assert (seconds, found.failure) == (42, "node1: exit code 0") and "replicated-job" in failure_report(found, "", None)[-1]
 
 
 def test_newest_task_is_quoted_with_its_health_check():
     app = service(container=CHECK)
     older = task(app, 1, "failed", **EXIT_3, Timestamp="2026-01-01T09:00:00Z")
     old_version = task(service(), 0, "running")
-    report = failure_report(progress(app, [old_version, older, task(app, 2, "complete")], NODES), "exit code 2: no response", False)
+    report = failure_report(progress(app, [old_version, older, task(app, 2, "complete")], NODES), "exit code 2: no response", None)
     assert report[1:5] == [
         "  Cause:   node1: exit code 0, or stopped as unhealthy",
         "  Check:   pg_isready",
@@ -141,3 +141,11 @@ def test_broken_service_does_not_stop_the_changes_of_a_playbook(run_module, paus
     result = run_module("services", paused, {**options, "_only_changed": True})
     assert (result["failed"], result["changed"]) == (False, True)
     assert run_module("services", paused, options)["failed"]
+
+
+def test_without_a_failure_timeout_the_wait_continues_and_names_the_option() -> None:
+    history: dict[str, Any] = {}
+    for second in (0, 30, 60):
+        crashed = Progress("app", 0, 1, tasks={str(second): "1"}, failures=frozenset({str(second)}))
+        (found,) = with_repeats([crashed], history, {"app": None}, second)
+    assert not found.ended and "set failure_timeout" in found.line

@@ -50,9 +50,7 @@ def test_new_object_needs_no_list_for_each_service(kind: str, run_module: Runner
         engine = used(number, run_module)
         calls = counted(engine)
         result = run_module(kind, engine, {kind: [{"name": kind, "content": "after"}]})
-        assert (result["failed"], calls.pop("changes")) == (False, number + 2), (
-            "the new object, the update of each service, and the removal of the old object"
-        )
+        assert (result["failed"], calls.pop("changes")) == (False, number + 1), "the new object, and the update of each service"
         lists.append(dict(calls))
     assert lists[0] == lists[1]
     assert max(lists[0].values()) < FEW

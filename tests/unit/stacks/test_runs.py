@@ -16,6 +16,7 @@ SHOP = Stack(
     secrets=({"name": "shop_key", "content": "x"},),
     services=({"name": "shop_db"}, {"name": "shop_web"}),
     waves=(("shop_db",), ("shop_web",)),
+    keep_previous=False,
 )
 BLOG = Stack("blog", services=({"name": "blog_web"},), waves=(("blog_web",),))
 ABSENT = {"name": "shop_old", "state": "absent", "stack": "shop"}

@@ -1,0 +1,156 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Whether the nodes can pull the image of a service, judged by the answer of its registry."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from enum import Enum
+
+from .._core.errors import EngineError
+from .._core.item import OUR_LABELS
+from .._core.plan import Problem
+from .._core.table import Document, Json, dig
+from .registry import HUB, familiar, registry_of
+
+DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
+"""The image of a service with the digest that its tag had when the tasks were last replaced."""
+WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry"
+# The Engine returns some answers of a registry as HTTP 500, with their text.
+_DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
+_MISSING = re.compile("manifest unknown|name unknown|unknown: .*not found", re.IGNORECASE)
+
+
+class Reply(Enum):
+    """What a registry says about an image. SILENT includes its own errors and rate limits."""
+
+    FOUND = "found"
+    MISSING = "missing"
+    DENIED = "denied"
+    SILENT = "silent"
+
+
+@dataclass(frozen=True)
+class Answer:
+    """The answer of a registry, with the digest of the image or with the error."""
+
+    reply: Reply
+    digest: str = ""
+    error: str = ""
+
+
+@dataclass(frozen=True)
+class Pull:
+    """The image of a service after the run. `old_image` is empty for a new service.
+
+    With `has_login`, the run has credentials for the registry. With `replaces_login`, these can
+    overwrite others in the service.
+    """
+
+    service: str
+    where: str
+    image: str
+    old_image: str
+    has_login: bool
+    replaces_login: bool
+    starts_tasks: bool
+
+    @property
+    def registry(self) -> str:
+        return registry_of(self.image)
+
+    @property
+    def inherits_login(self) -> bool:
+        """Whether the service can have credentials that the run does not know. An update keeps them."""
+        return not self.has_login and bool(self.old_image) and registry_of(self.old_image) == self.registry
+
+
+@dataclass(frozen=True)
+class Copies:
+    """What a manager knows about an image that its registry does not return.
+
+    `on_a_node`: this node has the image, or a task has run with it. `only_here`: no other node can
+    run the service. `old_image_found`: the registry returns the image that the service has now.
+    """
+
+    on_a_node: bool
+    only_here: bool
+    old_image_found: bool
+
+
+def image_of(spec: Document) -> str:
+    """Return the image in the spec of a service."""
+    return str(dig(spec, ("TaskTemplate", "ContainerSpec", "Image")) or "")
+
+
+def read_refusal(error: EngineError) -> Answer:
+    """Return the answer of a registry from an error of GET /distribution/IMAGE/json."""
+    text = " ".join(error.message.split()).removeprefix("errors: ")
+    # the page of a proxy says nothing about the image
+    if "error parsing HTTP" in text and not _DENIED.search(text):
+        return Answer(Reply.SILENT, error=text[:200])
+    if error.status in (401, 403) or _DENIED.search(text):
+        return Answer(Reply.DENIED, error=text)
+    if _MISSING.search(text):
+        return Answer(Reply.MISSING, error=text)
+    return Answer(Reply.SILENT, error=text)
+
+
+def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
+    """Return a problem if the run would do harm, else a warning, which can be empty."""
+    if answer.reply is Reply.SILENT:
+        if copies.on_a_node and not pull.replaces_login:
+            return ""
+        return f"image {pull.image}: {pull.registry} did not answer, so the plan could not test the pull ({answer.error})."
+    # Docker Hub denies each name that does not exist, such as that of a local build
+    local_name = pull.registry == HUB and "/" not in familiar(pull.image) and "denied:" in answer.error
+    logs_in = pull.has_login and not local_name
+    if answer.reply is Reply.MISSING or local_name:
+        reason = f"{pull.registry} does not have the image {pull.image} ({answer.error})"
+        fix = "Push it, or correct its name"
+    elif logs_in:
+        reason = f"{pull.registry} refuses the credentials for {pull.image} ({answer.error})"
+        fix = "Correct them in swarm_registries, or correct the name of the image"
+        if pull.replaces_login:
+            return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
+    else:
+        reason = f"{pull.registry} refuses {pull.image} without a login ({answer.error})"
+        fix = "Add the registry to swarm_registries, or correct the name of the image"
+    if copies.on_a_node and not logs_in:
+        return ""
+    # a manager cannot see the images that were built or loaded on other nodes
+    certain = logs_in or copies.old_image_found
+    if not pull.inherits_login:
+        certain = certain or copies.only_here or answer.reply is Reply.MISSING
+    if certain and pull.starts_tasks and not copies.on_a_node:
+        return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
+    return f"{pull.where}: {reason}. Tasks can fail on nodes that do not have the image. {fix}."
+
+
+def deployed_digest(spec: Document) -> str:
+    """Return the digest with which a service was deployed. It is empty if the spec does not say."""
+    image, _at, digest = image_of(spec).partition("@")
+    if digest:
+        return digest
+    labeled_image, _at, digest = str(dig(spec, ("Labels", DEPLOYED_LABEL)) or "").partition("@")
+    return digest if labeled_image == image else ""
+
+
+def with_deployed_digest(spec: Json, digest: str) -> Json:
+    """Return the spec with a label for the digest of its tag, or without one if that is unknown."""
+    labels = dict(spec.get("Labels") or {})
+    labels.pop(DEPLOYED_LABEL, None)
+    if digest and "@" not in image_of(spec):
+        labels[DEPLOYED_LABEL] = f"{image_of(spec)}@{digest}"
+    return {**spec, "Labels": labels}
+
+
+def moved_tag_warning(service: str, image: str) -> str:
+    """Return the warning for a service whose tag has another build now."""
+    return (
+        f"service {service}: the tag {image} has moved to another build, and this run does not deploy it. "
+        "Set `swarm_images: {digests: true}`, so that all tasks run the newest build of the tag."
+    )

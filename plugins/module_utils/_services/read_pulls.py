@@ -1,0 +1,181 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Asks the registries, through the Engine of the manager, for the images in a plan of services."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from functools import cached_property
+
+from .._core.errors import EngineError, EngineUnreachable
+from .._core.item import Item
+from .._core.plan import Call, Plan, Problem, Step
+from .._core.reconcile import PARALLEL_STEPS
+from .._core.table import Document, dig
+from .._engine.client import Engine
+from .._nodes.read import list_nodes
+from .logins import Logins
+from .plan import Services
+from .pulls import Answer, Copies, Pull, Reply, deployed_digest, image_of, judge_pull, moved_tag_warning, read_refusal, with_deployed_digest
+from .registry import familiar, registry_of
+from .scheduling import Candidates
+from .tasks import is_running, same_template
+
+ANSWER_SECONDS = 5.0
+
+
+class PullTests:
+    """Tests the images of one run. It asks for each image once. `here` is the ID of this node."""
+
+    def __init__(self, engine: Engine, logins: Logins, here: str) -> None:
+        self._engine = engine
+        self._logins = logins
+        self._here = here
+        self._answers: dict[str, Answer] = {}
+        self._silent: dict[str, Answer] = {}
+        self._local_digests: dict[str, list[str] | None] = {}
+
+    def tested(self, plan: Plan[Services], entries: Sequence[Item], compare_tags: bool) -> Plan[Services]:
+        """Return the plan with the problems and warnings about the images of these entries."""
+        before = {service.name: service for service in plan.before.items}
+        after = {service.name: service for service in plan.after.items}
+        specs = {step.item: step.call.body for step in plan.steps if step.action in ("create", "update")}
+        pulls = []
+        unchanged_tags = {}
+        for entry in entries:
+            old_spec = before[entry.name].document["Spec"] if entry.name in before else {}
+            spec = specs.get(f"service {entry.name}", old_spec)
+            replaces_tasks = not old_spec or not same_template(old_spec, spec)
+            registry = registry_of(image_of(spec))
+            pull = Pull(
+                entry.name,
+                entry.where,
+                image_of(spec),
+                image_of(old_spec),
+                has_login=registry in self._logins.headers,
+                replaces_login=bool(old_spec) and spec is not old_spec and self._logins.may_differ(registry, before[entry.name]),
+                starts_tasks=replaces_tasks and after[entry.name].values.get("replicas") != 0,
+            )
+            if replaces_tasks or pull.replaces_login:
+                pulls.append(pull)
+            # new tasks pull the tag again, unless the service has a digest
+            keeps_build = pull.image == pull.old_image and ("@" in pull.image or not replaces_tasks)
+            tag = entry.values.get("image") or ""
+            if compare_tags and keeps_build and tag and "@" not in tag:
+                unchanged_tags[entry.name] = tag
+        self._ask(pull.image for pull in pulls)
+        problems = list(plan.problems)
+        warnings = list(plan.warnings)
+        for pull in pulls:
+            answer = self._answers[pull.image]
+            if answer.reply is Reply.FOUND:
+                continue
+            verdict = judge_pull(pull, answer, self._copies(pull, after[pull.service]))
+            if isinstance(verdict, Problem):
+                problems.append(verdict)
+            elif verdict and verdict not in warnings:
+                warnings.append(verdict)
+        if not problems:
+            warnings += self._moved_tags(unchanged_tags, before)
+        return replace(plan, problems=tuple(problems), warnings=tuple(warnings))
+
+    def labeled(self, step: Step, old_spec: Document) -> Step:
+        """Return a step that creates or updates a service, with the digest that its new tasks pull."""
+        if old_spec and same_template(old_spec, step.call.body):
+            return step
+        answer = self._answers.get(image_of(step.call.body), Answer(Reply.SILENT))
+        return replace(step, call=replace(step.call, body=with_deployed_digest(step.call.body, answer.digest)))
+
+    def _moved_tags(self, tags: dict[str, str], services: dict[str, Item]) -> list[str]:
+        """Return warnings for the services whose tasks have another build than their tag."""
+        deployed = {name: self._deployed_digests(services[name].document) for name in tags}
+        # without a digest to compare, only the tag that usually moves is worth a request
+        asked = {name: tag for name, tag in tags.items() if deployed[name] or familiar(tag).endswith(":latest")}
+        self._ask(asked.values())
+        warnings = []
+        for name, tag in asked.items():
+            answer = self._answers[tag]
+            unknown = f"service {name}: it is not known whether the tag {tag} has moved"
+            if answer.reply is not Reply.FOUND:
+                if deployed_digest(services[name].document["Spec"]):
+                    warnings.append(f"{unknown}, since the request to its registry has failed ({answer.error}).")
+            elif not deployed[name]:
+                warnings.append(f"{unknown}. Set `swarm_images: {{digests: true}}` to deploy each new build.")
+            elif answer.digest not in deployed[name]:
+                warnings.append(moved_tag_warning(name, tag))
+        return warnings
+
+    def _deployed_digests(self, service: Document) -> Collection[str]:
+        """Return the digests of the build that a service runs, from its spec or from a task on this node."""
+        digest = deployed_digest(service["Spec"])
+        if digest:
+            return [digest]
+        for task in self._tasks:
+            if task.get("ServiceID") == service["ID"] and task.get("NodeID") == self._here and is_running(task):
+                image = self._container_images.get(dig(task, ("Status", "ContainerStatus", "ContainerID")))
+                if image:
+                    return self._read_local_digests(image) or ()
+        return ()
+
+    def _ask(self, images: Iterable[str]) -> None:
+        unasked = sorted(set(images) - set(self._answers))
+        with ThreadPoolExecutor(PARALLEL_STEPS) as pool:
+            self._answers.update(zip(unasked, pool.map(self._read_answer, unasked)))
+
+    def _read_answer(self, image: str) -> Answer:
+        registry = registry_of(image)
+        # one wait for each registry, whatever the number of its images
+        if registry in self._silent:
+            return self._silent[registry]
+        call = Call("GET", f"/distribution/{image}/json", auth=self._logins.headers.get(registry, ""))
+        try:
+            return Answer(Reply.FOUND, json.loads(self._engine.raw(call, ANSWER_SECONDS))["Descriptor"]["digest"])
+        except EngineError as error:
+            return read_refusal(error)
+        except EngineUnreachable:
+            self._silent[registry] = Answer(Reply.SILENT, error=f"no answer within {ANSWER_SECONDS:g} s")
+            return self._silent[registry]
+
+    def _copies(self, pull: Pull, service: Item) -> Copies:
+        on_a_node = self._read_local_digests(pull.image) is not None or pull.image in self._started_images
+        if on_a_node or self._answers[pull.image].reply is Reply.SILENT:
+            return Copies(on_a_node, only_here=False, old_image_found=False)
+        old_image_found = False
+        if pull.inherits_login:
+            self._ask([pull.old_image])
+            old_image_found = self._answers[pull.old_image].reply is Reply.FOUND
+        nodes = [node.id for node in self._candidates.suitable(service.values)]
+        return Copies(on_a_node, nodes == [self._here], old_image_found)
+
+    def _read_local_digests(self, image: str) -> list[str] | None:
+        """Return the digests of an image of this node, or None if the node does not have it."""
+        if image not in self._local_digests:
+            try:
+                references = self._engine.get(f"/images/{image}/json").get("RepoDigests") or ()
+                self._local_digests[image] = [reference.partition("@")[2] for reference in references]
+            except EngineError:
+                self._local_digests[image] = None
+        return self._local_digests[image]
+
+    @cached_property
+    def _tasks(self) -> Sequence[Document]:
+        return self._engine.get("/tasks") or ()
+
+    @cached_property
+    def _started_images(self) -> set[str]:
+        """The images from which a node has created the container of a task."""
+        started = [task for task in self._tasks if dig(task, ("Status", "ContainerStatus", "ContainerID"))]
+        return {dig(task, ("Spec", "ContainerSpec", "Image")) for task in started}
+
+    @cached_property
+    def _container_images(self) -> dict[str, str]:
+        return {container["Id"]: container.get("ImageID", "") for container in self._engine.get("/containers/json") or ()}
+
+    @cached_property
+    def _candidates(self) -> Candidates:
+        return Candidates(list_nodes(self._engine))

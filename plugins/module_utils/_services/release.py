@@ -1,0 +1,30 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a run has done to services, so that a failed release can be described and rolled back."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, fields
+
+
+@dataclass
+class Release:
+    """The names of services, each list in the order of the steps. It is the return value `_release`.
+
+    `updated` omits those that only got new credentials. `returned` are back on their previous
+    version, by the run or by Docker. `failed` were not done when the run ended.
+    """
+
+    updated: list[str] = field(default_factory=list)
+    created: list[str] = field(default_factory=list)
+    removed: list[str] = field(default_factory=list)
+    jobs: list[str] = field(default_factory=list)
+    returned: list[str] = field(default_factory=list)
+    failed: list[str] = field(default_factory=list)
+
+    def add(self, later: Release) -> None:
+        """Add the services of a later run of the module."""
+        for part in fields(self):
+            getattr(self, part.name).extend(getattr(later, part.name))

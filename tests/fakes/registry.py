@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The registries behind GET /distribution/IMAGE/json of the fake Engine."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+from dataclasses import dataclass, field
+from typing import Any
+
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+
+from .refusal import Refusal
+
+
+@dataclass
+class Registry:
+    """Has all images but the `missing` ones. If it has `passwords`, it wants one of them.
+
+    A new entry in `builds` moves a tag. `error` is raised in place of each answer.
+    """
+
+    passwords: set[str] = field(default_factory=set)
+    missing: set[str] = field(default_factory=set)
+    builds: dict[str, str] = field(default_factory=dict)
+    error: Exception | None = None
+    asked: list[str] = field(default_factory=list)
+
+    def inspect(self, call: Call) -> dict[str, Any]:
+        """Return the descriptor of an image."""
+        image = call.path.removeprefix("/distribution/").removesuffix("/json")
+        self.asked.append(image)
+        if self.error:
+            raise self.error
+        if self.passwords and not call.auth:
+            raise Refusal(500, f'Head "https://{image}": no basic auth credentials')
+        if self.passwords and json.loads(base64.urlsafe_b64decode(call.auth))["password"] not in self.passwords:
+            raise Refusal(401, "unauthorized: authentication required")
+        if image in self.missing:
+            raise Refusal(404, "manifest unknown: manifest unknown")
+        return {"Descriptor": {"digest": "sha256:" + hashlib.sha256(self.builds.get(image, image).encode()).hexdigest()}}
