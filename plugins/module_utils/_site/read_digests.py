@@ -22,6 +22,7 @@ from .._core.private import hide
 from .._core.work import Reconciliation
 from .._secrets.model import DIGEST_LABEL
 from .._services.logins import LABEL as LOGIN_LABEL
+from .._services.logins import NewCredentials
 
 MACHINE_ID = Path("/etc/machine-id")
 MACHINE_ID_LENGTH = 32
@@ -42,15 +43,29 @@ def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[A
     named = {name for step in plan.steps for name in _names(step)}
     shared = {name: each for name, each in changed.items() if name not in named}
     # neither the calls nor the diffs have these values
-    unshown = options if module == "daemon_config" else {"registries": options.get("registries") or ()}
+    registries = options.get("registries") or ()
+    unshown = options if module == "daemon_config" else {"registries": [_without_password(entry) for entry in registries]}
     found = []
     for step in plan.steps:
         objects = {**shared, **{name: changed[name] for name in _names(step) if name in changed}}
         call = [step.call.method, step.call.path, _unsalted(step.call.body)] if isinstance(step.call, Call) else []
-        text = _text(["meshwork.swarm plan", module, step.item, call, objects, unshown])
+        values = ["meshwork.swarm plan", module, step.item, call, objects]
         hidden = _hides(objects) or _has_content(call) or bool(options.get("registries")) or _text(hide(unshown)) != _text(unshown)
-        found.append({"digest": hmac.new(key, text.encode(), "sha256").hexdigest() if key else "", "hidden": hidden})
+        digests = {"digest": _digest(key, [*values, unshown]), "hidden": hidden}
+        if registries:
+            digests["digest_with_passwords"] = _digest(key, [*values, {"registries": registries}])
+            digests["only_credentials"] = isinstance(step.call, NewCredentials) and not step.impact
+        found.append(digests)
     return found
+
+
+def _digest(key: bytes, values: Any) -> str:
+    return hmac.new(key, _text(values).encode(), "sha256").hexdigest() if key else ""
+
+
+def _without_password(registry: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a registry without its password, since each job of a pipeline can have its own token."""
+    return {name: value for name, value in registry.items() if name not in ("password", "identity_token")}
 
 
 def _read_key(engine: Any) -> bytes:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from types import SimpleNamespace
 from typing import Any, Callable
 
@@ -91,6 +92,8 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
         if module in NEWEST:
             objects = {each["name"]: each["object"] for each in plans[name]["results"].get(module, ())}
             newest.setdefault(f"newest_{module}", {}).update(objects)
+        if module in ("services", *NEWEST) and plans[name]["steps"]:
+            engine = _after_calls(engine, {step["call"] for step in plans[name]["steps"]})
         if module == "nodes" and after:
             engine = _with_nodes(engine, after)
         if module == "services" and after:
@@ -109,7 +112,14 @@ def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any
     """The options that remove what is no longer in the files of stacks."""
     from .read_stacks import read_unlisted
 
-    return read_unlisted(engine, module, entry["prune"], entry["keep"])
+    return read_unlisted(engine, module, entry["prune"], entry["keep"], entry.get("keep_previous") or ())
+
+
+def _after_calls(engine: Any, calls: Collection[str]) -> PlannedEngine:
+    """The Engine after updates have overwritten previous specs, and old secrets and configs were removed."""
+    from .._services.way_back import after_calls
+
+    return PlannedEngine(engine, {path: partial(after_calls, path, calls) for path in ("/services", "/secrets", "/configs")})
 
 
 def _with_nodes(engine: Any, nodes: Sequence[Item]) -> PlannedEngine:

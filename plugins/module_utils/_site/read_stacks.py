@@ -13,26 +13,32 @@ from .._core.item import STACK_LABEL
 from .._core.table import Json
 from .._engine.client import Engine
 from .._secrets.model import NAME_LABEL
+from .._services.way_back import needed_for_rollback
 
 
-def read_unlisted(engine: Engine, module: str, stacks: Collection[str], keep: Collection[str]) -> Json:
+def read_unlisted(engine: Engine, module: str, stacks: Collection[str], keep: Collection[str], keep_previous: Collection[str] = ()) -> Json:
     """The options of a module that remove the objects of these stacks, except for those whose name is in `keep`.
 
     The services of the stacks change before their other objects are removed, and then no longer use them.
+    The stacks in `keep_previous` also keep what a rollback of their services needs.
     """
-    names = dict(_objects(engine, module, stacks))
+    objects = list(_objects(engine, module, stacks))
+    names = {name: stack for name, stack, _identity in objects}
     if module == "services":
         return {module: [{"name": name, "state": "absent", "stack": names[name]} for name in sorted(names) if name not in keep]}
+    if set(names) - set(keep):
+        needed = needed_for_rollback(engine.get("/services") or (), keep_previous)
+        keep = [*keep, *(name for name, _stack, identity in objects if identity in needed)]
     entries = [{"name": name, "state": "absent"} for name in sorted(names) if name not in keep]
-    return {module: entries, "services_updated_earlier": sorted(name for name, _stack in _objects(engine, "services", stacks))}
+    return {module: entries, "services_updated_earlier": sorted(name for name, _stack, _identity in _objects(engine, "services", stacks))}
 
 
-def _objects(engine: Engine, kind: str, stacks: Collection[str]) -> Iterator[tuple[str, str]]:
-    """The names of the networks, services, secrets or configs of these stacks, each with its stack. None if there is no swarm yet."""
+def _objects(engine: Engine, kind: str, stacks: Collection[str]) -> Iterator[tuple[str, str, str]]:
+    """The names of the networks, services, secrets or configs of these stacks, each with its stack and ID. None without a swarm."""
     if not (engine.get("/info").get("Swarm") or {}).get("ControlAvailable"):
         return
     for document in engine.get(f"/{kind}") or ():
         spec: Mapping[str, Any] = document if kind == "networks" else document["Spec"]
         labels = spec.get("Labels") or {}
         if labels.get(STACK_LABEL) in stacks:
-            yield str(labels.get(NAME_LABEL) or spec["Name"]), str(labels[STACK_LABEL])
+            yield str(labels.get(NAME_LABEL) or spec["Name"]), str(labels[STACK_LABEL]), document.get("ID") or document["Id"]
