@@ -12,6 +12,7 @@ import selectors
 import socket
 import struct
 from collections.abc import Mapping
+from contextlib import suppress
 
 from .._kernel.namespaces import Namespace
 from . import dns
@@ -30,6 +31,9 @@ ICMP_ECHO_REPLY = 0
 IPV4_HEADER = 20
 ICMP_HEADER = struct.Struct("!BBHHH")
 SMALL_PAYLOAD = 56
+CONTAINED_PORTS = range(61000, 61256)
+"""The source ports of connections that must fail. They are above those that Linux assigns by default,
+so the doctor can tell them in conntrack from the connections of the container's own programs."""
 
 
 def _limit_hops(opened: socket.socket, hops: int) -> None:
@@ -37,6 +41,13 @@ def _limit_hops(opened: socket.socket, hops: int) -> None:
     if hops:
         opened.setsockopt(socket.IPPROTO_IP, socket.IP_TTL, hops)
         opened.setsockopt(socket.IPPROTO_IP, IP_RECVERR, 1)
+
+
+def _bind_contained_port(opened: socket.socket) -> None:
+    for port in CONTAINED_PORTS:
+        with suppress(OSError):
+            opened.bind(("", port))
+            return
 
 
 class TcpConnection(Request):
@@ -74,6 +85,8 @@ class TcpConnection(Request):
         family = socket.AF_INET6 if ":" in self._target[0] else socket.AF_INET
         self.socket = self._namespace.socket(family, socket.SOCK_STREAM)
         _limit_hops(self.socket, self._hops)
+        if self._hops:
+            _bind_contained_port(self.socket)
         self.event = selectors.EVENT_WRITE
         self.timeout_at = now + self._connect_seconds
         code = self.socket.connect_ex(self._target)
