@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 from .._core.errors import SwarmError
-from .._core.table import Document
+from .._core.table import Document, dig
 
 LABEL = "meshwork.swarm.check"
 OPTIONS: Mapping[str, Document] = {
@@ -198,8 +198,11 @@ def check_labels(services: Iterable[Document]) -> dict[str, str]:
     labels = {}
     for service in services:
         spec = service["Spec"]
-        if LABEL in (spec.get("Labels") or {}):
-            labels[spec["Name"]] = spec["Labels"][LABEL]
+        # in a Compose file, labels outside of `deploy` are those of the containers
+        for place in (("TaskTemplate", "ContainerSpec", "Labels"), ("Labels",)):
+            text = dig(spec, (*place, LABEL))
+            if text is not None:
+                labels[spec["Name"]] = text
     return labels
 
 

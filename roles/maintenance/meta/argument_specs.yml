@@ -39,7 +39,7 @@ argument_specs:
         elements: dict
         default: []
       maintenance_allow_interruption:
-        description: Continue even if the swarm loses its majority. By default only with one or two managers, which cannot keep it.
+        description: Continue even if the swarm loses its majority. By default true for a swarm with one or two managers, and otherwise false.
         type: bool
       maintenance_edge_hosts:
         description: The hosts of HAProxy, which sends no requests to the node during its maintenance. By default the group C(edge).

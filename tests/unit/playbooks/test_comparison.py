@@ -1,0 +1,65 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each playbook that changes the swarm fails if a port dies during its run, or the manual says why it compares nothing."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from .conftest import CHECKOUT, Node, Play, listed
+
+DIES = {"m1": Node("manager", answers=("passed", "failed")), "w1": Node()}
+WORSE = "worse than before this run, also after 120 s: port 80/tcp of service web fails on m1"
+WEB = {"swarm_services": [{"name": "web", "image": "nginx:1.27"}]}
+ONLY_READ = {"adopt", "doctor", "preflight", "report", "trace", "verify"}
+
+
+@pytest.mark.parametrize(
+    ("command", "variables"),
+    [
+        ("site --tags services", WEB),
+        ("service", {"service": "web", **WEB}),
+        ("stack", {"stack": "shop", "swarm_stacks": [{"name": "shop", "state": "absent"}]}),
+        ("scale", {"scale_services": {"web": 2}}),
+        ("rebalance", {}),
+        ("remove_node", {"removal_node": "w1"}),
+    ],
+)
+def test_a_port_that_dies_fails_the_run(play: Play, command: str, variables: dict) -> None:
+    playbook, *arguments = command.split()
+    done = play(playbook, DIES, *arguments, **variables)
+    assert done.returncode != 0 and WORSE in done.text, done.output
+
+
+@pytest.mark.parametrize("playbook", ["reboot", "upgrade"])
+def test_no_further_node_goes_after_a_port_has_died(play: Play, playbook: str) -> None:
+    done = play(playbook, {**DIES, "w2": Node()}, "--limit", "w1,w2")
+    assert done.returncode != 0 and WORSE in done.text, done.output
+    assert {node["id"] for call in done.calls if call.module == "nodes" for node in call.options["nodes"]} == {"id-w1"}
+
+
+def test_a_port_that_dies_fails_readdress(play: Play) -> None:
+    nodes = [listed(name, node, DIES) for name, node in DIES.items()]
+    old = {**nodes[1], "id": "old", "state": "down", "labels": {"io.meshwork.swarm.readdress": "w1 worker active - -"}}
+    done = play("readdress", DIES, listing={"nodes": [*nodes, old]}, readdress_firewall=False)
+    assert done.returncode != 0 and WORSE in done.text, done.output
+
+
+def test_a_port_that_was_dead_before_is_a_warning(play: Play) -> None:
+    done = play("service", {"m1": Node("manager", answers=("failed", "failed"))}, service="web", **WEB)
+    assert done.returncode == 0 and "Already before this run, port 80/tcp of service web fails on m1" in done.text, done.output
+
+
+@pytest.mark.parametrize("options", [{"plans": {"*": {"*": {}}}}, {"swarm_compare": False}], ids=["no steps", "turned off"])
+def test_no_request_is_sent(play: Play, options: dict) -> None:
+    done = play("service", DIES, service="web", **WEB, **options)
+    assert done.returncode == 0 and not done.of("_answers"), done.output
+
+
+def test_the_manual_says_what_each_playbook_compares() -> None:
+    table = (CHECKOUT / "docs" / "checks.md").read_text().partition("| Playbook |")[2].partition("\n\n")[0]
+    playbooks = {path.stem for path in CHECKOUT.glob("playbooks/*.yml")}
+    assert playbooks - ONLY_READ - set(re.findall(r"`(\w+)`", table)) == set()
