@@ -24,6 +24,8 @@ UNREACHED = ("DeadlineExceeded", "Unavailable")
 """gRPC codes for a manager that cannot be reached. If the host has no certificate either, it has never joined."""
 NO_LEADER = "does not have a leader"
 """The error of a manager without a majority (moby daemon/cluster/errors.go). It appears 10 to 20 s after the majority is lost."""
+DAMAGED_DATABASE = ("invalid database", "checksum error", "version mismatch", "file size too small")
+"""The errors of bbolt. Swarm mode opens only one such file, and reports the error without its name."""
 NOT_REACHED = "prospective new cluster member"
 """The error of a promoted node that the leader does not reach (swarmkit manager/state/raft/raft.go)."""
 
@@ -148,10 +150,23 @@ def _failed(membership: Membership, host: str, behind: float, only_manager: bool
         return _not_promoted(membership, host)
     if membership.certificate is None and any(code in membership.error for code in UNREACHED):
         return _gave_up(membership, host)
+    if membership.error.startswith(DAMAGED_DATABASE):
+        return _damaged_tasks(membership, host, only_manager)
     if "certificate has expired" not in membership.error and "not valid after" not in membership.error:
         fix = f"Read `journalctl -u docker` on this host. If you cannot repair it, {_rejoin(membership, only_manager)}"
         return Finding(FAILED, host, f"the Engine cannot start swarm mode: {membership.error or 'it reports no reason'}", fix)
     return _expired(membership, host, behind, only_manager)
+
+
+def _damaged_tasks(membership: Membership, host: str, only_manager: bool) -> Finding:
+    reason = f"the Engine cannot start swarm mode, because its file swarm/worker/tasks.db is damaged: {membership.error}"
+    fix = (
+        "Run `root=$(docker info | sed -n 's/.*Docker Root Dir: //p'); systemctl stop docker.socket docker; "
+        "rm $root/swarm/worker/tasks.db; systemctl start docker` on this host. "
+        "The node keeps its identity, and gets its tasks from the managers again. "
+        f"Only if that does not help, {_rejoin(membership, only_manager)}"
+    )
+    return Finding(FAILED, host, reason, fix)
 
 
 def _not_started(membership: Membership, host: str) -> Finding:
