@@ -213,13 +213,14 @@ def test_a_refusal_changes_nothing(subject: Subject, run_module: Runner) -> None
     """A valid network is in the list before an invalid one."""
     good = {"name": "contract-good", "subnets": [{"subnet": "10.53.0.0/24"}]}
     existing = subject.network("contract-none")
+    too_new = [{"name": "contract-bad", "enable_ipv4": True}] if subject.engine.api < (1, 48) else []
     for bad in (
         {"name": "bridge"},
         {"name": "contract-none", "driver": "macvlan"},
         {"name": "ingress", "attachable": True},
         {"name": "contract-bad", "subnets": [{"subnet": "10.54.0.0/30"}]},
         {"name": "contract-bad", "vnis": [int(existing["Options"][VNI_OPTION])]},
-        {"name": "contract-bad", "enable_ipv4": True},
+        *too_new,
         {"name": "contract-bad", "subnets": [{"subnet": "10.54.0.0/24", "aux_addresses": {"a": "10.54.0.9"}}]},
         {"name": "contract-bad", "driver": "macvlan", "subnets": [{"subnet": "10.54.0.0/24"}]},
         {"name": "contract-bad", "config_only": True},

@@ -65,7 +65,7 @@ class OptionRuns:
     def __init__(self, subject: Subject, runner: Runner) -> None:
         self.subject = subject
         self.runner = runner
-        api = getattr(subject.engine, "services_api", subject.engine.api)
+        api = getattr(subject.engine, "services_api", subject.engine.services_api)
         self.options = sorted(option for option in VALUES if SINCE[option] <= api)
         created = self.run({option: self._base(option) for option in self.options}, False)
         assert (created["failed"], created["changed"]) == (False, True), created
@@ -123,7 +123,7 @@ def runs(equipped: Subject) -> Iterator[OptionRuns]:
 @pytest.mark.parametrize("option", sorted(VALUES))
 def test_each_option_of_a_service(option: str, runs: OptionRuns, run_module: Runner) -> None:
     name, engine = service_of(option), runs.subject.engine
-    if SINCE[option] > engine.api:
+    if SINCE[option] > engine.services_api:
         entry = nested({"name": "contract-newer", "image": IMAGE, **NEEDS.get(option, {}), option: VALUES[option][0]})
         refused = run_module("services", engine, {"services": [entry]})
         assert refused["failed"] and "this option needs API" in refused["msg"], refused
