@@ -19,6 +19,7 @@ options:
     description:
       - V(managers) for the managers, V(outside) for those that are not in the play. Without a term, all hosts.
       - V(managers_first) for all hosts, beginning with the managers.
+      - V(edge) for the group of the edge hosts.
       - V(locked) for the hosts whose locks the host of the task must release.
     type: list
     elements: str
@@ -45,13 +46,11 @@ from ansible.errors import AnsibleLookupError
 from ansible.inventory.manager import InventoryManager
 from ansible.plugins.lookup import LookupBase
 from ansible.vars.manager import VariableManager
+from ansible_collections.meshwork.swarm.plugins.filter.swarm_group import WITHOUT_A_RUN, swarm_group
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import groups as names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import targeted_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import lock_marker
-
-WITHOUT_A_RUN = ("syntax", "listhosts", "listtasks", "listtags")
-"""The options of ansible-playbook that run nothing. Many inventories are missing then, as in an editor."""
 
 
 class LookupModule(LookupBase):
@@ -59,6 +58,8 @@ class LookupModule(LookupBase):
 
     def run(self, terms: Sequence[str], variables: Mapping[str, Any], **kwargs: Any) -> list[str]:
         """The names. Raises AnsibleLookupError if a play would have no hosts."""
+        if "edge" in terms:
+            return [swarm_group(variables["groups"], "edge")]
         own = Variables(variables if "inventory_hostname" in variables else self._with_inventory(variables), self._templar.template)
         groups = names.find_groups(variables["groups"], own.text, "live_manager_group")
         if "locked" in terms:

@@ -6,8 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
 from typing import Any
 
 ADDED = ("steps", "diff", "warnings", "deprecations")
@@ -21,15 +20,3 @@ def merge_results(first: Mapping[str, Any], then: Mapping[str, Any]) -> dict[str
         # a run that has not applied its steps yet plans again, with the same warnings
         added["warnings"] = list(dict.fromkeys(added["warnings"]))
     return {**first, **then, **added, "changed": bool(first.get("changed") or then.get("changed"))}
-
-
-@contextmanager
-def without_log(action: Any) -> Iterator[None]:
-    """While an action plugin runs a module whose options contain secrets, no log shows them at any verbosity."""
-    task, context = action._task, action._play_context
-    before = (task.no_log, context.no_log)
-    task.no_log = context.no_log = True
-    try:
-        yield
-    finally:
-        task.no_log, context.no_log = before

@@ -19,7 +19,7 @@ from urllib.parse import quote
 from ansible import constants, context
 
 
-def this_run(action: Any = None, variables: Mapping[str, Any] | None = None) -> dict[str, dict[str, Any]]:
+def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict[str, Any]]:
     """Return the option `_run`, with which a module takes its locks, and note its host for their release."""
     variables = variables or {}
     if "inventory_hostname" in variables and not action._task.check_mode:

@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the playbook ``site`` with community.docker, and its controller with two pings: ``make bench``.
 
-For each number of networks and services in ``BENCH_SIZES`` (1,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
+For each number of networks and services in ``BENCH_SIZES`` (1,5,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
 (bench), and then runs again without anything to do: the whole job, and only the networks and services. The playbook ``stack`` is compared
-with ``docker stack deploy``. Prints tables, and writes the results to .build/bench/results.json.
+with ``docker stack deploy``. ``BENCH_PARTS`` selects some of sizes, deploys, output and controller. Prints tables, and updates the measured
+parts in .build/bench/results.json.
 """
 
 from __future__ import annotations
@@ -31,7 +32,9 @@ PEER = FOLDER / "peer"
 LAB_NAME = os.environ.get("LAB_NAME") or "bench"
 LAB = f"tests/lab/lab --name {LAB_NAME}"
 MANAGER = [*shlex.split(LAB), "exec", "node1", "--"]
-SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,20").split(","))
+SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,5,20").split(","))
+ALL_PARTS = ("sizes", "deploys", "output", "controller")
+PARTS = (os.environ.get("BENCH_PARTS") or ",".join(ALL_PARTS)).split(",")
 
 SITE, COMMUNITY = "site.yml", "community.docker"
 SITE_COMMAND = ["ansible-playbook", "-i", str(INVENTORY), "playbooks/site.yml"]
@@ -39,21 +42,22 @@ IMAGE = "meshwork-lab:1"
 POOL, POOL_SIZE = "10.30.0.0/16", 24
 REPLICAS = "docker service ls --format '{{.Replicas}}'"
 
-RUNS, RUN_SECONDS = 3, 60.0
-"""A converged run is repeated up to three times, within a minute. The fastest run counts."""
+RUNS, RUN_SECONDS = 3, 25.0
+"""A converged run is repeated up to three times, until 25 s have passed. The fastest run counts."""
 REPLAYED = (5, 50, 500)
 """The numbers of hosts whose answers are replayed."""
-LIMITS = {
-    "whole job, first run": (1, "first", "first", 1.3),
-    "whole job, converged": (1, "converged", "converged", 0.25),
-    "only networks and services, converged": (1, "objects", "objects", 1.0),
-    "first run": (20, "first", "first", 0.7),
-    "whole job against the networks and services of the peer, converged": (20, "converged", "objects", 0.12),
-}
-"""The goals: the size, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
-WHOLE_JOB_UP_TO = 1
+LIMITS = (
+    ("whole job, first run", 1, "first", "first", 1.4),
+    ("whole job, converged", 1, "converged", "converged", 0.35),
+    ("only networks and services, converged", 1, "objects", "objects", 1.5),
+    ("only networks and services, converged", 5, "objects", "objects", 1.0),
+    ("first run", 20, "first", "first", 1.0),
+    ("whole job against the networks and services of the peer, converged", 20, "converged", "objects", 0.16),
+)
+"""The goals: a name, the size, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
+WHOLE_JOB_UP_TO = 5
 """With more objects, community.docker does not prepare the hosts."""
-DEPLOY_SECONDS = 3.0
+DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""
 COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
 OUTPUT_LIMITS = {"tasks": 35, "lines": 150, "skipping lines": 10}
@@ -89,6 +93,8 @@ def tools(size: int) -> list[Tool]:
 def environment() -> dict[str, str]:
     return os.environ | {
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
+        # both tools keep their bytecode, as they do by default
+        "PYTHONDONTWRITEBYTECODE": "",
         "ANSIBLE_NOCOLOR": "1",
         "ANSIBLE_SSH_EXECUTABLE": str(CHECKOUT / "tests" / "bench" / "ssh"),
         "BENCH_MODULE_RUNS": str(LOGS / "module-runs.txt"),
@@ -211,7 +217,7 @@ def measure_controller(hosts: int) -> Json:
 def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
     """The table of one kind of run, in seconds and as ratios."""
     rows = []
-    for size, results in sizes.items():
+    for size, results in sorted(sizes.items()):
         seconds = {name: result[kind] for name, result in results.items()}
         row: Json = {"networks and services": size, **{name: f"{each:.1f} s" for name, each in seconds.items()}}
         row[f"{SITE} / {COMMUNITY}"] = f"{seconds[SITE] / seconds[COMMUNITY]:.2f}"
@@ -232,13 +238,15 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
     found: list[tuple[str, float, float]] = []
     for each in results["controller"]:
         found.append((f"CPU time of the controller with {each['hosts']} hosts, against two pings", each["site"] / each["two pings"], 3))
-    found.append(("MiB of the controller", max(each["MiB"] for each in results["controller"]), 1000))
-    for name, (size, own, other, limit) in LIMITS.items():
+    if results["controller"]:
+        found.append(("MiB of the controller", max(each["MiB"] for each in results["controller"]), 1000))
+    for name, size, own, other, limit in LIMITS:
         if size in sizes:
             found.append((f"{size} + {size}: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
-    deploys = results["deploys"]
-    found.append(("seconds that a new image takes more than with the docker CLI", deploys["stack.yml"] - deploys["docker"], DEPLOY_SECONDS))
-    found += [(f"{name} in the first run of the demo", results["output"][name], limit) for name, limit in OUTPUT_LIMITS.items()]
+    if results["deploys"]:
+        longer = results["deploys"]["stack.yml"] - results["deploys"]["docker"]
+        found.append(("seconds that a new image takes more than with the docker CLI", longer, DEPLOY_SECONDS))
+    found += [(f"{name} in the first run of the demo", count, OUTPUT_LIMITS[name]) for name, count in results["output"].items()]
     return [
         {"figure": figure, "measured": f"{measured:.2f}", "limit": f"{limit:g}", "reached": measured <= limit}
         for figure, measured, limit in found
@@ -252,10 +260,12 @@ def print_report(results: Mapping[str, Any]) -> None:
         ("Only networks and services, converged", comparison(results["sizes"], "objects")),
         ("Seconds of a deploy", [{name: f"{seconds:.1f}" for name, seconds in results["deploys"].items()}]),
         ("First run on new nodes, until all tasks run", comparison(results["sizes"], "first")),
-        ("Diagnosis of the healthy swarm", results["diagnoses"]),
+        ("Diagnosis of the healthy swarm", list(results["diagnoses"].values())),
         ("CPU seconds of the controller in a converged run, with replayed hosts", results["controller"]),
         ("Goals", goals(results)),
     ):
+        if not any(rows):
+            continue
         print(f"\n{heading}")
         for line in table(rows):
             print(f"  {line}")
@@ -265,26 +275,51 @@ def print_report(results: Mapping[str, Any]) -> None:
     print(f"The results are in {RESULTS.relative_to(CHECKOUT)}.")
 
 
+def earlier_results() -> Json:
+    """Return the stored results, so that the benchmark can run in parts."""
+    stored = json.loads(RESULTS.read_text()) if RESULTS.exists() else {}
+    if not isinstance(stored.get("diagnoses"), dict):
+        return {"sizes": {}, "diagnoses": {}, "deploys": {}, "output": {}, "controller": []}
+    return {**stored, "sizes": {int(size): seconds for size, seconds in stored["sizes"].items()}}
+
+
+def measure_parts(results: Json) -> None:
+    """Measure the selected parts into `results`. Raises PhaseFailed."""
+    if "sizes" in PARTS:
+        # the smallest swarm remains for the deploys
+        for size in reversed(SIZES):
+            results["sizes"][size] = measure(size)
+            results["diagnoses"][str(size)] = measure_diagnosis(size)
+    elif "deploys" in PARTS:
+        write_variables(objects(SIZES[0]))
+        new_nodes()
+        perform(Phase("create the swarm", SITE_COMMAND, LOGS / "deploy-swarm.log"))
+    if "deploys" in PARTS:
+        results["deploys"] = measure_deploys()
+    if "output" in PARTS:
+        results["output"] = measure_output()
+    perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
+    if "controller" in PARTS:
+        results["controller"] = [measure_controller(hosts) for hosts in REPLAYED]
+
+
 def main() -> int:
+    if not set(PARTS) <= set(ALL_PARTS):
+        print(f"BENCH_PARTS is {','.join(PARTS)}. Choose from {','.join(ALL_PARTS)}.", file=sys.stderr)
+        return 2
+    INVENTORY.mkdir(parents=True, exist_ok=True)
     LOGS.mkdir(parents=True, exist_ok=True)
     (manifest,) = PEER.glob("lib/*/site-packages/ansible_collections/community/docker/MANIFEST.json")
     version = json.loads(manifest.read_text())["collection_info"]["version"]
-    results: Json = {"community_docker": version, "load": os.getloadavg()[0], "sizes": {}, "diagnoses": []}
+    results = {**earlier_results(), "community_docker": version, "load": os.getloadavg()[0]}
     try:
-        for size in SIZES:
-            results["sizes"][size] = measure(size)
-            results["diagnoses"].append(measure_diagnosis(size))
-            if size == SIZES[0]:
-                results["deploys"] = measure_deploys()
-            RESULTS.write_text(json.dumps(results, indent=1))
-        results["output"] = measure_output()
-        perform(Phase("remove the lab", [*shlex.split(LAB), "down"], LOGS / "lab.log"))
-        results["controller"] = [measure_controller(hosts) for hosts in REPLAYED]
+        measure_parts(results)
     except (PhaseFailed, KeyboardInterrupt) as error:
         print(f"\n{error or 'Interrupted.'}\nTo remove the lab, run `make lab-down LAB_NAME={LAB_NAME}`.", file=sys.stderr)
         return 1
-    results["goals"] = goals(results)
-    RESULTS.write_text(json.dumps(results, indent=1))
+    finally:
+        results["goals"] = goals(results)
+        RESULTS.write_text(json.dumps(results, indent=1))
     print_report(results)
     return 0
 

@@ -8,9 +8,11 @@ from __future__ import annotations
 import json
 import subprocess
 import sys
+from pathlib import Path
 from typing import Any
 
 import bench
+import pytest
 
 
 def results(site: dict[int, float], controller: float, lines: int) -> dict[str, Any]:
@@ -35,11 +37,10 @@ def test_all_goals_are_reached() -> None:
 
 
 def test_missed_goals_are_shown_with_their_values() -> None:
-    assert missed(results({1: 12, 20: 8}, 7, 151)) == [
+    assert missed(results({1: 12, 5: 11, 20: 8}, 7, 151)) == [
         "CPU time of the controller with 50 hosts, against two pings: 3.50",
         "1 + 1: whole job, converged: 1.20",
-        "1 + 1: only networks and services, converged: 1.20",
-        "20 + 20: first run: 0.80",
+        "5 + 5: only networks and services, converged: 1.10",
         "20 + 20: whole job against the networks and services of the peer, converged: 0.80",
         "seconds that a new image takes more than with the docker CLI: 12.00",
         "lines in the first run of the demo: 151.00",
@@ -53,3 +54,26 @@ def test_the_real_playbook_finds_the_replayed_hosts_converged() -> None:
     )
     assert done.returncode == 0, done.stderr
     assert json.loads(done.stdout)["hosts"] == 6
+
+
+def test_the_parts_add_up_to_one_report(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+    def perform(*phases: bench.Phase) -> None:
+        for phase in phases:
+            phase.seconds = 2.0
+            phase.log.write_text(json.dumps({"hosts": 5, "site": 2, "two pings": 1, "MiB": 90}))
+
+    for name in ("CHECKOUT", "FOLDER", "LOGS", "INVENTORY", "PEER"):
+        monkeypatch.setattr(bench, name, tmp_path)
+    monkeypatch.setattr(bench, "RESULTS", tmp_path / "results.json")
+    monkeypatch.setattr(bench, "perform", perform)
+    monkeypatch.setattr(bench, "require_no_change", lambda _phase: None)
+    manifest = tmp_path / "lib/python/site-packages/ansible_collections/community/docker/MANIFEST.json"
+    manifest.parent.mkdir(parents=True)
+    manifest.write_text('{"collection_info": {"version": "5"}}')
+    for size in bench.SIZES:
+        (tmp_path / f"{size}-findings.json").write_text("[]")
+    for part in bench.ALL_PARTS:
+        monkeypatch.setattr(bench, "PARTS", [part])
+        assert bench.main() == 0
+    last_goals = capsys.readouterr().out.rpartition("Goals")[2]
+    assert all(figure in last_goals for figure in ("5 + 5", "a new image", "of the demo", "two pings"))

@@ -8,7 +8,10 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from .conftest import CHANGED, Node, Play
+import pytest
+import yaml
+
+from .conftest import CHANGED, CHECKOUT, Node, Play
 
 HOSTS = {"m1": Node("manager", up=False), "m2": Node("manager"), "w1": Node()}
 FILE = Path(__file__).resolve().parents[2] / "integration" / "stacks" / "minimal.yml"
@@ -73,3 +76,38 @@ def test_site_deploys_the_stacks_only_if_their_plan_has_changes(play: Play) -> N
     assert play("site", hosts, "--tags", "stacks", swarm_stacks=stacks).changes == [("m1", "stacks")]
     converged = play("site", hosts, "--tags", "stacks", plans={"*": {"*": {}}}, swarm_stacks=stacks)
     assert (converged.returncode, converged.changes) == (0, []), converged.output
+
+
+def test_the_first_manager_plans_in_one_task_and_a_failed_deploy_releases_its_lock(play: Play) -> None:
+    hosts = {"w1": Node(), "m1": Node("manager", refusing="stacks"), "m2": Node("manager")}
+    groups = {"swarm_workers": ["w1"], "swarm_managers": ["m1", "m2"]}
+    done = play("stack", hosts, groups=groups, listing=DEPLOYED, stack="shop", swarm_stacks=[SHOP])
+    assert (done.returncode, done.changes, done.calls[-1].module) == (2, [("m1", "stacks")], "_unlock"), done.output
+    assert {call.host for call in done.calls} == {"m1"}
+    assert "Compare the hosts" not in done.output
+
+
+def test_a_user_without_sudo_learns_how_to_deploy(play: Play, tmp_path: Path) -> None:
+    sudo = tmp_path / "sudo"
+    sudo.write_text("#!/bin/sh\necho 'sudo: a password is required' >&2\nexit 1\n")
+    sudo.chmod(0o755)
+    hosts = {"m1": Node("manager", variables={"ansible_become_exe": str(sudo), "ansible_become_user": "nobody"})}
+    variables = {"listing": DEPLOYED, "stack": "shop", "swarm_stacks": [SHOP]}
+    refused = play("stack", hosts, ansible_become=True, **variables)
+    assert (refused.returncode, refused.calls) == (2, []), refused.output
+    assert "can deploy without sudo: add -e ansible_become=false" in refused.text
+    assert "Start one" not in refused.text
+    assert play("stack", hosts, ansible_become=False, **variables).changes == [("m1", "stacks")]
+
+
+def test_a_failed_operation_releases_its_hosts_and_still_fails(play: Play) -> None:
+    done = play("reboot", {"m1": Node("manager", refusing="nodes"), "w1": Node()}, "--limit", "w1")
+    assert done.returncode == 2, done.output
+    assert "(item=m1)" in done.output.partition("TASK [Release the locks]")[2], done.output
+
+
+@pytest.mark.parametrize("path", sorted(CHECKOUT.glob("playbooks/*.yml")), ids=lambda path: path.stem)
+def test_each_playbook_that_changes_something_releases_its_locks(path: Path) -> None:
+    last = yaml.safe_load(path.read_text())[-1].get("tasks", [{}])[-1]
+    releases = "tasks/unlock.yml" in str(last.get("always"))
+    assert releases or path.stem in ("adopt", "doctor", "preflight", "report", "trace", "verify")

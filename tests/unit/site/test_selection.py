@@ -118,3 +118,24 @@ def test_a_broken_service_of_a_stack_stops_only_the_changes_that_depend_on_it(tm
     assert order("shop_flaky") == ["shop_db", "blog_db", "shop_api", "blog_web", "shop_flaky"]
     assert "shop_flaky" not in order("shop_flaky", waits=False)
     assert order("shop_db") == ["blog_db", "blog_web", "shop_db", "shop_flaky", "shop_api"]
+
+
+def test_a_deploy_claims_its_services_and_secrets_and_only_for_a_new_network_the_subnets(shop):
+    first = {"__stacks_first": {"reports": {"m1": INFO}}}
+    web = selected("service", service="web", swarm_services=[WEB, DB], swarm_networks=[{"name": "new"}], **first)
+    assert web.selection["ticket"]["claims"] == ["service web", "secret key"]
+    assert needed_hosts(web)["claims"] == ["free subnets"]
+    stack = selected("stack", stack="shop", swarm_stacks=[shop], **first)
+    assert stack.selection["ticket"]["claims"] == ["stack shop"]
+    assert needed_hosts(stack)["claims"] == []
+
+
+def test_a_deploy_that_prunes_images_claims_everything(shop):
+    run = selected("stack", stack="shop", swarm_stacks=[shop], swarm_images={"prune": True})
+    assert run.selection["ticket"] == {"claims": ["*"], "seconds": 300}
+
+
+@pytest.mark.parametrize("seconds", ["soon", -1])
+def test_a_wrong_queue_timeout_is_refused(shop, seconds):
+    with pytest.raises(SwarmError, match="deploy_queue_timeout"):
+        selected("stack", stack="shop", swarm_stacks=[shop], deploy_queue_timeout=seconds)

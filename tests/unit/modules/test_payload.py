@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Bounds what a deploy sends to its manager.
+
+Ansible parses and sends each file that a module can import, also inside of a function. That costs
+about a second for each megabyte, on each run. If a limit is reached, look for the import that has
+brought in a whole folder before you raise it.
+"""
+
+from __future__ import annotations
+
+import ast
+import functools
+from importlib.util import resolve_name
+from pathlib import Path
+
+import pytest
+
+PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
+PREFIX = "ansible_collections.meshwork.swarm.plugins."
+LIMITS = {"_deploy": (205, 1_130_000), "services": (135, 780_000), "_answers": (58, 285_000)}
+"""The most files and bytes for each module that the deploy of a new image runs."""
+
+
+@functools.cache
+def imported_by(file: Path) -> list[Path]:
+    """Return the files of the collection that a file imports, with that of its package."""
+    package = PREFIX + ".".join(file.parent.relative_to(PLUGINS).parts)
+    paths = [file.with_name("__init__.py")]
+    for node in ast.walk(ast.parse(file.read_bytes())):
+        if isinstance(node, ast.ImportFrom):
+            name = resolve_name("." * node.level + (node.module or ""), package)
+            base = PLUGINS.joinpath(*name.removeprefix(PREFIX).split("."))
+            paths += [base.with_suffix(".py"), *(base / f"{alias.name}.py" for alias in node.names)]
+    return [path for path in paths if path.is_file()]
+
+
+def payload(module: str) -> set[Path]:
+    """Return the files of the collection that Ansible sends with a module."""
+    files: set[Path] = set()
+    waiting = [PLUGINS / "modules" / f"{module}.py"]
+    while waiting:
+        file = waiting.pop()
+        if file not in files:
+            files.add(file)
+            waiting += imported_by(file)
+    return files
+
+
+@pytest.mark.parametrize("module", LIMITS)
+def test_a_deploy_sends_few_files_and_bytes(module: str) -> None:
+    most_files, most_bytes = LIMITS[module]
+    sizes = [file.stat().st_size for file in payload(module)]
+    assert len(sizes) <= most_files
+    assert sum(sizes) <= most_bytes
+
+
+def test_the_plan_of_a_deploy_has_no_planner_of_a_host() -> None:
+    folders = {file.parent.name for file in payload("_deploy")}
+    assert {"_services", "_rotation", "_recreation"} <= folders
+    assert not folders & {"_firewall", "_host", "_containers", "_ingress", "_maintenance", "_evidence"}
