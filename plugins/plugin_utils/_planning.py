@@ -12,6 +12,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
+from ..module_utils._core.apply_lock import process_has_ended
 from ..module_utils._core.errors import SwarmError
 from ..module_utils._core.table import Json
 from ._ansible_internals import without_log
@@ -26,7 +27,7 @@ from ._this_run import describe_run, end_with_ansible, lock_marker
 DEPLOY = "meshwork.swarm._deploy"
 HOST_PLAN = "meshwork.swarm.host_plan"
 OF_DEPLOY = ("images", "volumes", "networks", "secrets", "configs", "services")
-"""The module `_deploy` can plan these, with half of the source of `host_plan`."""
+"""The module `_deploy` can plan these, with much less source than `host_plan`."""
 CRASHED = "The plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a secret."""
 
@@ -86,6 +87,8 @@ def _plan_in_turn(action: Any, run: Run, options: Json, variables: Mapping[str, 
     if "waits_for" in result:
         lock_marker(run.host).touch()
         Display().display(f"Waiting for another run: {result['waits_for']}")
+        # after Ctrl-C, the next attempt need not wait until the old ticket expires
+        deploy["ended"] = [name for name, process in result["neighbors"].items() if process_has_ended(process)]
         deploy["queue_timeout"] = run.selection["queue_timeout"]
         return _plan(action, {**options, "_run": deploy}, variables)
     if result.get("locked"):

@@ -18,6 +18,8 @@ from urllib.parse import quote
 
 from ansible import constants, context
 
+from ..module_utils._core.apply_lock import BOOT_ID
+
 
 def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict[str, Any]]:
     """Return the option `_run`, with which a module takes its locks, and note its host for their release."""
@@ -48,10 +50,18 @@ def describe_run(variables: Mapping[str, Any]) -> dict[str, Any]:
     selection = variables.get("__stacks_selection")
     # the result of an earlier play does not count
     if selection and "__stacks_kind" in variables:
-        ticket = dict(selection["ticket"])
+        ticket = {**selection["ticket"], "controller": _process_table(), "controller_process": os.getppid()}
         ticket["claims"] = [*ticket["claims"], *variables["__stacks_hosts"].get("claims", ())]
         described.update(command=selection["subject"], deploy=ticket)
     return described
+
+
+def _process_table() -> str:
+    """Identify where our process IDs are valid, "" if unknown. Containers can share a hostname."""
+    try:
+        return f"{Path(BOOT_ID).read_text(encoding='ascii').strip()} {os.readlink('/proc/self/ns/pid')}"
+    except OSError:
+        return ""
 
 
 def end_with_ansible() -> None:

@@ -49,7 +49,7 @@ def test_other_stacks_pass_a_slow_deploy_and_the_same_stack_waits(team: Machines
     deploy("story-shop", "1").succeeded()
     assert "-e ansible_become=false" in deploy("story-shop", "2", ansible_user=USER).refused()
     with ThreadPoolExecutor() as pipelines:
-        slow = pipelines.submit(deploy, "story-slow", "2", "80s")
+        slow = pipelines.submit(deploy, "story-slow", "2", "30s")
         eventually(lambda: environment("story-slow"), lambda seen: seen == ["RELEASE=2"], 120, "the slow update")
         following = pipelines.submit(deploy, "story-slow", "3")
         shop = deploy("story-shop", "2", ansible_user=USER, ansible_become=False).succeeded()

@@ -43,8 +43,13 @@ def has_ended(holder: Holder, here: Holder) -> bool:
     """Whether the holder was a process on this host that has ended."""
     if not here.boot or holder.boot != here.boot or not holder.process.isdigit():
         return False
+    return process_has_ended(int(holder.process))
+
+
+def process_has_ended(process: int) -> bool:
+    """Tell whether no process has this ID."""
     try:
-        os.kill(int(holder.process), 0)
+        os.kill(process, 0)
     except ProcessLookupError:
         return True
     except PermissionError:

@@ -24,11 +24,14 @@ class Ticket(Holder):
     """A deploy in the queue. `claims` has names such as "stack shop".
 
     It is valid for some `seconds` after it was `renewed`, by the monotonic clock of its `boot`.
+    Its playbook is the `controller_process` on the `controller`. Between two modules, it has no `process`.
     """
 
     claims: Sequence[str] = ()
     seconds: float = STALE_SECONDS
     renewed: float = 0.0
+    controller: str = ""
+    controller_process: int = 0
 
     def conflicts_with(self, other: Ticket) -> bool:
         """Tell whether the two deploys can change the same object."""

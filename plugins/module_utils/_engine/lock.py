@@ -133,11 +133,12 @@ class SwarmLock:
     def _queue(self, ticket: Ticket, config: Document | None, idle: bool) -> Holder | None:
         """Add or renew the ticket. Returns the deploy that it must wait for."""
         now = time.monotonic()
-        ticket = replace(ticket, renewed=now, seconds=ticket.seconds if idle else STALE_SECONDS)
+        ticket = replace(ticket, renewed=now)
+        ticket = replace(ticket, process="") if idle else replace(ticket, seconds=STALE_SECONDS)
         queue = self._expiry.valid(with_ticket(_queue_of(config) or (), ticket), now)
         ahead = ahead_of(ticket, queue)
         # a deploy that waits asks twice a second, and each write goes to the disks of all managers
-        if ahead is None or now - self._written >= UPDATE_SECONDS:
+        if idle or ahead is None or now - self._written >= UPDATE_SECONDS:
             self._write(config, queue_labels(queue))
         return ahead
 

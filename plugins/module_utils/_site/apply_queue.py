@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, cast
 
 from .._core.apply_lock import HostLock, this_process
@@ -27,7 +28,8 @@ def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plan
     """Return the `plans` of a deploy. If they have steps, the deploy has its locks. Raises SwarmError.
 
     A module cannot print. So unless the run has a `queue_timeout`, it only takes its place in the
-    queue, and returns which run it `waits_for`.
+    queue, and returns which run it `waits_for`. `neighbors` are the idle deploys of the same
+    controller, each with its process. The next call names those of them that have `ended`.
     """
     ticket = cast(Ticket, this_process(run, "plan"))
     swarm_lock = SwarmLock(engine, ticket)
@@ -44,8 +46,11 @@ def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plan
             other = _take(locks)
             if other:
                 reserve = True
-                return {"waits_for": other.describe() if isinstance(other, Holder) else "the swarm"}
+                waits_for = other.describe() if isinstance(other, Holder) else str(other)
+                return {"waits_for": waits_for, "neighbors": _neighbors(ticket, swarm_lock.deploys())}
         else:
+            for ended in run.get("ended", ()):
+                SwarmLock(engine, replace(ticket, run=ended)).leave_queue()
             _wait(locks, timeout)
         plans = plans or plan()
         reserve = True
@@ -63,6 +68,14 @@ def unlock(engine: Engine, run: Mapping[str, Any]) -> None:
     host_lock = HostLock(ticket)
     if not swarm_lock.deploys() and host_lock.take() is None:
         host_lock.release(reserve=False)
+
+
+def _neighbors(ticket: Ticket, deploys: Sequence[Ticket]) -> dict[str, int]:
+    processes = {}
+    for other in deploys:
+        if ticket.controller and other.controller == ticket.controller and not other.process:
+            processes[other.run] = other.controller_process
+    return processes
 
 
 def _take(locks: Sequence[Lock]) -> Holder | EngineError | None:

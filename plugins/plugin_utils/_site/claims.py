@@ -11,7 +11,6 @@ from typing import Any
 
 from ...module_utils._core.deploy_queue import EVERYTHING
 from ...module_utils._core.errors import SwarmError
-from ...module_utils._core.lock_holder import STALE_SECONDS
 from ...module_utils._core.table import Json
 from .._inventory.playbooks import playbook_variables
 from .._inventory.variables import parse_variable
@@ -21,8 +20,10 @@ from .variables import Variables
 TIMEOUT = "deploy_queue_timeout"
 CLAIMED_KINDS = ("stack", "service", "secret", "config")
 """Not networks and volumes: a deploy creates a missing one, and leaves a shared one as it is."""
+IDLE_SECONDS = 120.0
+"""How long a deploy keeps its place while no module renews it. A busy CI runner can need a minute."""
 PULL_SECONDS = 300.0
-"""How long a deploy keeps its place while the nodes get images, and no module renews its ticket."""
+"""The same for a deploy that lets the nodes pull images first."""
 
 
 def deploy_ticket(variables: Variables, selection: Mapping[str, Any]) -> Json:
@@ -32,7 +33,7 @@ def deploy_ticket(variables: Variables, selection: Mapping[str, Any]) -> Json:
         claims += [f"{kind} {name}" for name in selection.get(kind, ())]
     if _reaches_other_stacks(variables):
         claims = [EVERYTHING]
-    return {"claims": claims, "seconds": PULL_SECONDS if variables.source("swarm_images") else STALE_SECONDS}
+    return {"claims": claims, "seconds": PULL_SECONDS if variables.source("swarm_images") else IDLE_SECONDS}
 
 
 def _reaches_other_stacks(variables: Variables) -> bool:

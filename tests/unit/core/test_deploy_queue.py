@@ -39,7 +39,7 @@ class Deploy:
         self.run = {"id": f"ci/{stack}{tag}", "user": f"job{tag}@ci", "command": f"stack {stack}", "playbook": True, "deploy": self.ticket}
         self.options = {"services": [{"name": stack, "image": f"web:{tag}"}]}
 
-    def plan(self, **wait: int) -> dict[str, Any]:
+    def plan(self, **wait: Any) -> dict[str, Any]:
         plans = [{"name": "services", "module": "services", "options": self.options}]
         return self._run_module("_deploy", self._engine, {"plans": plans, "_run": {**self.run, **wait}})
 
@@ -189,3 +189,14 @@ def test_a_playbook_ends_only_its_own_reservation(ending: str, free: bool, deplo
     lock.release(reserve=True)
     subprocess.run(["sh", "-c", end_reservation(ending, apply_lock.FILE)], check=True, timeout=60)
     assert ("plans" in deploy("shop").plan()) is free
+
+
+def test_only_its_own_controller_can_end_the_ticket_of_a_canceled_deploy(deploy: Start) -> None:
+    canceled, again, elsewhere = (deploy("shop", tag) for tag in (1, 2, 3))
+    canceled.ticket.update(controller="laptop", controller_process=7)
+    again.ticket.update(controller="laptop", controller_process=8)
+    elsewhere.ticket.update(controller="runner", controller_process=7)
+    canceled.plan()
+    assert again.plan()["neighbors"] == {canceled.run["id"]: 7}
+    assert elsewhere.plan()["neighbors"] == {}
+    assert again.plan(queue_timeout=0, ended=[canceled.run["id"]])["locked"]

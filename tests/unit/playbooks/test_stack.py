@@ -26,7 +26,9 @@ def test_one_entry_is_deployed_and_only_one_live_manager_runs_modules(play: Play
     assert [(call.host, call.module) for call in done.calls] == [
         ("m2", "cluster_info"),
         ("m2", "host_plan"),
+        ("m2", "_answers"),
         ("m2", "stacks"),
+        ("m2", "_answers"),
         ("m2", "_unlock"),
     ], done.output
     assert (done.returncode, done.of("stacks")["m2"]["stacks"]) == (0, [SHOP])
