@@ -144,7 +144,7 @@ def test_broken_service_does_not_stop_the_changes_of_a_playbook(run_module, paus
 
 
 def test_without_a_failure_timeout_the_wait_continues_and_names_the_option() -> None:
-    history: dict[str, Any] = {}
+    history: dict[str, object] = {}
     for second in (0, 30, 60):
         crashed = Progress("app", 0, 1, tasks={str(second): "1"}, failures=frozenset({str(second)}))
         (found,) = with_repeats([crashed], history, {"app": None}, second)
