@@ -173,7 +173,7 @@ class FakeEngine:
     log: list[bytes] = field(default_factory=list)
     version: str = "20.10.24+dfsg1"
     data_root: str = "/var/lib/docker"
-    registry: Registry = field(default_factory=Registry)
+    distribution: Registry = field(default_factory=Registry)
 
     def __post_init__(self) -> None:
         self.hosts[self.address] = self
@@ -212,8 +212,6 @@ class FakeEngine:
         """As Engine.do."""
         with ANSWERING:
             self.calls += 1
-            if call.path.startswith("/distribution/"):
-                return self._answer(lambda: self.registry.inspect(call), call)
             if call.method == "GET":
                 self._pass_time()
                 return copy.deepcopy(self._answer(lambda: self._read(call), call))
@@ -254,8 +252,8 @@ class FakeEngine:
         if path == "/networks":
             listed = [networks.listed(each, self.major) for each in self._networks()]
             return [each for each in listed if all(each[_FIELDS[name]] in requested for name, requested in filters.items())]
-        if path.startswith(("/containers/", "/images/", "/volumes")):
-            return self._read_local(path)
+        if path.startswith(("/containers/", "/images/", "/volumes", "/distribution/")):
+            return self._read_local(call)
         if path.startswith("/networks/"):
             identity = path.rpartition("/")[2]
             network = next(
@@ -280,7 +278,10 @@ class FakeEngine:
             return [task for task in [*swarm.tasks, *swarm.attachments] if _passes(task, filters)]
         raise AssertionError(f"the fake does not support {call}")
 
-    def _read_local(self, path: str) -> Any:
+    def _read_local(self, call: Call) -> Any:
+        path = call.path
+        if path.startswith("/distribution/"):
+            return self.distribution.inspect(call)
         if path.startswith("/images/") and path != "/images/json":
             name = path.removeprefix("/images/").removesuffix("/json")
             if name in self.images:

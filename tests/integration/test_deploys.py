@@ -103,7 +103,8 @@ def test_crashing_program_fails_soon_and_a_one_shot_service_completes(cluster: M
     once = {"name": "deploy-once", "image": IMAGE, "command": ["true"], "restart_policy": {"condition": "on-failure"}}
     crash = {"name": "deploy-crash", "image": IMAGE, "command": ["sh", "-c", "echo FATAL >&2; exit 3"]}
     sick = {"name": "deploy-sick", "image": IMAGE, "healthcheck": {"test": ["CMD-SHELL", "echo no database; false"], "interval": "1s"}}
-    run = deploy(cluster, ansible, once, crash, {**sick, "placement": {"constraints": ["node.role == manager"]}})
+    soon = {"failure_timeout": 40}
+    run = deploy(cluster, ansible, once, {**crash, **soon}, {**sick, **soon, "placement": {"constraints": ["node.role == manager"]}})
     figures.append(f"a crashing and an unhealthy program fail their deploy after {run.seconds:.0f} s")
     assert "non-zero exit (3)" in run.refused() and "Timed out" not in run.refused() and "deploy-once" not in run.refused()
     assert run.shows("Service deploy-crash has failed.") and run.shows("docker service logs --tail 20 deploy-crash")

@@ -101,7 +101,7 @@ def test_new_content_updates_the_services_and_is_never_shown(cluster: Machines, 
         killed.result()
     assert names(cluster, "secret") == {"story-key", "story-key-2"}
     play(requested(HIGH), "-vvvv").succeeded()
-    assert names(cluster, "secret") == {"story-key-2"}
+    assert names(cluster, "secret") == {"story-key", "story-key-2"}
     assert contents(cluster, "/run/secrets/story-key") == {HIGH}
     assert contents(cluster, "/etc/site") == {SITE}
 
@@ -111,7 +111,7 @@ def test_new_content_updates_the_services_and_is_never_shown(cluster: Machines, 
     changed = requested(LOW, env={"ROUND": "2"})
     play(changed, "-vvvv").succeeded()
     assert int(cluster.shell(cluster.manager, tasks)) == before + 2
-    assert names(cluster, "secret") == {"story-key-3"}
+    assert names(cluster, "secret") == {"story-key-2", "story-key-3"}
     assert contents(cluster, "/run/secrets/story-key") == {LOW}
 
     again = play(changed, "-vvvv").succeeded()
@@ -167,7 +167,10 @@ def test_image_of_a_private_registry_is_pulled_with_credentials(registry: Machin
         )
         return runs[-1]
 
+    assert "without a login" in play().refused()
+    service["check_image"] = False
     refused = play(wait_timeout=10)
+    del service["check_image"]
     assert refused.returncode != 0 and "No such image: localhost:5000/story:1" in refused.only.message
     assert not play("registry-password-one", wait=False).succeeded().only.changed, "credentials are not in the spec"
     play("registry-password-one", force=True).succeeded()

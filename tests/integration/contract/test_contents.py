@@ -153,9 +153,11 @@ def test_new_content_updates_the_services(family: Family, emptied: Subject, run_
 
     dry = run_module(family.plural, emptied.engine, entry(HIGH), check=True)
     done = run_module(family.plural, emptied.engine, entry(HIGH))
-    assert (done["failed"], [step["action"] for step in done["steps"]]) == (False, ["create", "update", "update", "wait", "remove"]), done
+    assert (done["failed"], [step["action"] for step in done["steps"]]) == (False, ["create", "update", "update", "wait"]), done
     assert done["steps"] == dry["steps"]
-    assert done[family.plural] == [{"name": "contract-key", "object": "contract-key-2"}]
+    assert done[family.plural] == [{"name": "contract-key", "object": "contract-key-2", "old_objects": ["contract-key"]}]
+    assert run_module(family.plural, emptied.engine, {family.plural: [{"name": "contract-key", "keep_previous": False}]})["changed"]
+    assert old not in str(emptied.service("contract-a")["PreviousSpec"])
     ((name, (new, _spec)),) = specs(emptied, family).items()
     assert (name, new != old) == ("contract-key-2", True)
     for service in ("contract-a", "contract-b"):
@@ -170,11 +172,11 @@ def test_new_content_updates_the_services(family: Family, emptied: Subject, run_
 
 def test_next_run_continues_after_an_interruption(emptied: Subject, run_module: Runner) -> None:
     """The interrupted run has created the new object, updated one of two services, or updated both."""
-    requested = {"secrets": [{"name": "contract-key", "content": HIGH}], "wait_timeout": 240}
+    requested = {"secrets": [{"name": "contract-key", "content": HIGH, "keep_previous": False}], "wait_timeout": 240}
     service = {"image": IMAGE, "replicas": 0, "secrets": [{"source": "contract-key"}]}
     services = {"services": [{"name": name, **service} for name in ("contract-a", "contract-b")], "wait": False}
     for changes in (1, 2, 3):
-        run_module("secrets", emptied.engine, {"secrets": [{"name": "contract-key", "content": LOW}]})
+        run_module("secrets", emptied.engine, {"secrets": [{"name": "contract-key", "content": LOW, "keep_previous": False}]})
         assert not run_module("services", emptied.engine, services)["failed"]
         with pytest.MonkeyPatch.context() as patch:
             _interrupt_after(changes, emptied.engine, patch)

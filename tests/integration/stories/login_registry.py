@@ -53,9 +53,7 @@ class LoginRegistry:
         commands = (
             f"export DOCKER_CONFIG={FOLDER}/client",
             f"docker login -u ci --password-stdin {SERVER}",
-            "docker create --name release meshwork-lab:1",
-            f"docker commit -c 'ENV DRAIN=0 {variables}' release {image}",
-            "docker rm release",
+            f"docker import -c 'CMD [\"/serve\"]' -c 'ENV DRAIN=0 {variables}' /usr/share/meshlab/container.tar {image}",
             f"docker push {image}",
             f"docker rmi {image}",
         )

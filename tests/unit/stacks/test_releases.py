@@ -36,7 +36,7 @@ class Shop:
 
     def __init__(self, run_module: Runner, folder: Path) -> None:
         self.engine = FakeEngine()
-        self.registry = self.engine.registry
+        self.registry = self.engine.distribution
         self.registry.passwords = {"first", "second", "third"}
         self.run_module = run_module
         self.folder = folder
