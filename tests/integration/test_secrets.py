@@ -14,25 +14,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from stories.login_registry import SERVER, LoginRegistry
 from stories.machines import Machines, eventually
-from stories.packages import unpacked
 from stories.playing import Ansible, Run
 
 IMAGE = "meshwork-lab:1"
 LOW, HIGH, SITE = "low-tide-4711-content", "high-tide-0815-content", "listen-on-port-4242"
-FOLDER = "/root/story-registry"
-PRIVATE = "localhost:5000/story:1"
-CONFIG = f"""\
-version: 0.1
-storage: {{filesystem: {{rootdirectory: {FOLDER}/images}}}}
-http: {{addr: "127.0.0.1:5000"}}
-auth: {{htpasswd: {{realm: story, path: {FOLDER}/users}}}}
-"""
-PASSWORDS = {
-    "registry-password-one": "$2b$04$3hZiUOdDKZ653jNhs19UKO/OoWwLA9zos3rBoq.LETNny33QYpb6.",
-    "registry-password-two": "$2b$04$d0O2AOqEnk3DTv/f1Th8HumE/V9BpOjUI01yMV.x.uJADQfXNbKWS",
-}
-"""Passwords with their bcrypt, as htpasswd -B writes it."""
+PRIVATE = f"{SERVER}/shop:1"
 
 
 @pytest.fixture
@@ -130,38 +118,25 @@ def test_new_content_updates_the_services_and_is_never_shown(cluster: Machines, 
 
 
 @pytest.fixture
-def registry(cluster: Machines, tmp_path: Path) -> Iterator[Machines]:
-    """A registry on the manager with an image that no node has. The file `users` has the passwords."""
-    unpacked("docker-registry", tmp_path, "usr/bin/docker-registry", "registry")
-    (tmp_path / "config.yml").write_text(CONFIG)
-    cluster.send(cluster.manager, tmp_path, FOLDER)
-    _password(cluster, "registry-password-one")
-    node, start = cluster.manager, f"systemd-run --unit story-registry {FOLDER}/registry serve {FOLDER}/config.yml"
-    cluster.shell(node, f"chmod +x {FOLDER}/registry && {start}")
-    login = "docker login --username story --password-stdin localhost:5000"
-    eventually(
-        lambda: cluster.shell(node, login, stdin="registry-password-one", check=False), lambda output: "Succeeded" in output, 30, "a login"
-    )
-    cluster.shell(node, f"docker tag {IMAGE} {PRIVATE} && docker push --quiet {PRIVATE}", timeout=120)
-    cluster.shell(node, f"docker logout localhost:5000; docker rmi {PRIVATE}")
-    yield cluster
-    cluster.shell(node, f"systemctl stop story-registry; docker rmi --force {PRIVATE}; rm -rf {FOLDER}", check=False)
-
-
-def _password(cluster: Machines, password: str) -> None:
-    cluster.shell(cluster.manager, f"echo 'story:{PASSWORDS[password]}' > {FOLDER}/users")
+def registry(cluster: Machines) -> Iterator[LoginRegistry]:
+    """A registry on the manager with an image that no node has."""
+    started = LoginRegistry(cluster)
+    started.start()
+    started.push("1", "")
+    yield started
+    started.stop()
 
 
 @pytest.mark.usefixtures("removed")
-def test_image_of_a_private_registry_is_pulled_with_credentials(registry: Machines, ansible: Ansible) -> None:
-    cluster, node = registry, registry.manager
+def test_image_of_a_private_registry_is_pulled_with_credentials(cluster: Machines, registry: LoginRegistry, ansible: Ansible) -> None:
+    node = cluster.manager
     here = cluster.shell(node, "docker info --format '{{.Swarm.NodeID}}'").strip()
     service = {"name": "story-private", "image": PRIVATE, "replicas": 1, "stop_grace_period": "1s"}
     service["placement"] = {"constraints": [f"node.id == {here}"]}
     runs: list[Run] = []
 
     def play(password: str = "", force: bool = False, **options: Any) -> Run:
-        credentials = [{"server": "localhost:5000", "username": "story", "password": password}] if password else []
+        credentials = [{"server": SERVER, "username": "ci", "password": password}] if password else []
         runs.append(
             ansible.module(node, "services", {"services": [{**service, "force": force}], "registries": credentials, **options}, "-vvvv")
         )
@@ -171,28 +146,27 @@ def test_image_of_a_private_registry_is_pulled_with_credentials(registry: Machin
     service["check_image"] = False
     refused = play(wait_timeout=10)
     del service["check_image"]
-    assert refused.returncode != 0 and "No such image: localhost:5000/story:1" in refused.only.message
-    assert not play("registry-password-one", wait=False).succeeded().only.changed, "credentials are not in the spec"
-    play("registry-password-one", force=True).succeeded()
+    assert refused.returncode != 0 and f"No such image: {PRIVATE}" in refused.only.message
+    assert not play("token-1", wait=False).succeeded().only.changed, "credentials are not in the spec"
+    play("token-1", force=True).succeeded()
     assert cluster.tasks("story-private")
-    assert "localhost:5000/story" in cluster.shell(node, "docker image ls --format '{{.Repository}}'")
+    assert f"{SERVER}/shop" in cluster.shell(node, "docker image ls --format '{{.Repository}}'")
 
     # after the password has changed in the registry, a node without the image cannot pull it with the old password
-    _password(cluster, "registry-password-two")
-    cluster.shell(node, "systemctl restart story-registry")
-    time.sleep(1)
+    registry.accept("token-2")
     cluster.shell(node, f"docker service scale --detach story-private=0; docker rmi --force {PRIVATE}", check=False)
     eventually(lambda: cluster.containers("story-private", node), lambda found: not found, 30, "no container")
     cluster.shell(node, f"docker rmi --force {PRIVATE}", check=False)
-    play("registry-password-two").succeeded()
+    play("token-2").succeeded()
     assert cluster.tasks("story-private")
 
     containers = cluster.containers("story-private", node)
     service["labels"] = {"team": "blue"}
-    play("registry-password-one").succeeded()
+    registry.accept("token-1")
+    play("token-1").succeeded()
     time.sleep(5)
     assert cluster.containers("story-private", node) == containers, "new credentials alone do not replace tasks"
 
     shown = cluster.shell(node, "docker service inspect story-private; cat /root/.docker/config.json || true")
     for text in (shown, *(run.output + json.dumps([vars(result) for result in run.results]) for run in runs)):
-        assert "registry-password" not in text
+        assert "token-1" not in text and "token-2" not in text

@@ -381,6 +381,7 @@ def _plan_removals(draft: _Draft, services: Sequence[Mapping[str, Any]], request
             draft.warnings.append(f"{reason}. Fix the service, and run again.")
             draft.kept.append(old)
             continue
+        awaited |= set(can_roll_back_to(others, noun, old.id, IN_PROGRESS))
         if logical_name(old) not in requested.without_previous and _stays_for_rollback(draft, old, newest, services):
             draft.kept.append(old)
             continue
@@ -391,7 +392,6 @@ def _plan_removals(draft: _Draft, services: Sequence[Mapping[str, Any]], request
                 impact = f"after the update of {_services(needed_by)}, which then cannot roll back"
                 draft.removals.append(replace(removal(draft.family, old), call=Wait("the updates have ended"), impact=impact))
             continue
-        awaited |= set(can_roll_back_to(services, noun, old.id, IN_PROGRESS))
         draft.removals.append(removal(draft.family, old))
         _warn_of_lost_rollback(draft, old, services)
     if awaited:

@@ -63,6 +63,11 @@ class StoredEngine:
     def __init__(self, answers: Mapping[str, Any]) -> None:
         self._answers = answers
 
+    def raw(self, call: Any, timeout: float) -> bytes:
+        """The registries have each image."""
+        assert call.path.startswith("/distribution/") and timeout > 0
+        return b'{"Descriptor": {"digest": "sha256:1"}}'
+
     def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
         """The stored answer. A case can omit nodes, services, tasks, containers and the endpoints of networks: these are empty then."""
         empty: Any = {} if path.startswith("/networks/") else []

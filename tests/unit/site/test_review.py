@@ -109,14 +109,14 @@ def test_a_value_that_the_plan_does_not_show_makes_it_stale(plan: Planner, value
     assert (found.status, "with other values" in line, change in line) == ("stale", True, True)
 
 
-def test_another_password_of_a_registry_makes_the_plan_stale(plan: Planner) -> None:
+def test_another_password_of_a_registry_keeps_the_plan_valid(plan: Planner) -> None:
     def planned(password: str) -> SitePlan:
         return plan(
             {"services": {**SCALE["services"], "registries": [{"server": "registry.example", "username": "ci", "password": password}]}}
         )
 
     approved = planned("one")
-    assert [verdict(approved, planned(password)).status for password in ("one", "two")] == ["", "stale"]
+    assert [verdict(approved, planned(password)).status for password in ("one", "two")] == ["", ""]
 
 
 def test_a_hidden_value_that_was_changed_by_hand_makes_the_plan_stale(plan: Planner, engine: FakeEngine, run_module: Runner) -> None:

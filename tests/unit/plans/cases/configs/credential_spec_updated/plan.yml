@@ -19,10 +19,9 @@ steps:
     description: wait until service win runs with config site-2
     call: wait until the updates have ended
     awaits: updated:win
-  - action: remove
-    description: remove config site
-    call: DELETE /configs/s1id
 gone: []
 after:
   site:
     object: site-2
+    old_objects:
+      - site

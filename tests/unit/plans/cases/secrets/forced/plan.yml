@@ -20,10 +20,9 @@ steps:
     description: wait until service api runs with secret db-3
     call: wait until the updates have ended
     awaits: updated:api
-  - action: remove
-    description: remove secret db-2
-    call: DELETE /secrets/db2id
 gone: []
 after:
   db:
     object: db-3
+    old_objects:
+      - db-2

@@ -10,10 +10,3 @@ steps:
     description: wait until service web runs with secret db-2
     call: wait until the updates have ended
     awaits: updated:web
-  - action: remove
-    description: remove secret db
-    call: DELETE /secrets/db1id
-gone: []
-after:
-  db:
-    object: db-2

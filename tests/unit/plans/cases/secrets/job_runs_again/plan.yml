@@ -16,10 +16,9 @@ steps:
     successors:
       db1id: db-2
     impact: runs the job again
-  - action: remove
-    description: remove secret db
-    call: DELETE /secrets/db1id
 gone: []
 after:
   db:
     object: db-2
+    old_objects:
+      - db

@@ -20,11 +20,10 @@ steps:
     description: wait until service api runs with secret db-2
     call: wait until the updates have ended
     awaits: updated:api
-  - action: remove
-    description: remove secret db
-    call: DELETE /secrets/db1id
 gone: []
 after:
   db:
     version: '2'
     object: db-2
+    old_objects:
+      - db

@@ -20,9 +20,6 @@ steps:
     description: wait until service shop_api runs with secret db-2
     call: wait until the updates have ended
     awaits: updated:shop_api
-  - action: remove
-    description: remove secret db
-    call: DELETE /secrets/db1id
 warnings:
   - 'service shop_api: the compose file of stack shop still uses the old secret. Set `name: db-2` there before the next `docker stack
     deploy`.'
@@ -30,3 +27,5 @@ gone: []
 after:
   db:
     object: db-2
+    old_objects:
+      - db

@@ -28,6 +28,9 @@ steps:
         Parallelism: 1
         Order: start-first
     impact: replaces 2 tasks
+  - action: remove
+    description: remove secret db
+    call: DELETE /secrets/db1id
 gone: []
 after:
   api:
