@@ -12,7 +12,8 @@ from dataclasses import replace
 
 from .._core.item import OUR_LABELS, Item
 from .._core.plan import Plan, Problem, Step
-from .._nodes.model import Nodes, hostname, ready
+from .._core.table import write
+from .._nodes.model import NODE, Nodes, hostname, ready
 from .._services.convergence import progress
 from .._services.data_change import Change
 from .._services.data_rule import judge, with_order
@@ -153,15 +154,18 @@ def _user_labels(labels: Mapping[str, str]) -> dict[str, str]:
 
 def with_evictions(plan: Plan[Nodes], services: Sequence[Service], away: Away, accepted: Collection[str]) -> Plan[Nodes]:
     """The plan with what the rule for data says about tasks that new labels or roles drive from their nodes."""
+    if not services:
+        return plan
+    nodes = [replace(node, document=write(NODE, node.values, node.document)) for node in plan.after]
     changes = []
     for service in services:
         if not service.data or service.name in accepted:
             continue
-        unsuitable = set(service.suitable(plan.before)).difference(service.suitable(plan.after), away)
+        unsuitable = set(service.suitable(plan.before)).difference(service.suitable(nodes), away)
         if unsuitable.intersection(service.placed):
             storage = service.storage[0] if service.storage else Storage()
             # Docker stops such a task first, whatever the order is
             spec = with_order(service.spec, "stop-first")
-            changes.append(Change(spec, spec, plan.after, service.tasks, storage, replaces_all=False))
+            changes.append(Change(spec, spec, nodes, service.tasks, storage, replaces_all=False, changes_nodes=True))
     verdict = judge(*changes)
     return replace(plan, problems=(*plan.problems, *verdict.problems), warnings=(*plan.warnings, *verdict.warnings))

@@ -39,6 +39,8 @@ class Change:
     """Whether a backup dumps a database in this service."""
     others: Sequence[Document] = ()
     """The specs of other services whose tasks run at that time, or are still stopping."""
+    changes_nodes: bool = False
+    """Whether the step changes the labels or roles of nodes, and not the service."""
 
     @property
     def name(self) -> str:
@@ -46,8 +48,11 @@ class Change:
 
     @cached_property
     def homes(self) -> list[Item]:
-        """The nodes that have the local data."""
-        return data_nodes(self.tasks, self.nodes)
+        """The nodes that have the local data, without those that an earlier step for the nodes takes away."""
+        homes = data_nodes(self.tasks, self.nodes)
+        if self.changes_nodes or not self.before or suitable_nodes(self.before, self.nodes) != self.suitable:
+            return homes
+        return [node for node in homes if node in self.suitable and node.values["availability"] != "drain"]
 
     @cached_property
     def suitable(self) -> Sequence[Item]:
@@ -68,7 +73,8 @@ class Change:
 
     @property
     def replaces_tasks(self) -> bool:
-        evicted = any(node not in self.suitable for node in self.homes)
+        # without any suitable node, the tasks only stop
+        evicted = bool(self.suitable) and any(node not in self.suitable for node in self.homes)
         return bool(self.tasks_before and self.tasks_after) and (self.replaces_all or evicted)
 
     @property

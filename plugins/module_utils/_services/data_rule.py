@@ -127,7 +127,7 @@ def _other_nodes(change: Change, before: Document) -> Iterator[_Risk]:
     """Local data that stays behind, because new tasks must or can start on other nodes."""
     sources = {data.source for data in written_data(before)}
     local = [data for data in local_data(change.after, change.storage) if data.source in sources]
-    if not local or not change.destinations:
+    if not local or not change.nodes:
         return
     left = _nodes_left(change, before)
     if left:
@@ -164,10 +164,13 @@ def _leaves_nodes(change: Change, before: Document, local: Sequence[LocalData], 
     if change.tasks_before <= 1 and not is_global(before):
         move = f"meshwork.swarm.move_volume -e move_volume_service={change.name} -e move_volume_node=NODE"
         fix = f"To move the data, use `pinned` in place of a constraint, and run the playbook `{move}`"
+    accept = f"add the service label {ABANDON_LABEL}={','.join(names)}"
+    if change.changes_nodes:
+        # the nodes change before the service would get a label
+        accept = f"add {change.name} to nodes_accept_data_loss (in the module nodes: accept_data_loss)"
     return _Risk(
         f"its {_listed(local)} is on {_listed(names)}, where it cannot run after this change. On another node, the data is empty or old",
-        f"{fix}. To leave the data behind, add the service label {ABANDON_LABEL}={','.join(names)}. "
-        f"If all nodes have the data, name the mount in {SHARED_LABEL}",
+        f"{fix}. To leave the data behind, {accept}. If all nodes have the data, name the mount in {SHARED_LABEL}",
         certain=only_there and change.starts_tasks and len(left) == len(change.homes),
     )
 

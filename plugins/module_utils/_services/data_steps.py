@@ -17,7 +17,6 @@ from .data_change import Change
 from .data_rule import Verdict, judge, must_stop_first, with_order
 from .local_data import PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
 from .logins import Logins, registry_for
-from .tasks import of_template
 
 
 @dataclass(frozen=True)
@@ -77,7 +76,8 @@ def _replaces_all(service: Item, after: Document, logins: Logins) -> bool:
     """Whether an update also replaces the tasks on suitable nodes (swarmkit: IsTaskDirty)."""
     template = service.document["Spec"]["TaskTemplate"]
     resumes = dig(service.document, ("UpdateStatus", "State")) in CAN_ROLL_BACK
-    if resumes or not of_template({"Spec": after}, [{"Spec": template}]):
+    # also an empty value counts, such as `init: false`
+    if resumes or {**template, "Placement": None} != {**after["TaskTemplate"], "Placement": None}:
         return True
     new_placement = (template.get("Placement") or {}) != (after["TaskTemplate"].get("Placement") or {})
     return new_placement and logins.may_differ(registry_for(service, None), service)

@@ -19,8 +19,7 @@ from .._core.plan import Call, Problem, Step
 from .._core.table import Document, write
 from .._nodes.model import hostname
 from .._nodes.plan import DATA_LABELS
-from .data_change import Change, data_nodes
-from .data_rule import judge
+from .data_change import data_nodes
 from .local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
 from .model import SERVICE
 from .placement import meets
@@ -162,11 +161,6 @@ def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
     notes = [f"{'note' if has else 'forget'} that it has the data of service {name}" for name, has in changed.items()]
     call = Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, {**node.document["Spec"], "Labels": dict(labels)})
     return Step("update", f"node {hostname(node)}", f"update the labels of node {hostname(node)}: {', '.join(notes)}", call)
-
-
-def data_warning(spec: Document, nodes: Sequence[Item]) -> str:
-    """The warning for a plan that replaces the tasks of a service (its `Spec`). Empty if the new tasks find their data."""
-    return " ".join(judge(Change(spec, spec, nodes)).warnings)
 
 
 def declaration_warnings(item: Item, spec: Document) -> list[str]:

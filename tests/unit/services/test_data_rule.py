@@ -1,0 +1,257 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rule for data, through each module that replaces tasks."""
+
+from __future__ import annotations
+
+import copy
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.service_backups import backups_option
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
+from fakes.module import Runner
+from fakes.scheduling import SchedulingEngine, Start
+from fakes.written import nested, sensible, written
+from hypothesis import HealthCheck, Phase, given, settings
+from hypothesis import strategies as st
+
+PGDATA = "/var/lib/postgresql/data"
+ABANDON = "meshwork.swarm.abandon"
+CONCURRENT = "meshwork.swarm.concurrent"
+NFS = {"driver_opts": {"type": "nfs", "o": "addr=192.0.2.1", "device": ":/db"}}
+
+
+def mount(source: str, target: str = PGDATA, **volume_options: Any) -> dict[str, Any]:
+    entry = {"type": "bind" if source.startswith("/") else "volume", "source": source, "target": target}
+    return {"mounts": [entry | ({"volume_options": volume_options} if volume_options else {})]}
+
+
+def on(node: str) -> dict[str, Any]:
+    return {"placement": {"constraints": [f"node.hostname == {node}"]}}
+
+
+FREE_DB = {"name": "db", "image": "postgres:17", **mount("db")}
+DB = FREE_DB | on("node2")
+WEB = DB | {"image": "web:1"} | mount("uploads", "/data")
+START_FIRST = {"update_config": {"order": "start-first"}}
+NEW_ENV = {"env": {"A": "1"}}
+OVERLAP = START_FIRST | NEW_ENV
+
+
+class Swarm:
+    def __init__(self, run_module: Runner) -> None:
+        self.run_module = run_module
+        self.engine = SchedulingEngine.with_three_nodes()
+
+    def run(self, module: str, **options: Any) -> str:
+        """Run a module. The text begins with refused, failed, warned or silent."""
+        self.engine.done.clear()
+        result = self.run_module(module, self.engine, options)
+        if result["failed"]:
+            return f"{'failed' if self.engine.done else 'refused'}: {result['msg']}"
+        return f"warned: {' '.join(self.run_module.warnings)}" if self.run_module.warnings else "silent"
+
+    def deploy(self, *entries: dict[str, Any], **options: Any) -> str:
+        return self.run("services", services=list(entries), **options)
+
+    def create(self, entry: dict[str, Any]) -> None:
+        outcome = self.deploy(entry)
+        assert outcome.startswith(("silent", "warned")), outcome
+        self.engine.starts.clear()
+
+    def node(self, hostname: str) -> str:
+        return next(host.node_id for host in self.engine.hosts.values() if host.hostname == hostname)
+
+
+@pytest.fixture
+def swarm(run_module: Runner) -> Swarm:
+    return Swarm(run_module)
+
+
+SECOND_SERVER = "refused", "starts a second database server"
+WITHOUT_FILES = "refused", "starts without these files"
+TWO_WRITERS = "warned", "an old and a new task can write"
+SILENT = "silent", ""
+CASES = {
+    "start-first": (DB, OVERLAP, SECOND_SERVER),
+    "forced": (DB | START_FIRST, {"force": True}, SECOND_SERVER),
+    "new port": (DB | START_FIRST, {"publish": [{"published_port": 5432, "target_port": 5432}]}, SECOND_SERVER),
+    "known by its folder": (DB | {"image": "ours:1"} | mount("db", "/var/lib/mysql/"), OVERLAP, SECOND_SERVER),
+    "known by its image": (WEB | {"image": "registry.example.org:5000/mirror/mariadb:11"}, OVERLAP, SECOND_SERVER),
+    "known by PGDATA": (WEB | {"env": {"PGDATA": "/data/pg"}}, START_FIRST | {"force": True}, SECOND_SERVER),
+    "on a share": (FREE_DB | mount("db", **NFS), OVERLAP, SECOND_SERVER),
+    "redis with a journal": (WEB | {"image": "redis:7", "args": ["--appendonly", "yes"]}, OVERLAP, SECOND_SERVER),
+    "redis as a cache": (WEB | {"image": "redis:7"}, OVERLAP, TWO_WRITERS),
+    "client of a database": (WEB | {"image": "postgres:17", "command": ["sh", "/cron.sh"]}, OVERLAP, TWO_WRITERS),
+    "only scripts mounted": (DB | mount("/srv/sql", "/docker-entrypoint-initdb.d"), OVERLAP, TWO_WRITERS),
+    "uploads": (WEB, OVERLAP, TWO_WRITERS),
+    "uploads with the label": (WEB, OVERLAP | {"labels": {CONCURRENT: "/data"}}, SILENT),
+    "database with the label": (DB, OVERLAP | {"labels": {CONCURRENT: "db"}}, SILENT),
+    "only the order": (DB, START_FIRST, ("warned", "an update starts a second")),
+    "no change": (DB | START_FIRST, {}, ("warned", "an update starts a second")),
+    "order of rollbacks": (DB, NEW_ENV | {"rollback_config": {"order": "start-first"}}, ("warned", "a rollback starts a second")),
+    "corrected order": (DB | START_FIRST, NEW_ENV | {"update_config": {"order": "stop-first"}}, SILENT),
+    "second replica": (DB, {"replicas": 2}, ("refused", "several database servers")),
+    "second replica elsewhere": (FREE_DB, {"replicas": 2}, ("refused", "other data under the same name")),
+    "a volume for each slot": (DB | mount("db{{.Task.Slot}}"), {"replicas": 2}, SILENT),
+    "second writer of uploads": (WEB, {"replicas": 2}, ("warned", "several write")),
+    "no replica": (DB, {"replicas": 0}, SILENT),
+    "other mode": (DB, {"mode": "global", "recreate": True}, ("refused", "still writes")),
+    "copy of the service": (DB, {"name": "postgres"}, ("refused", "service db still writes")),
+    "copy on another node": (DB, {"name": "postgres"} | on("node3"), SILENT),
+    "other volume": (DB, mount("db2"), WITHOUT_FILES),
+    "no volume": (DB, {"mounts": []}, WITHOUT_FILES),
+    "other target": (DB, mount("db", "/var/lib/postgresql"), WITHOUT_FILES),
+    "subpath": (DB, mount("db", subpath="17"), WITHOUT_FILES),
+    "other PGDATA": (DB, {"env": {"PGDATA": f"{PGDATA}/pgdata"}}, WITHOUT_FILES),
+    "other datadir": (DB | {"image": "mysql:8"} | mount("db", "/var/lib/mysql"), {"args": ["--datadir=/db"]}, WITHOUT_FILES),
+    "default PGDATA": (DB, {"env": {"PGDATA": PGDATA}}, SILENT),
+    "target and PGDATA": (DB, mount("db", "/pg") | {"env": {"PGDATA": "/pg"}}, SILENT),
+    "own image": (DB, {"image": "ours:1"}, SILENT),
+    "abandoned volume": (DB, mount("db2") | {"labels": {ABANDON: "db"}}, SILENT),
+    "label of an earlier change": (DB, mount("db2") | {"labels": {ABANDON: "db0"}}, WITHOUT_FILES),
+    "other volume while stopped": (DB | {"replicas": 0}, mount("db2") | {"replicas": 1}, ("warned", "without these files")),
+    "other volume of uploads": (WEB, mount("files", "/data"), ("warned", f"{ABANDON}=uploads")),
+    "other path of uploads": (WEB, mount("uploads", "/srv"), SILENT),
+    "other node": (WEB, on("node3"), ("refused", "move_volume_service=db")),
+    "abandoned node": (WEB, on("node3") | {"labels": {ABANDON: "node2"}}, SILENT),
+    "other node while stopped": (WEB | {"replicas": 0}, on("node3"), ("warned", "is on node2")),
+    "other node with a folder": (WEB | mount("/var/log/web", "/log"), on("node3"), ("warned", "is on node2")),
+    "other node with a share": (DB | mount("db", **NFS), on("node3"), SILENT),
+    "wider constraint": (DB, {"placement": {"constraints": ["node.role == worker"]}}, SILENT),
+    "any node": (FREE_DB, NEW_ENV, ("warned", "Set `pinned`")),
+}
+
+
+@pytest.mark.parametrize("exact", [False, True], ids=["entry", "stack"])
+@pytest.mark.parametrize("case", CASES)
+def test_change_of_a_service(swarm: Swarm, case: str, exact: bool) -> None:
+    service, change, (kind, text) = CASES[case]
+    swarm.create(service | {"exact": exact})
+    outcome = swarm.deploy(service | {"exact": exact} | change)
+    assert outcome.startswith(kind) and text in outcome, outcome
+
+
+@pytest.mark.parametrize("order", ["stop-first", "start-first"])
+@pytest.mark.parametrize("row", SERVICE, ids=lambda row: row.option)
+def test_no_option_harms_a_database_and_no_harmless_one_is_refused(swarm: Swarm, row: Any, order: str) -> None:
+    """The same change runs on a second swarm, with a label that turns the rule off. Its tasks show what the change does."""
+    swarm.create(DB | {"pinned": True, "update_config": {"order": order}})
+    guarded = copy.deepcopy(swarm.engine)
+    label = {"meshwork.swarm.disposable": "db"}
+    swarm.create({"name": "db", "container_labels" if row.option == "labels" else "labels": label})
+    unguarded = swarm.engine
+
+    def is_harmful(start: Start) -> bool:
+        return start.beside > 0 or start.hostname != "node2" or start.sources.get(PGDATA) != "db"
+
+    @settings(max_examples=max(3, settings().max_examples // 25), phases=[Phase.generate], suppress_health_check=list(HealthCheck))
+    @given(st.fixed_dictionaries({row.option: written(row)}).map(sensible))
+    def check(values: dict[str, Any]) -> None:
+        entry = nested({"name": "db", **values})
+        swarm.engine = copy.deepcopy(guarded)
+        outcome = swarm.deploy(entry, wait=False)
+        assert not any(map(is_harmful, swarm.engine.starts)), outcome
+        if outcome.startswith("refused"):
+            swarm.engine = copy.deepcopy(unguarded)
+            is_invalid = swarm.deploy(entry, wait=False).startswith(("refused", "failed"))
+            assert is_invalid or any(map(is_harmful, swarm.engine.starts)), outcome
+
+    check()
+
+
+def test_volume_that_the_hosts_define_as_a_share_follows_the_service(swarm: Swarm) -> None:
+    swarm.engine.volumes["db"] = {"Name": "db", "Driver": "local", "Options": NFS["driver_opts"]}
+    swarm.create(DB)
+    assert swarm.deploy(DB | on("node3")) == "silent"
+
+
+@pytest.mark.parametrize(
+    ("backup", "kind"),
+    [
+        ({"command": ["sh", "-c", "pg_dump -h localhost shop"]}, "refused"),
+        ({"command": ["pg_dump", "--host=postgres"]}, "warned"),
+        ({"volumes": ["uploads"]}, "warned"),
+    ],
+)
+def test_database_is_known_by_its_dump(swarm: Swarm, backup: dict[str, Any], kind: str) -> None:
+    swarm.create(WEB)
+    variables = Variables({"swarm_backups": [{"name": "night", "service": "db", **backup}]}, lambda value: value)
+    assert swarm.deploy(WEB | OVERLAP, **backups_option(variables)).startswith(kind)
+
+
+def test_backup_of_a_volume_that_is_no_longer_mounted_is_reported_in_each_plan(swarm: Swarm) -> None:
+    backups = [{"name": "night", "service": "db", "volumes": ["uploads"]}]
+    assert swarm.deploy(WEB, _backups=backups) == "silent"
+    for _run in range(2):
+        assert "not mount volume uploads, which backup night saves" in swarm.deploy(WEB | mount("files", "/data"), _backups=backups)
+
+
+@pytest.mark.parametrize(("abandoned", "starts"), [("node1", ["node2"]), ("node2", [])])
+def test_user_chooses_the_copy_after_another_client_has_dropped_the_pin(swarm: Swarm, abandoned: str, starts: list[str]) -> None:
+    pinned = FREE_DB | {"pinned": True, "exact": True}
+    swarm.create(pinned)
+    (service,) = swarm.engine.get("/services")
+    spec = service["Spec"] | {"Labels": {}, "TaskTemplate": service["Spec"]["TaskTemplate"] | {"Placement": {}, "ForceUpdate": 1}}
+    swarm.engine.do(Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, spec))
+    swarm.create({"name": "db"})
+    outcome = swarm.deploy(pinned)
+    assert outcome.startswith("refused") and "pinned to node2, which has its data, but runs on node1" in outcome
+    assert swarm.deploy(pinned | {"labels": {ABANDON: abandoned}}) == "silent"
+    assert [start.hostname for start in swarm.engine.starts] == starts
+
+
+def test_rollback_stops_first_and_keeps_a_new_pin(swarm: Swarm) -> None:
+    swarm.create(DB | START_FIRST | {"rollback_config": {"order": "start-first"}})
+    swarm.create({"name": "db", "placement": {"constraints": []}})
+    swarm.engine.managed().failing["postgres:broken"] = 1
+    change = {"image": "postgres:broken", "pinned": True, "update_config": {"order": "stop-first"}, "on_failure": "rollback"}
+    assert "roll back service db" in swarm.deploy(FREE_DB | change, wait_timeout=5)
+    assert swarm.engine.starts == [Start("node2", {PGDATA: "db"}, 0)] * 2
+    assert swarm.engine.get("/services")[0]["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == "postgres:17"
+
+
+@pytest.mark.parametrize("kind", ["secrets", "configs"])
+@pytest.mark.parametrize(("service", "expected"), [(DB | START_FIRST, SECOND_SERVER), (FREE_DB, ("warned", "Set `pinned`")), (DB, SILENT)])
+def test_rotation(swarm: Swarm, kind: str, service: dict[str, Any], expected: tuple[str, str]) -> None:
+    swarm.run(kind, **{kind: [{"name": "file", "content": "one"}]})
+    swarm.create(service | {kind: [{"source": "file"}]})
+    outcome = swarm.run(kind, **{kind: [{"name": "file", "content": "two"}]})
+    assert outcome.startswith(expected[0]) and expected[1] in outcome, outcome
+
+
+def test_recreation_of_a_network_stops_a_database_first(swarm: Swarm) -> None:
+    swarm.run("networks", networks=[{"name": "back"}])
+    swarm.create(DB | START_FIRST | {"networks": [{"name": "back"}]})
+    outcome = swarm.run("networks", networks=[{"name": "back", "attachable": True, "replace": "rolling"}])
+    assert outcome.startswith("warned") and "start-first" not in outcome
+    assert swarm.engine.starts == [Start("node2", {PGDATA: "db"}, 0)] * 4
+
+
+def test_recreation_of_the_ingress_network(swarm: Swarm) -> None:
+    swarm.create(DB | START_FIRST | {"publish": [{"published_port": 5432, "target_port": 5432}]})
+    outcome = swarm.run("ingress_network", subnets=[{"subnet": "10.99.0.0/24"}], replace="in_use")
+    assert outcome.startswith("refused") and "second database server" in outcome
+
+
+def test_drain_does_not_start_a_database_on_a_share_first(swarm: Swarm) -> None:
+    swarm.create(FREE_DB | START_FIRST | mount("db", **NFS))
+    result = swarm.run_module("nodes", swarm.engine, {"nodes": [{"id": swarm.node("node1"), "availability": "drain"}]}, check=True)
+    (step,) = result["steps"]
+    assert "two tasks must not write to its database at once" in step["impact"]
+
+
+def test_label_of_a_node_does_not_drive_a_service_from_its_data(swarm: Swarm) -> None:
+    def label(hostname: str, **options: Any) -> str:
+        nodes = [{"id": swarm.node(name), "labels": {"db": "yes" if name == hostname else "no"}} for name in ("node2", "node3")]
+        return swarm.run("nodes", nodes=nodes, **options)
+
+    label("node2")
+    swarm.create(FREE_DB | {"placement": {"constraints": ["node.labels.db == yes"]}})
+    outcome = label("node3")
+    assert outcome.startswith("refused") and "service db: its volume db is on node2" in outcome, outcome
+    assert label("node3", accept_data_loss=["db"]) == "silent"
