@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs a sequence of operations on a new lab with the name LAB_NAME. docs/testing.md describes it."""
+"""Runs a sequence of operations on a new lab with the name LAB_NAME, and the Engine of LAB_ENGINE. docs/testing.md describes it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 
-from stories import registry
+from stories import outside, packages, registry
 from stories.machines import LAB, LAB_NAME, Machines, run
 
 from . import sequence
@@ -65,11 +65,13 @@ def main() -> int:
     if options.first and not (soak.reached(options.first) and options.first <= len(steps)):
         sys.exit(f"FROM={options.first}: the lab {LAB_NAME} has not reached such a step. Use the number of the step that failed.")
     registry.serve(soak.machines, "postgres", "notes")
+    packages.offer(soak.machines, "restic")
     make = f"make soak SEED={options.seed} STEPS={len(steps)}" if drawn else f"make soak STEPS='{sequence.text(steps)}'"
-    with soak.client.writing():
+    with outside.serving_restic(soak.machines.netns, soak.machines.folder / "soak"), soak.client.writing():
         if not run_steps(soak, steps, options.first or 0, make):
             return 1
-    rows = f"{len(soak.client.acknowledged)} of {soak.client.sent} rows acknowledged, none lost"
+    rows = f"{len(soak.client.acknowledged)} of {soak.client.sent} rows acknowledged and stored"
+    rows += f", {len(soak.client.discarded)} more were newer than a restored snapshot"
     print(f"{title}: {len(steps)} steps passed in {time.monotonic() - began:.0f} s, {rows}")
     return 0
 

@@ -14,6 +14,16 @@ WORKER = "node4"
 # A health check costs a node much CPU time, so they are frequent only at the start.
 _CHECKED = {"interval": "60s", "timeout": "30s", "start_period": "300s", "start_interval": "3s"}
 _FILES = "test -e /data/first || { hostname >/data/first; sync; }; trap exit TERM; sleep 9999d & wait"
+_BACKUP = {
+    "name": "db",
+    "service": "shop_db",
+    "database": "postgres",
+    "password": "password-of-the-repository",
+    # only the steps make snapshots, so that they know the rows of the last one
+    "schedule": "yearly",
+    # the division fails without rows
+    "test_command": ["psql", "--username", "postgres", "--command", "SELECT 1 / count(*) FROM notes"],
+}
 
 
 @dataclass(frozen=True)
@@ -21,6 +31,8 @@ class Definition:
     """What the inventory says at one time. `closed` are its earlier ports. `token`, `subnet` and `ingress` count their changes."""
 
     version: int = 1
+    database_version: int = 1
+    database_order: str = "stop-first"
     replicas: int = 2
     ports: list[int] = field(default_factory=lambda: [8080])
     closed: list[int] = field(default_factory=list)
@@ -62,13 +74,13 @@ def compose(definition: Definition) -> dict[str, Any]:
     }
     database = {
         "image": "postgres:17",
-        "environment": {"POSTGRES_PASSWORD_FILE": "/run/secrets/db_password"},
+        "environment": {"POSTGRES_PASSWORD_FILE": "/run/secrets/db_password", "VERSION": str(definition.database_version)},
         "networks": ["back"],
         "secrets": ["db_password"],
         "volumes": ["db:/var/lib/postgresql/data"],
         "healthcheck": {"test": ["CMD", "pg_isready", "--username", "postgres"], **_CHECKED},
         "stop_grace_period": "30s",
-        "deploy": {"update_config": {"monitor": "2s"}},
+        "deploy": {"update_config": {"order": definition.database_order, "monitor": "2s"}},
     }
     return {
         "services": {"web": web, "db": database},
@@ -78,7 +90,9 @@ def compose(definition: Definition) -> dict[str, Any]:
     }
 
 
-def inventory(definition: Definition, compose_file: str, mirror: str, hosts: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:
+def inventory(
+    definition: Definition, compose_file: str, mirror: str, repository: str, hosts: Mapping[str, Mapping[str, str]]
+) -> dict[str, Any]:
     """The inventory. `hosts` has the connection variables of each node.
 
     The database is pinned to its node, as the manual recommends. The service `files` has a volume too, and is not pinned.
@@ -98,6 +112,8 @@ def inventory(definition: Definition, compose_file: str, mirror: str, hosts: Map
         ],
         "swarm_services": [{"name": "files", "image": "meshwork-lab:1", "command": ["sh", "-c", _FILES], "mounts": ["files:/data"]}],
         "swarm_stacks": [{"name": "shop", "files": [compose_file], "pinned": ["db"]}],
+        "swarm_backups": [{**_BACKUP, "repository": repository}],
+        "swarm_checks": [{"service": "shop_web", "port": 8080, "path": "/health", "contains": "ok", "timeout": 20}],
     }
     groups = {
         "swarm_managers": {"hosts": {node: host(node) for node in MANAGERS}},

@@ -50,12 +50,25 @@ def files(machines: Machines, first: str) -> list[str]:
     return [] if first_file(machines) == first else ["service files runs on another volume"]
 
 
+def wait_for_rows(client: Client, count: int = 1) -> None:
+    expected = len(client.acknowledged) + count
+    eventually(lambda: len(client.acknowledged), expected.__le__, 60, "the application acknowledges another row")
+
+
+def stored_rows(machines: Machines) -> str:
+    return in_task(machines, "shop_db", _SELECT)
+
+
 def rows(machines: Machines, client: Client) -> list[str]:
     """The application writes again, and has lost no row."""
-    before = len(client.acknowledged)
-    eventually(lambda: len(client.acknowledged), before.__lt__, 60, "the application acknowledges another row")
+    wait_for_rows(client)
     acknowledged = client.acknowledged
-    return verdicts.rows(acknowledged, in_task(machines, "shop_db", _SELECT))
+    return verdicts.rows(acknowledged, stored_rows(machines))
+
+
+def database_version(machines: Machines, definition: Definition) -> list[str]:
+    expected = f"VERSION={definition.database_version}"
+    return [] if expected in in_task(machines, "shop_db", "env").split() else [f"the database does not run with {expected}"]
 
 
 def ports(machines: Machines, definition: Definition) -> list[str]:

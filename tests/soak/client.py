@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -30,6 +30,8 @@ class Client:
         self._machines = machines
         self._journal = journal
         journal.touch()
+        self._discarded = journal.with_suffix(".discarded")
+        self._discarded.touch()
         self._statuses = [line.split()[1] for line in journal.read_text().splitlines()]
 
     @property
@@ -38,7 +40,17 @@ class Client:
 
     @property
     def acknowledged(self) -> list[int]:
-        return [number for number, status in enumerate(self._statuses) if status == "201"]
+        """The rows that the database must have."""
+        discarded = self.discarded
+        return [number for number, status in enumerate(self._statuses) if status == "201" and number not in discarded]
+
+    @property
+    def discarded(self) -> set[int]:
+        """The acknowledged rows that a restore has rightly removed."""
+        return set(map(int, self._discarded.read_text().split()))
+
+    def discard(self, rows: Iterable[int]) -> None:
+        self._discarded.write_text(" ".join(map(str, sorted({*self.discarded, *rows}))))
 
     @contextmanager
     def writing(self) -> Iterator[None]:

@@ -19,11 +19,15 @@ WITNESSES = {"reboot": "cat /proc/sys/kernel/random/boot_id", "restart": _ENGINE
 
 @dataclass(frozen=True)
 class Command:
-    """A playbook with its arguments, and the inventory that it runs with. `result` is the state after it, if that is another one."""
+    """A playbook with its arguments, and the inventory that it runs with. `result` is the state after it, if that is another one.
+
+    With `refusal`, the playbook must fail with this text.
+    """
 
     definition: Definition
     words: tuple[str, ...] = ("site.yml",)
     result: Definition | None = None
+    refusal: str = ""
 
 
 def node_of(variant: str, tasks: Mapping[str, Sequence[str]], leader: str) -> str:
@@ -34,12 +38,21 @@ def node_of(variant: str, tasks: Mapping[str, Sequence[str]], leader: str) -> st
 
 
 def commands(step: Step, now: Definition, node: str, backups: str) -> list[Command]:
-    """The commands of a step, in their order."""
+    """The commands of a step, in their order. A dump has none: systemd runs it."""
     replicas = 2 if now.replicas == 3 else 3
     scale = ("scale.yml", "-e", json.dumps({"scale_services": {"shop_web": replicas}}))
     network = replace(now, encrypted=not now.encrypted) if step.variant == "encryption" else replace(now, subnet=now.subnet + 1)
     without_worker = replace(now, has_worker=False)
+    newer_database = replace(now, database_version=now.database_version + 1)
+    stack = ("stack.yml", "-e", "stack=shop")
+    two_servers = Command(replace(newer_database, database_order="start-first"), stack, refusal="a second database server")
+    restore = ("restore_volume.yml", "-e", "restore_volume_backup=db")
     return {
+        "database": [two_servers, Command(newer_database, stack)],
+        "dump": [],
+        "drill": [Command(now, (*restore, "-e", "restore_volume_test=true"))],
+        "restore": [Command(now, (*restore, "-e", f"restore_volume_node={node}"))],
+        "move": [Command(now, ("move_volume.yml", "-e", "move_volume_service=shop_db", "-e", f"move_volume_node={node}"))],
         "deploy": [Command(replace(now, version=now.version + 1))],
         "port": [Command(_other_ports(now, step.variant))],
         "scale": [Command(replace(now, replicas=replicas), scale)],

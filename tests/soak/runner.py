@@ -11,12 +11,14 @@ from collections.abc import Sequence
 
 import yaml
 from stories.machines import CHECKOUT, LAB, Machines, eventually, run
+from stories.outside import RESTIC
 from stories.playing import Ansible
 from stories.registry import MIRROR
 
 from . import application, checks, operations
 from .application import MANAGERS, Definition
 from .client import Client
+from .database import Database
 from .operations import WITNESSES, Command
 from .sequence import Step
 
@@ -25,7 +27,10 @@ _LEADER = "docker node ls --format '{{.ManagerStatus}} {{.Hostname}}' | grep ^Le
 # Without configs, since the lock of the swarm is one.
 _EVENTS = "docker events --filter scope=swarm --filter type=service --filter type=node --filter type=network --filter type=secret"
 # The docker CLI hangs while the swarm has no leader.
-_STATE = "journalctl --unit docker --since=-20min; timeout 20 sh -c 'docker ps --all; docker service ps --no-trunc files shop_db shop_web'"
+_STATE = (
+    "journalctl --unit docker --unit 'meshwork-*' --since=-20min; "
+    "timeout 20 sh -c 'docker ps --all; docker service ps --no-trunc files shop_db shop_web'"
+)
 
 
 class Soak:
@@ -39,6 +44,7 @@ class Soak:
         listed = yaml.safe_load(run([str(LAB), "--name", machines.name, "inventory"]).stdout)["swarm"]
         self._hosts = {node: {"ansible_host": address, **listed["vars"]} for node, address in machines.addresses.items()}
         self.client = Client(machines, self._folder / "rows", Definition())
+        self._database = Database(machines, self.client, self._folder)
 
     def reached(self, number: int) -> bool:
         """Whether all steps before this one have passed."""
@@ -50,6 +56,7 @@ class Soak:
         self._write(Definition())
         done = self._ansible(0, "run").playbook("site.yml", timeout=TIMEOUT).succeeded()
         (self._folder / "first").write_text(checks.first_file(self.machines))
+        self._database.dump()
         self._check(0, Definition(), last=True)
         return f"ran {done.seconds:.0f} s"
 
@@ -62,11 +69,24 @@ class Soak:
         ansible, witness = self._ansible(number, "run"), WITNESSES.get(step.operation)
         witnessed = self._kept(f"witness-{number}", self.machines.shell(node, witness)) if witness else ""
         remarks = [node] if node else []
+        database_task = self.machines.tasks("shop_db")
+        if step.operation == "dump":
+            if step.kill:
+                remarks.append(self._database.kill_dump())
+            self._database.dump()
+            self._check(number, before, last=True)
+        to_kill = next((command for command in commands if step.kill and not command.refusal), None)
         for command in commands:
             self._write(command.definition)
-            if step.kill and command is commands[0]:
+            if command.refusal:
+                refused = ansible.playbook(*command.words, timeout=TIMEOUT)
+                assert refused.returncode and refused.shows(command.refusal), refused.output[-3000:]
+                assert self.machines.tasks("shop_db") == database_task, "the refused run has replaced the database"
+                continue
+            if command is to_kill:
                 remarks.append(self._kill(ansible, command, step.kill, node))
             remarks.append(f"ran {ansible.playbook(*command.words, timeout=TIMEOUT).succeeded().seconds:.0f} s")
+            self._database.check(step.operation, node, database_task)
             assert not witness or self.machines.shell(node, witness) != witnessed, f"{node}: `{witness}` still shows {witnessed}"
             assert step.operation != "backup" or any(backups.glob("*.tar.gz")), f"{backups} has no archive"
             self._check(number, command.result or command.definition, last=command is commands[-1])
@@ -95,7 +115,7 @@ class Soak:
 
     def _write(self, definition: Definition) -> None:
         compose = self._folder / "shop.yml"
-        inventory = application.inventory(definition, str(compose), MIRROR, self._hosts)
+        inventory = application.inventory(definition, str(compose), MIRROR, f"rest:{RESTIC}/db", self._hosts)
         compose.write_text(yaml.safe_dump(application.compose(definition)))
         (self._folder / "inventory.yml").write_text(yaml.safe_dump(inventory))
         (self._folder / "token").write_text(definition.token_text)
@@ -119,6 +139,7 @@ class Soak:
         every: Sequence[checks.Check] = (
             lambda: checks.ports(machines, definition),
             lambda: checks.rows(machines, self.client),
+            lambda: checks.database_version(machines, definition),
             lambda: checks.files(machines, first),
             lambda: checks.swarm(machines, definition),
         )

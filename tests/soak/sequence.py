@@ -25,19 +25,25 @@ class Operation:
 # Docker places the tasks, so a variant names a node by what it has: the database, the files, the leadership, or no data.
 NODES = ("db", "files", "leader", "web")
 # A seed takes neighbors from this table. So the slow operations are apart, and add is beside remove.
+# backup saves the swarm. database updates PostgreSQL, and dump, drill, restore and move work on its data.
 OPERATIONS = {
     "deploy": Operation(events=2),
     "reboot": Operation(NODES, events=6),
+    "restore": Operation(("db", "web"), events=5),
     "port": Operation(("change", "second"), events=2),
     "network": Operation(("subnet", "encryption"), events=20),
+    "database": Operation(events=2),
     "scale": Operation(),
     "drain": Operation(("web",), events=4),
+    "dump": Operation(("db",)),
     "restart": Operation(NODES, events=6),
     "secret": Operation(events=3),
+    "move": Operation(("web",), events=3),
     "ingress": Operation(events=10),
     "rebalance": Operation(),
     "add": Operation(),
     "remove": Operation(events=2),
+    "drill": Operation(("db",)),
     "backup": Operation(NODES, events=4),
 }
 _NAME = re.compile(r"([a-z]+)(?::([a-z]+))?(?:@([1-9][0-9]*))?")

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from .application import Definition
@@ -23,8 +23,22 @@ NO_CONNECTION = "no connection"
 
 def rows(acknowledged: Iterable[int], stored: str) -> list[str]:
     """`stored` is the output of psql. It can have more rows, since a response can be lost after the commit."""
-    lost = sorted(set(acknowledged) - {int(line) for line in stored.split()})
+    lost = missing_rows(acknowledged, stored)
     return [f"{len(lost)} acknowledged rows are not in the database, from {lost[0]} to {lost[-1]}"] if lost else []
+
+
+def missing_rows(acknowledged: Iterable[int], stored: str) -> list[int]:
+    return sorted(set(acknowledged) - {int(line) for line in stored.split()})
+
+
+def restored_rows(acknowledged: Sequence[int], missing: Sequence[int], dump_began: int) -> list[str]:
+    """A restore removes the rows from its snapshot to its switch, and no others. `dump_began` is the next row at that time."""
+    if not missing:
+        return ["the database still has the rows that are newer than the snapshot"]
+    if missing[0] < dump_began:
+        return [f"row {missing[0]} was acknowledged before the dump, and is not restored"]
+    kept = [row for row in acknowledged if missing[0] < row < missing[-1] and row not in missing]
+    return [f"row {missing[-1]} is lost, although the restored database has the earlier row {kept[0]}"] if kept else []
 
 
 def ports(definition: Definition, answers: Mapping[tuple[str, int], list[str]]) -> list[str]:

@@ -32,9 +32,9 @@ def after(steps: str) -> Definition:
     return definition
 
 
-def test_any_three_consecutive_seeds_cover_all_operations() -> None:
+def test_any_two_consecutive_seeds_cover_all_operations() -> None:
     for first in range(50):
-        assert {step.operation for seed in range(first, first + 3) for step in draw(seed, 10)} == set(OPERATIONS)
+        assert {step.operation for seed in range(first, first + 2) for step in draw(seed, 10)} == set(OPERATIONS)
 
 
 @pytest.mark.parametrize("count", [0, 1, 10, 40])
@@ -71,7 +71,11 @@ def test_a_wrong_step_is_refused(steps: str, message: str) -> None:
 def test_each_run_of_site_has_something_to_do(name: str) -> None:
     def files(definition: Definition) -> object:
         hosts = {node: {} for node in definition.nodes}
-        return application.inventory(definition, "shop.yml", "mirror", hosts), application.compose(definition), definition.token_text
+        return (
+            application.inventory(definition, "shop.yml", "mirror", "/restic", hosts),
+            application.compose(definition),
+            definition.token_text,
+        )
 
     for variant in OPERATIONS[name].variants:
         now = Definition(has_worker=name == "remove")
@@ -122,3 +126,12 @@ def test_a_change_that_did_not_happen_is_a_problem(change: dict[str, object]) ->
 
 def test_a_planned_change_is_a_problem() -> None:
     assert verdicts.plan({"changes": [{"description": "update service web"}]}) == ["site --check would update service web"]
+
+
+@pytest.mark.parametrize(
+    ("missing", "problem"),
+    [([4, 6], ""), ([], "still has the rows"), ([2, 4], "before the dump"), ([4, 7], "row 7 is lost")],
+)
+def test_a_restore_may_remove_only_the_rows_from_its_snapshot_to_its_switch(missing: list[int], problem: str) -> None:
+    problems = "".join(verdicts.restored_rows([1, 2, 4, 6, 7, 8], missing, dump_began=3))
+    assert problem in problems and bool(problems) == bool(problem)

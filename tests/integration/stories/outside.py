@@ -62,7 +62,7 @@ class Outside:
 def serving(netns: str, folder: Path) -> Iterator[Outside]:
     """Run the servers until the end of the block."""
     outside = Outside(netns, folder)
-    (folder / "restic").mkdir(parents=True, exist_ok=True)
+    folder.mkdir(parents=True, exist_ok=True)
     (folder / "alerts").write_text("")
     only_dns = ("-http01=", "-https01=", "-tlsalpn01=", "-doh=", "-dns01=127.0.0.1:8053", "-management=127.0.0.1:8055")
     # by default, pebble waits and refuses requests at random
@@ -70,19 +70,38 @@ def serving(netns: str, folder: Path) -> Iterator[Outside]:
     servers = {
         "dns": (program("pebble-challtestsrv"), *only_dns),
         "hooks": (sys.executable, str(Path(__file__).with_name("outside_hooks.py")), ADDRESS, "8100", DNS_TOKEN, str(folder)),
-        "restic": (program("restic-rest-server"), "--no-auth", f"--listen={ADDRESS}:8101", f"--path={folder / 'restic'}"),
         "pebble": (*pebble, "-dnsserver=127.0.0.1:8053", f"-config={_configure_pebble(outside)}"),
     }
     with ExitStack() as stack:
+        stack.enter_context(serving_restic(netns, folder))
         for name, argv in servers.items():
-            log = stack.enter_context((folder / f"{name}.log").open("a"))
-            server = stack.enter_context(subprocess.Popen(outside.inside(*argv), stdin=subprocess.DEVNULL, stdout=log, stderr=log))
-            stack.callback(server.kill)
+            stack.enter_context(_running(outside, name, *argv))
         request = ("--cacert", str(outside.acme_certificate), f"https://{ADDRESS}:15000/roots/0")
         root = eventually(lambda: outside.curl(*request).stdout, bool, 120, "pebble answers")
         with outside.roots.open("a") as roots:
             roots.write(root)
         yield outside
+
+
+@contextmanager
+def serving_restic(netns: str, folder: Path) -> Iterator[None]:
+    """Run only the server of restic until the end of the block."""
+    (folder / "restic").mkdir(parents=True, exist_ok=True)
+    options = ("--no-auth", f"--listen={RESTIC.removeprefix('http://')}", f"--path={folder / 'restic'}")
+    with _running(Outside(netns, folder), "restic", program("restic-rest-server"), *options):
+        yield
+
+
+@contextmanager
+def _running(outside: Outside, name: str, *argv: str) -> Iterator[None]:
+    with (
+        (outside.folder / f"{name}.log").open("a") as log,
+        subprocess.Popen(outside.inside(*argv), stdin=subprocess.DEVNULL, stdout=log, stderr=log) as server,
+    ):
+        try:
+            yield
+        finally:
+            server.kill()
 
 
 def _configure_pebble(outside: Outside) -> Path:
