@@ -22,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers imp
     Answer,
     Baseline,
     describe,
+    read_answers,
     show_answers,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
@@ -33,11 +34,14 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import end_with_failed_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, refusal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
 
 NOTE = "note"
 COMPARE = "compare"
 READ = "read"
+WHOLE_RUN = "run"
 CONNECTION_OPTIONS = ("docker_host", "timeout")
 """`module_defaults` can set them."""
 
@@ -51,6 +55,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the notes, and the errands that are left. Fails if something is worse than in the note."""
         super().run(tmp, task_vars)
+        end_with_ansible()
         self._variables = task_vars or {}
         self._run = current_run(self, self._variables)
         self._step = self._task.args["step"]
@@ -65,6 +70,8 @@ class ActionModule(ActionBase):
             return refusal(self, [str(error)])
         finally:
             self._remove_tmp_path(self._connection._shell.tmpdir)
+        if result.get("failed"):
+            return result
         return {"changed": False, "errands": [], "notes": self._notes, **result, "_ansible_verbose_override": True}
 
     def _run_step(self) -> Json:
@@ -110,10 +117,10 @@ class ActionModule(ActionBase):
             Display().warning(warning)
         if request.before is None:
             return {"errands": errands, **self._keep(Survey(fingerprints=survey.fingerprints), answers)}
-        worse = self._judge(request.before, answers)
-        if worse:
-            raise SwarmError(rules.failure_message(worse, request.seconds))
-        return {"errands": errands}
+        if errands:
+            # one verdict for all: a URL fails together with the service behind it, which can need a rollback
+            return {"errands": errands, "answers": show_answers(answers)}
+        return self._judge(request.before, answers, request.seconds)
 
     def _collect(self, request: Request) -> Json:
         """Add the answers of the errands to the note, or judge them."""
@@ -126,8 +133,8 @@ class ActionModule(ActionBase):
                 answers += rules.unsent(Errand.read(errand), f"Ansible cannot run a module on {errand['host']}")
         if request.before is None:
             return self._keep(Survey.read(self._notes[self._scope]), answers)
-        worse = self._judge(request.before, answers)
-        return {"failure": rules.failure_message(worse, request.seconds)} if worse else {}
+        answers += read_answers(self._run.result("__checks_compared")["answers"])
+        return self._judge(request.before, answers, request.seconds)
 
     def _keep(self, note: Survey, answers: list[Answer]) -> Json:
         note = replace(note, answers=[*note.answers, *answers])
@@ -140,13 +147,30 @@ class ActionModule(ActionBase):
             Display().warning(warning)
         return {}
 
-    def _judge(self, note: Survey, answers: list[Answer]) -> list[Answer]:
+    def _judge(self, note: Survey, answers: list[Answer], seconds: float) -> Json:
+        """Return the failure of the task if an answer is worse than in the note."""
         for warning in rules.warnings_after(note, answers):
             Display().warning(warning)
-        return rules.worse_answers(note, answers)
+        worse = rules.worse_answers(note, answers)
+        if not worse:
+            return {}
+        message = rules.failure_message(worse, seconds)
+        if not self._run.in_site or self._scope != WHOLE_RUN:
+            return refusal(self, [message])
+        failing = {answer.service for answer in worse if answer.is_check}
+        ended = end_with_failed_checks(self._run, message, failing, self._run_services)
+        return {**refusal(self, [ended["msg"]]), "changed": bool(ended.get("changed"))}
+
+    def _connection_options(self) -> Json:
+        return {name: self._task.args[name] for name in CONNECTION_OPTIONS if name in self._task.args}
+
+    def _run_services(self, options: Json) -> Json:
+        arguments = {**options, **self._connection_options(), **this_run(self, self._variables)}
+        result: Json = self._execute_module("meshwork.swarm.services", arguments, task_vars=self._variables)
+        return result
 
     def _ask_services(self, request: Request) -> Survey:
-        options = {name: self._task.args[name] for name in CONNECTION_OPTIONS if name in self._task.args}
+        options = self._connection_options()
         # the checks have headers
         with without_log(self):
             result = execute_module(self, "meshwork.swarm._answers", {**options, "request": asdict(request)}, self._variables)

@@ -134,8 +134,8 @@ def failure_message(worse: Sequence[Answer], seconds: float) -> str:
     """Return the message of a run after which something is worse."""
     return (
         f"The swarm is worse than before this run, also after {seconds:g} s: {'; '.join(describe(worse))}. "
-        "The run stops here. Run the playbook doctor to find the cause. "
-        "If a service only needs longer to start, raise swarm_compare_timeout."
+        "Run the playbook doctor to find the cause. If a service only starts slowly, "
+        "raise swarm_compare_timeout. For a change that is meant to do this, set swarm_compare=false."
     )
 
 

@@ -25,9 +25,4 @@
     collect: true
   register: __checks_notes
   run_once: true
-
-- name: Fail if a check is worse than before
-  ansible.builtin.fail:
-    msg: "{{ __checks_notes.failure }}"
-  run_once: true
-  when: __checks_notes.failure is defined
+  delegate_to: "{{ __checks_manager | default(live_manager_host) }}"

@@ -147,7 +147,8 @@
       meshwork.swarm._answers:
         step: compare
         scope: "{{ __checks_scope }}"
-      register: maintenance_answers
+      # Python reads the result by this name
+      register: __checks_compared  # noqa: var-naming[no-role-prefix]
       run_once: true
       delegate_to: "{{ live_manager_host | default(maintenance_manager, true) }}"
 
@@ -157,5 +158,5 @@
         tasks_from: errands
       vars:
         __checks_step: compare
-        __checks_errands: "{{ maintenance_answers.errands }}"
-      when: maintenance_answers.errands | length > 0
+        __checks_errands: "{{ __checks_compared.errands }}"
+      when: __checks_compared.errands | length > 0

@@ -20,8 +20,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model impor
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Request, Survey, fingerprint
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.targets import Node, Swarm, check_targets, port_targets
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import warnings_after
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import rollback_groups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.checks import check_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
 
@@ -131,3 +133,18 @@ def test_verify_and_the_metrics_have_the_checks():
         'meshwork_swarm_check_passed{check="check web:80/",service="web",node="m"} 1',
         'meshwork_swarm_check_passed{check="check web:80/",service="web",node="w"} 0',
     ]
+
+
+@pytest.mark.parametrize(
+    ("policy", "release", "expected"),
+    [
+        ("rollback", Release(updated=["db", "app"]), {"shop": ["app"]}),
+        ("rollback_all", Release(updated=["db", "app"]), {"shop": ["db", "app"]}),
+        ("rollback", Release(updated=["db"]), {}),
+        ("rollback", Release(created=["app"]), {}),
+        ("fail", Release(updated=["app"]), {}),
+    ],
+)
+def test_a_check_that_fails_at_the_end_rolls_back_its_changed_service(policy, release, expected):
+    entries = {"shop": [{"name": name, "on_failure": policy} for name in ("db", "app")]}
+    assert rollback_groups(entries, release, ["app"]) == expected

@@ -5,16 +5,32 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
+from pathlib import Path
 
 import pytest
 
+from . import conftest
 from .conftest import CHECKOUT, Node, Play, listed
 
 DIES = {"m1": Node("manager", answers=("passed", "failed")), "w1": Node()}
 WORSE = "worse than before this run, also after 120 s: port 80/tcp of service web fails on m1"
 WEB = {"swarm_services": [{"name": "web", "image": "nginx:1.27"}]}
 ONLY_READ = {"adopt", "doctor", "preflight", "report", "trace", "verify"}
+WORK = {
+    "_upgrade": {"work": "reboot", "action": "", "engine_version": "", "restart_containerd": False},
+    "backup": {"manifest": {"cluster_id": "swarm1", "created": "2026-01-01T00:00:00Z", "hostname": "m1", "autolock": False}},
+    "slurp": {"encoding": "base64", "content": "", "source": "archive"},
+    "stat": {"stat": {"exists": False, "checksum": hashlib.sha256().hexdigest()}},
+}
+"""The results with which the work of an operation succeeds."""
+
+
+@pytest.fixture(autouse=True)
+def successful_work(monkeypatch: pytest.MonkeyPatch) -> None:
+    answers = conftest.answers
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), **WORK})
 
 
 @pytest.mark.parametrize(
@@ -45,6 +61,11 @@ def test_a_port_that_dies_fails_readdress(play: Play) -> None:
     nodes = [listed(name, node, DIES) for name, node in DIES.items()]
     old = {**nodes[1], "id": "old", "state": "down", "labels": {"io.meshwork.swarm.readdress": "w1 worker active - -"}}
     done = play("readdress", DIES, listing={"nodes": [*nodes, old]}, readdress_firewall=False)
+    assert done.returncode != 0 and WORSE in done.text, done.output
+
+
+def test_a_port_that_dies_fails_a_backup(play: Play, tmp_path: Path) -> None:
+    done = play("backup", {"m1": DIES["m1"]}, backup_folder=str(tmp_path / "archives"), backup_allow_interruption=True)
     assert done.returncode != 0 and WORSE in done.text, done.output
 
 

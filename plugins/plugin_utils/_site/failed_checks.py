@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Applies `on_failure` to a changed service whose check fails only in the comparison at the end of a run."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict
+
+from ...module_utils._core.table import Document, Json
+from ...module_utils._services.on_failure import ROLLBACK_ALL
+from ...module_utils._services.release import Release
+from .._release import RunServices, end_failed_release, read_release
+from .answers import settings
+from .run import Run
+
+
+def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run_services: RunServices) -> Json:
+    """Roll back the `failing` services as their entries ask, and return the result of the task."""
+    release = _release_of(run)
+    variables = settings(run)
+    entries: dict[str, Sequence[Document]] = {"": variables.services_list}
+    for stack in variables.stacks:
+        entries[stack.name] = stack.services
+    groups = rollback_groups(entries, release, failing)
+    return end_failed_release({"msg": message, "_release": asdict(release)}, groups, run_services)
+
+
+def _release_of(run: Run) -> Release:
+    """Return what this run has done to services. The results of an earlier play do not count."""
+    files = run.result("site_plan")["_includes"]
+    release = Release()
+    if {"role": "services", "tasks": "update"} in files:
+        release.add(read_release(run.result("__services_result")))
+    if {"role": "stacks", "tasks": "stacks"} in files:
+        release.add(read_release(run.result("__stacks_result")))
+    return release
+
+
+def rollback_groups(entries: Mapping[str, Sequence[Document]], release: Release, failing: Collection[str]) -> dict[str, list[str]]:
+    """Return the services to roll back. They and the `entries` are by stack, "" for `swarm_services`."""
+    groups: dict[str, list[str]] = {}
+    for stack, services in entries.items():
+        for service in services:
+            name = service["name"]
+            if name not in failing:
+                continue
+            if service.get("on_failure") == ROLLBACK_ALL and name in (*release.updated, *release.created):
+                groups[stack] = [member["name"] for member in services]
+                break
+            if service.get("on_failure") == "rollback" and name in release.updated:
+                groups.setdefault(stack, []).append(name)
+    return groups
