@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from stories.emergencies import commands
 from stories.machines import Machines, eventually
 from stories.playing import Ansible
 
@@ -174,8 +175,9 @@ def test_a_swarm_without_a_majority_is_recovered_from_one_manager(cluster: Machi
     # the leader needs some seconds to find out that it has no majority
     eventually(lambda: node_rows(cluster, left), {}.__eq__, 60, "the swarm has no leader")
     assert "Nothing was changed" in ansible.playbook("recover.yml", "-e", f"recover_host={left}", "-e", "recover_confirmation=").refused()
-    arguments = (*words, "-e", json.dumps({"recover_remove": [dead]}), "--limit", left)
-    ansible.playbook("recover.yml", *arguments, managers=3).succeeded()
+    (playbook, *arguments), _site = commands("A lost majority", manager1=left, manager2=dead)
+    arguments += words
+    ansible.playbook(f"{playbook}.yml", *arguments, managers=3).succeeded()
     rows = node_rows(cluster, left)
     assert rows[left] == ("Ready", "Leader") and dead not in rows
     assert objects(cluster, left) == before

@@ -51,7 +51,20 @@ CONTROLLER_FLOORS = (
         "_evidence",
         "_engine_connections",
     ),
-    *("_compose", "_inventory", "_stacks", "_hosts", "_preflight", "_site", "_operations", "_doctor", "_trace", "_verify", "_edge"),
+    *(
+        "_compose",
+        "_inventory",
+        "_stacks",
+        "_hosts",
+        "_preflight",
+        "_release",
+        "_site",
+        "_operations",
+        "_doctor",
+        "_trace",
+        "_verify",
+        "_edge",
+    ),
     *("_report", "_adopt", "_decisions", "_task", "_planning"),
 )
 """The same for the folders and files of plugin_utils."""

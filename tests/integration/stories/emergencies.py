@@ -1,0 +1,26 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The commands of docs/emergencies.md, so that the stories run what the page says."""
+
+from __future__ import annotations
+
+import re
+import shlex
+
+from .machines import CHECKOUT
+
+PLAYBOOK = "$ ansible-playbook -i inventory.yml meshwork.swarm."
+ON_MANAGER = "manager1# "
+
+
+def commands(heading: str, **names: str) -> list[list[str]]:
+    """The words of each command of a section, with `names` in place of the examples. Those of a playbook begin with its name."""
+    page = (CHECKOUT / "docs" / "emergencies.md").read_text()
+    section = page.split(f"\n## {heading}\n")[1].partition("\n## ")[0]
+    listed = []
+    for line in section.splitlines():
+        if line.startswith((PLAYBOOK, ON_MANAGER)):
+            command = line.removeprefix(PLAYBOOK).removeprefix(ON_MANAGER)
+            listed.append(shlex.split(re.sub(r"\w+", lambda word: names.get(word[0], word[0]), command)))
+    return listed
