@@ -78,8 +78,8 @@ options:
         choices: [restart, rejoin, removal]
   accept_data_loss:
     description:
-      - The names of services that may lose their local data on a drained or removed node. Their tasks start on other nodes, with an
-        empty or an old volume.
+      - The names of services that may lose their local data on a drained or removed node, or on one that no longer meets their
+        constraints. Their tasks start on other nodes, with an empty or an old volume.
       - Local data is a named local volume, or a writable folder of the host. A service that only the drained node can run waits for it, and
         needs no entry.
     type: list

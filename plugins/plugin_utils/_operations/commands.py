@@ -14,6 +14,7 @@ from ansible.module_utils.common.validation import check_type_dict, check_type_l
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
 from .._site.run import Run
+from .._site.service_backups import backups_option
 
 RESET = "remove the swarm"
 
@@ -57,7 +58,7 @@ def scale(run: Run) -> Json:
         example = """-e '{"scale_services": {"web": 5}}'"""
         raise SwarmError(f"scale_services: no services are given. Set the services and their replicas, for example {example}.")
     services = [{"name": name, "replicas": count} for name, count in replicas.items()]
-    return {"services": services, **run.own.options("services", "wait_timeout")}
+    return {"services": services, **backups_option(run.own), **run.own.options("services", "wait_timeout")}
 
 
 def _variable(run: Run, name: str, convert: Callable[[Any], Any]) -> Any:

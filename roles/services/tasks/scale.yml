@@ -20,6 +20,7 @@
     - name: Scale the services and wait for their tasks
       meshwork.swarm.services:
         services: "{{ scale_plan.services }}"
+        _backups: "{{ scale_plan._backups | default(omit) }}"
         wait_timeout: "{{ scale_plan.wait_timeout }}"
       run_once: true
       delegate_to: "{{ live_manager_host }}"
