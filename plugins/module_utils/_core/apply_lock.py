@@ -11,14 +11,14 @@ import grp
 import json
 import os
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from typing import Any
 
 from .deploy_queue import Ticket
 from .errors import Interrupted, SwarmError
-from .lock_holder import OPTION, RESERVED_SECONDS, Holder
+from .lock_holder import DEPLOYS, OPTION, RESERVED_SECONDS, Holder, Lock
 
 FILE = "/run/meshwork-swarm.lock"
 BOOT_ID = "/proc/sys/kernel/random/boot_id"
@@ -117,6 +117,9 @@ def locked(work: Any, module: Any) -> Iterator[None]:
         holder = this_process(run, module._name.rpartition(".")[2])
         here = str(module.params.get("docker_host") or "unix:").startswith("unix:")
         work.locks = (*([HostLock(holder)] if here else []), *work.swarm_locks(holder))
+        if isinstance(holder, Ticket):
+            # another run can have taken the host meanwhile, and must not see the ticket expire
+            work.locks = work.locks[::-1]
     reserve = True
     try:
         yield
@@ -127,6 +130,19 @@ def locked(work: Any, module: Any) -> Iterator[None]:
     finally:
         for lock in reversed(work.locks):
             lock.release(reserve)
+
+
+def take_all(locks: Sequence[Lock]) -> str:
+    """Try to take the locks in their order. Returns the refusal if another run has one, else ""."""
+    for lock in locks:
+        other = lock.take()
+        if other is None:
+            continue
+        if other.run == DEPLOYS and isinstance(locks[0], HostLock):
+            # the deploys need this host to finish
+            locks[0].release(reserve=False)
+        return other.refusal(lock.what)
+    return ""
 
 
 def _open_to_docker_group(file: int) -> None:

@@ -16,7 +16,7 @@ from typing import Any, Callable, TypeVar
 
 from ansible.module_utils import basic
 
-from .apply_lock import locked
+from .apply_lock import locked, take_all
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
 from .plan import Problem, Step
 from .private import hide
@@ -171,23 +171,20 @@ def _lock(work: Reconciliation[State]) -> bool:
     """Take the locks. Returns whether another run had one of them, and could have changed the state. Raises NotReady."""
     until = monotonic() + LOCK_SECONDS
     waited = False
-    for lock in work.locks:
-        while True:
-            try:
-                holder = lock.take()
-                if holder is None:
-                    break
-                reason = holder.refusal(lock.what)
-            except (EngineError, EngineUnreachable, NoControl) as error:
-                reason = str(error)
-                # Managers that unpack images can be too slow for minutes. A wait that has begun outlasts this, as it does failed reads.
-                if work.watch and work.watch.until:
-                    until = max(until, work.watch.until)
-            if monotonic() >= until:
-                raise NotReady(reason)
-            waited = True
-            _pause(work)
-    return waited
+    while True:
+        try:
+            reason = take_all(work.locks)
+            if not reason:
+                return waited
+        except (EngineError, EngineUnreachable, NoControl) as error:
+            reason = str(error)
+            # Managers that unpack images can be too slow for minutes. A wait that has begun outlasts this, as it does failed reads.
+            if work.watch and work.watch.until:
+                until = max(until, work.watch.until)
+        if monotonic() >= until:
+            raise NotReady(reason)
+        waited = True
+        _pause(work)
 
 
 def _pause(work: Reconciliation[State], uninterruptible: bool = False, longest: float = POLL_SECONDS) -> None:

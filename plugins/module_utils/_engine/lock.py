@@ -148,6 +148,10 @@ class SwarmLock:
         self._other = Holder.read(config["Spec"]["Labels"])
         if self._version != config["Version"]["Index"]:
             self._version, self._seen = config["Version"]["Index"], now
+        tickets = self._expiry.valid(_queue_of(config) or (), now)
+        # the age of a ticket from another host is not known, and no module waits as long as it lasts
+        if any(ticket.boot and ticket.boot == self._holder.boot for ticket in tickets):
+            return self._other
         if now - self._seen >= STALE_SECONDS or has_ended(self._other, self._holder):
             self._remove(config["ID"])
             self._reserved = now

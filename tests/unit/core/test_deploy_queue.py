@@ -200,3 +200,34 @@ def test_only_its_own_controller_can_end_the_ticket_of_a_canceled_deploy(deploy:
     assert again.plan()["neighbors"] == {canceled.run["id"]: 7}
     assert elsewhere.plan()["neighbors"] == {}
     assert again.plan(queue_timeout=0, ended=[canceled.run["id"]])["locked"]
+
+
+def test_an_operation_neither_passes_nor_blocks_a_deploy_between_its_modules(
+    deploy: Start, run_module: Runner, engine: FakeEngine, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shop = deploy("shop")
+    shop.plan()
+    # a user without sudo cannot reserve the host
+    Path(apply_lock.FILE).touch()
+    host_lock = HostLock(this_process(shop.run, "services"))
+
+    def sleep(seconds: float) -> None:
+        run_module.clock.sleep(seconds)
+        assert host_lock.take() is None
+        host_lock.release(reserve=False)
+
+    monkeypatch.setattr(time, "sleep", sleep)
+    result = run_module("cluster", engine, {"task_history_retention_limit": 2, "_run": OPERATION})
+    assert result["msg"].startswith("this swarm: a deploy is in progress: stack shop")
+
+
+def test_a_deploy_renews_its_ticket_while_an_older_release_has_the_host(deploy: Start, engine: FakeEngine) -> None:
+    shop = deploy("shop")
+    shop.plan()
+    Path(apply_lock.FILE).touch()
+    older = HostLock(this_process(OPERATION, "nodes"))
+    assert older.take() is None
+    engine.done.clear()
+    assert shop.apply()["msg"].startswith("this host: another run is in progress")
+    assert engine.done[0].path.startswith("/configs/")
+    older.release(reserve=False)
