@@ -8,29 +8,40 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import Answer, read_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster, read_cluster
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import TASKS, Case
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import untested_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_floating import check_floating
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import HINT, NOT_CHECKED, Finding, Note, same_problem
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import (
+    ADDRESS,
+    HINT,
+    NAME,
+    NOT_CHECKED,
+    Finding,
+    Note,
+    same_problem,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._files import replace_file, write_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run
 
 
@@ -40,19 +51,27 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("confirm", "last", "path", "junit", "metrics", "fail"))
+    _VALID_ARGS = frozenset(("confirm", "last", "path", "junit", "metrics", "fail", "_plan_checks"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The findings. Fails if there are any, unless `fail` is false."""
         super().run(tmp, task_vars)
         evidence = all_evidence(task_vars or {})
         cluster = read_cluster(evidence)
-        defined, notes = self._against_inventory(cluster, task_vars or {})
-        cases = [*find_causes(cluster), *defined]
+        variables = task_vars or {}
+        if self._task.args.get("_plan_checks"):
+            return self._plan_checks(cluster, variables)
+        defined, notes = self._against_inventory(cluster, variables)
+        planned = variables.get("__doctor_checks") or {}
+        answers = read_answers(variables["checks_found"]["results"]) if planned.get("send") else []
+        notes += [Note(NOT_CHECKED, "swarm", "checks", problem) for problem in planned.get("problems", ())]
+        cases = [*find_causes(cluster, answers), *defined]
         findings = investigate(cluster, cases)
         earlier = self._task.args.get("confirm")
         known = set(map(same_problem, earlier or ()))
-        confirmed = [finding for finding in findings if same_problem(vars(finding)) in known]
+        # the longer watch of the second reading can find the cause of a symptom of the first one
+        repeated = [case for case in cases if any(same_problem(vars(seen)) in known for seen in (case.finding, *case.symptoms))]
+        confirmed = [finding for case, finding in zip(cases, findings) if case in repeated]
         if findings and not confirmed and (earlier is None or not self._task.args.get("last", True)):
             return {
                 "findings": [finding.shown() for finding in findings],
@@ -60,9 +79,27 @@ class ActionModule(ActionBase):
                 "confirmed": False,
                 "_count": plan_counts(cluster, cases),
             }
-        notes += find_notes(cluster)
-        notes += [Note(HINT, each.host, each.subject, f"only the last diagnosis found: {each.seen}") for each in findings if not confirmed]
-        return self._show(confirmed, evidence, notes)
+        notes += [*untested_checks(answers), *find_notes(cluster, repeated)]
+        for case in cases:
+            # a task can make an attempt too rarely for both readings
+            if case not in repeated and (case.services or not confirmed):
+                notes.append(_seen_once("last", vars(case.finding)))
+        current = {same_problem(vars(finding)) for finding in findings}
+        for finding in earlier or ():
+            if finding["id"] in (NAME, ADDRESS) and same_problem(finding) not in current:
+                notes.append(_seen_once("earlier", finding))
+        return self._show(confirmed, evidence, notes, answers)
+
+    def _plan_checks(self, cluster: Cluster, variables: dict[str, Any]) -> dict[str, Any]:
+        """Decide whether there are checks to send, and from which manager. A mistake in them must not stop a diagnosis."""
+        try:
+            run = current_run(self, variables)
+            settings = run.site[cluster.live or run.host]
+            problems = settings.problems_of(*VARIABLES)
+            exist = bool(settings.value("swarm_checks")) or any(service["has_check"] for service in cluster.services)
+        except (SwarmError, AnsibleError) as error:
+            return {"send": False, "problems": [str(error)]}
+        return {"send": exist and not problems, "manager": cluster.live, "problems": problems}
 
     def _against_inventory(self, cluster: Cluster, variables: dict[str, Any]) -> tuple[list[Case], list[Note]]:
         """The checks that need the inventory. A mistake there must not stop a diagnosis."""
@@ -73,8 +110,10 @@ class ActionModule(ActionBase):
         except (SwarmError, AnsibleError) as error:
             return [], [Note(NOT_CHECKED, "swarm", "floating addresses, standalone containers, teams", str(error))]
 
-    def _show(self, findings: Sequence[Finding], evidence: dict[str, Any], notes: Sequence[Note]) -> dict[str, Any]:
-        for line, color in render(findings, evidence, Display().verbosity > 0, notes):
+    def _show(
+        self, findings: Sequence[Finding], evidence: dict[str, Any], notes: Sequence[Note], answers: Sequence[Answer]
+    ) -> dict[str, Any]:
+        for line, color in render(findings, evidence, Display().verbosity > 0, notes, answers):
             Display().display(line, color=color or None)
         options, shown, noted = self._task.args, [finding.shown() for finding in findings], [note.shown() for note in notes]
         try:
@@ -83,10 +122,19 @@ class ActionModule(ActionBase):
             if options.get("junit"):
                 write_file(options["junit"], doctor_junit(shown, evidence, noted), "the findings")
             if options.get("metrics"):
-                replace_file(options["metrics"], doctor_metrics(read_cluster(evidence), findings, notes, time.time()), "the metrics")
+                replace_file(
+                    options["metrics"], doctor_metrics(read_cluster(evidence), findings, notes, time.time(), answers), "the metrics"
+                )
         except SwarmError as error:
             return {"failed": True, "msg": str(error)}
         if findings and options.get("fail", True):
             # Ansible would print the findings again
             return {"failed": True, "msg": summary(findings, evidence)}
         return {"findings": shown, "notes": noted, "confirmed": True}
+
+
+def _seen_once(which: str, finding: Mapping[str, Any]) -> Note:
+    text = f"only the {which} diagnosis found: {finding['seen']}"
+    if finding["subject"].startswith("service "):
+        text += f". Cause: {finding['cause']}"
+    return Note(HINT, finding["host"], finding["subject"], text)

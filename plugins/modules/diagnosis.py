@@ -24,6 +24,11 @@ attributes:
 extends_documentation_fragment:
   - meshwork.swarm.engine.reading
 options:
+  _plan_checks:
+    description: Private. Only return whether there are checks to send, and from which manager.
+    type: bool
+    default: false
+    version_added: 1.4.0
   confirm:
     description:
       - The RV(findings) of an earlier diagnosis. Only findings that both have are shown. So tasks that start or stop cause no findings.

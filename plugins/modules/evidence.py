@@ -41,6 +41,11 @@ options:
     type: bool
     default: false
     version_added: 1.3.0
+  _watch:
+    description: Private. For how many seconds to watch what the tasks wait for, and whom they try to reach.
+    type: int
+    default: 0
+    version_added: 1.4.0
 notes:
   - The module must run as root.
 """
@@ -76,6 +81,7 @@ def main() -> None:
             "peers": {"type": "list", "elements": "str", "default": []},
             "reference_clock": {"type": "float"},
             "_details": {"type": "bool", "default": False},
+            "_watch": {"type": "int", "default": 0},
         },
         supports_check_mode=True,
     )

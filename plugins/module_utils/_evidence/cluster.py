@@ -14,6 +14,7 @@ from functools import cached_property
 from .._core.clocks import clock_skews
 from .._core.table import Document
 from .._membership.ports import DATA_PATH_PORT
+from .activity import Activity, read_activity
 
 GWBRIDGE = "docker_gwbridge"
 DEFAULT_ROUTE = "0.0.0.0/0"
@@ -116,6 +117,11 @@ class HostState:
         }
         name = max(found, key=lambda each: found[each], default="")
         return (name, self.namespaces[name]) if name and found[name] else None
+
+    @cached_property
+    def activities(self) -> list[Activity]:
+        """What the running tasks have done while the host was read."""
+        return [read_activity(document) for document in self.evidence.get("activities") or ()]
 
     @cached_property
     def interface(self) -> str:

@@ -11,6 +11,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 MAX_VALUES = RECENT = 5
+MAX_NAMES = 50
+_LOOKUP = re.compile(r'\[resolver\] failed to query .*question=";([\w.-]{1,253})\.\\tIN\\t A"', re.ASCII)
 _VALUE = r"([\w.:-]{1,64})"
 PATTERNS: Mapping[str, str] = {
     "gossip_key": rf"(?i:no installed keys could decrypt the message)(?:.* from={_VALUE})?",
@@ -18,7 +20,6 @@ PATTERNS: Mapping[str, str] = {
     "gossip_lost": rf"memberlist: Suspect {_VALUE} has failed",
     # up to 28, from 29.0, and from 29.8
     "port_in_use": r"failed to create proxy for port (?:&PortConfig.*PublishedPort:)?(\d+)|Failed to add ingress: .*host port \S*:(\d+)/",
-    "external_names": r"\[resolver\] (?:failed to query (?:external )?DNS server|(?:read from|connect).* failed)(?!.*no secrets)",
     "no_space": r"no space left on device",
     "live_restore": r"live-restore daemon configuration is incompatible with swarm mode",
     "configuration": r"unable to configure the Docker daemon with file|invalid character .* looking for|flag.*specified both",
@@ -51,6 +52,20 @@ def classify(lines: Iterable[str]) -> dict[str, dict[str, Any]]:
                     entry["values"].append(value)
                 entry["recent"] = [*entry["recent"], [entry["last"], value]][-RECENT:]
     return found
+
+
+def failed_lookups(lines: Iterable[str]) -> dict[str, float]:
+    """Return the newest names that dockerd has forwarded without an answer, with the last time.
+
+    dockerd does not log the container, nor a name for which a nameserver answers "not found".
+    """
+    times = {}
+    for line in lines:
+        match = _LOOKUP.search(line)
+        # the playbook verify signs its queries, so that dockerd cannot forward them
+        if match and "no secrets" not in line:
+            times[match[1].lower()] = _time(line)
+    return dict(sorted(times.items(), key=lambda entry: entry[1])[-MAX_NAMES:])
 
 
 def _time(line: str) -> float:

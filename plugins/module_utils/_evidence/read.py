@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict
 from typing import Any
 
 from .._core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
@@ -22,11 +23,14 @@ from .._kernel.ports import listening
 from .._membership.addresses import host_part
 from .._membership.ports import DATA_PATH_PORT
 from .._membership.read_files import read_cluster_files
+from .._networks.read_allocation import read_reason
 from .._networks.read_host_addresses import host_addresses
 from .._nodes.windows import WINDOWS
 from .._swarm.read import read_cluster
 from .._system.host import Host
 from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
+from .read_activity import Watch
+from .read_attempts import read_udp_flows
 from .read_backups import read_backups
 from .read_engine import Answers, read_containers, read_engine, read_networks, read_swarm
 from .read_firewall import Swarm, published_ports, read_firewall
@@ -53,16 +57,19 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence: Shown = {"clock": clock, "uptime": uptime(), "units": read_units(host), "networks": {}, "containers": [], "swarm": None}
     evidence["unread"] = {} if "docker" in evidence["units"] else {"docker.service": "systemd does not list it"}
     names, systems = namespace_names(), FileSystems()
+    watch = Watch(params.get("_watch") or 0, evidence["unread"])
     try:
         if evidence["units"].get("docker", {}).get("stopped"):
             raise EngineUnreachable("The process dockerd is stopped (SIGSTOP).")
-        evidence.update(_from_engine(params, names, systems, clock, evidence["unread"]))
+        engine = Answers(reading_engine(params))
+        evidence.update(_from_engine(engine, params, names, systems, clock, evidence["unread"]))
+        watch.begin(engine)
     except (EngineUnreachable, EngineError, MissingLibrary) as error:
         evidence.update(_without_engine(error))
     evidence["disks"] = read_disks(evidence["engine"].get("root") or DATA_ROOT)
     evidence["full"] = systems.full
     evidence["backups"] = read_backups(clock, {each["service"] for each in evidence["containers"]})
-    evidence["journal"] = read_journal(host, evidence["unread"])
+    evidence.update(read_journal(host, evidence["unread"]))
     evidence["settings"] = {**read_settings(host), "left_state": stranded_folder(host, str(evidence["engine"].get("root") or ""))}
     evidence["settings"]["against_forwarding"] = files_against_forwarding(host)
     evidence["listening"] = [*listening()]
@@ -74,12 +81,16 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
         from .read_details import read_details
 
         evidence["details"] = read_details(host, evidence)
+    evidence["allocation_errors"] = _allocation_errors(evidence["swarm"] or {})
+    evidence["udp_flows"] = _udp_flows(evidence)
+    evidence["activities"] = [asdict(activity) for activity in watch.finish()]
     evidence["seconds"] = round(time.monotonic() - began, 1)
     return evidence
 
 
-def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileSystems, clock: float, unread: dict[str, str]) -> Shown:
-    engine: Any = Answers(reading_engine(params))
+def _from_engine(
+    engine: Any, params: Mapping[str, Any], names: Sequence[str], systems: FileSystems, clock: float, unread: dict[str, str]
+) -> Shown:
     found = read_cluster(engine, (), params.get("reference_clock"), settled=False)
     found["engine"] = {**read_engine(engine), "error": ""}
     found["networks"] = read_networks(engine, names)
@@ -93,7 +104,7 @@ def _from_engine(params: Mapping[str, Any], names: Sequence[str], systems: FileS
         except NoLeader as error:
             found["membership"]["error"] = str(error)
     try:
-        found["volumes"] = read_volumes(engine)
+        found["volumes"] = read_volumes(engine, systems)
     except (EngineError, EngineUnreachable) as error:
         # the Engine asks each volume plugin, and one that hangs does not stop anything else
         unread["volumes"] = str(error)
@@ -153,6 +164,25 @@ def _from_requests(evidence: Shown) -> Shown:
         "gateway_answers": gateway_answers(evidence["kernel"]["routes"].get(DEFAULT_ROUTE, "")),
         "nameservers": ask_nameservers([*host_network.nameservers(), *evidence["settings"].get("dns", ()), *inherited]),
     }
+
+
+def _allocation_errors(swarm: Shown) -> dict[str, str]:
+    """Return what this manager has logged about each overlay network that is not allocated, by its ID."""
+    errors = {}
+    for network in swarm.get("networks", ()):
+        if network["driver"] in ("", "overlay") and not (network["subnets"] and network["vnis"]):
+            errors[network["id"]] = read_reason(network["id"])
+    return errors
+
+
+def _udp_flows(evidence: Shown) -> list[Shown]:
+    """Return where the kernel sends the datagrams for the published ports."""
+    ports = published_ports(evidence["networks"].values(), evidence["containers"])
+    try:
+        return [asdict(flow) for flow in read_udp_flows(ports)] if ports else []
+    except OSError as error:
+        evidence["unread"]["senders to published UDP ports"] = str(error)
+        return []
 
 
 def _swarm(evidence: Shown, kernel: Shown, namespaces: Shown, own: str, peers: Collection[str]) -> Swarm:

@@ -22,9 +22,9 @@ from .._daemon.plan import DEFAULT_FILE
 from .._system.host import SEARCH_PATH, Host
 from . import read_network_state as network
 from .errors import distinct_errors, without_credentials
-from .read_host import DATA_ROOT, JOURNAL, UNITS
+from .read_host import DATA_ROOT, JOURNAL, UNITS, text_of
 from .read_mounts import read_mounts
-from .read_network_state import Facts, Shown, lines, text_of
+from .read_network_state import Facts, Shown, lines
 
 SOURCES = (
     (*(f"_SYSTEMD_UNIT={unit}" for unit in UNITS), "_TRANSPORT=stdout"),

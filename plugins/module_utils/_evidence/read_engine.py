@@ -9,9 +9,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from .._checks.model import LABEL as CHECK_LABEL
+from .._core.errors import EngineError
 from .._core.item import STACK_LABEL, Item
 from .._core.table import Document, dig
 from .._engine.client import Engine
@@ -33,6 +36,7 @@ from .errors import without_credentials
 from .read_host import STOPPED, process_state
 from .read_mounts import FileSystems
 from .read_tasks import TASK, covered_mounts, full_mounts, read_program_ports
+from .references import references
 
 Shown = dict[str, Any]
 SERVICE = "com.docker.swarm.service.name"
@@ -232,7 +236,7 @@ def read_swarm(engine: Any, clock: float) -> Shown:
         "root_rotation": bool(cluster.get("RootRotationInProgress")),
         "nodes": [{**show_node(node), "os": platform(node)} for node in items],
         "networks": [_swarm_network(each, listing) for each in networks],
-        "services": [_service(each, names, items) for each in services],
+        "services": _services(engine, services, names, items),
         "tasks": [
             {**_task(each, specs[each["ServiceID"]], clock), "completed": each["ID"] in completed}
             for each in _relevant(tasks, clock)
@@ -259,6 +263,23 @@ def _swarm_network(document: Document, listing: Listing) -> Shown:
     }
 
 
+def _services(engine: Any, services: Sequence[Document], networks: Mapping[str, str], nodes: Sequence[Item]) -> list[Shown]:
+    """Return the services, each with the names of those that it `refers_to`."""
+    shown = [_service(document, networks, nodes) for document in services]
+    names = set()
+    for service in shown:
+        names.add(service["name"].lower())
+        names.update(alias.lower() for aliases in service["aliases"].values() for alias in aliases)
+    configs = {}
+    if any(dig(document, ("Spec", "TaskTemplate", "ContainerSpec", "Configs")) for document in services):
+        # the list can be too large for one message of gRPC. The references only add to other evidence
+        with suppress(EngineError):
+            configs = {config["ID"]: config["Spec"].get("Data") or "" for config in engine.get("/configs") or ()}
+    for service, document in zip(shown, services):
+        service["refers_to"] = references(document["Spec"], configs, names)
+    return shown
+
+
 def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[Item]) -> Shown:
     """A service. `failed_task` is the ID of the task that has stopped its update, and `data` the targets of volumes with local data.
 
@@ -283,6 +304,8 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "replicas": int(((spec.get("Mode") or {}).get("Replicated") or {}).get("Replicas") or 0),
         "networks": list(aliases),
         "aliases": aliases,
+        "vips": [_host(vip["Addr"]) for vip in endpoint.get("VirtualIPs") or () if vip.get("Addr")],
+        "has_check": CHECK_LABEL in (spec.get("Labels") or {}),
         "held": HOLD_LABEL in (spec.get("Labels") or {}),
         "data": [each.target for each in local_data(spec) if each.kind == "volume"],
         "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),

@@ -19,7 +19,7 @@ from .._daemon.plan import DEFAULT_FILE
 from .._host.read import read_parameter
 from .._kernel import host_network, netlink, routing
 from .._system.host import Host
-from .journal import classify
+from .journal import classify, failed_lookups
 from .read_namespaces import read_shaped
 
 Shown = dict[str, Any]
@@ -45,6 +45,14 @@ OF_INTERFACE = ("rp_filter", "forwarding")
 DEFAULT_RULES = ("from all lookup local", "from all lookup main", "from all lookup default")
 JOURNAL = ("journalctl", "--quiet", "--no-pager", "--output=short-unix", "--lines=20000")
 JOURNAL_SOURCES = ("--since=-1h", "_SYSTEMD_UNIT=docker.service", "_TRANSPORT=stdout", "+", "_TRANSPORT=kernel")
+
+
+def text_of(path: str | Path) -> str:
+    """The text of a file, "" if it cannot be read."""
+    try:
+        return Path(path).read_text(encoding="utf-8", errors="replace").strip()
+    except OSError:
+        return ""
 
 
 def read_units(host: Host) -> dict[str, Shown]:
@@ -140,14 +148,15 @@ def _percent(free: int, size: int) -> float:
     return round(100 * free / size, 1) if size else 100.0
 
 
-def read_journal(host: Host, unread: dict[str, str]) -> dict[str, Shown]:
-    """The known errors of dockerd and of the kernel in the last hour."""
+def read_journal(host: Host, unread: dict[str, str]) -> Shown:
+    """Return the known errors of dockerd and of the kernel in the last hour, and the names that failed."""
     try:
         output = host.output(Command((*JOURNAL, *JOURNAL_SOURCES)))
     except CommandFailed as error:
         unread["journal"] = str(error)
-        return {}
-    return classify(output.splitlines())
+        output = ""
+    lines = output.splitlines()
+    return {"journal": classify(lines), "failed_lookups": failed_lookups(lines)}
 
 
 def read_kernel(addresses: Iterable[str]) -> Shown:

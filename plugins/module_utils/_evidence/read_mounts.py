@@ -27,6 +27,8 @@ class Mount(NamedTuple):
     point: str
     kind: str
     options: tuple[str, ...] = ()
+    system_options: tuple[str, ...] = ()
+    """The options of the file system, which all of its mounts share."""
 
     def place(self, path: str) -> tuple[str, PurePosixPath]:
         """The device and the folder in it, for a path below the mount point."""
@@ -39,8 +41,14 @@ def read_mounts(process: int | str = "self") -> list[Mount]:
     for line in Path(f"/proc/{process}/mountinfo").read_text(encoding="utf-8", errors="replace").splitlines():
         own, source = (part.split(" ") for part in line.split(" - ", 1))
         root, point = (re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), each) for each in own[3:5])
-        found.append(Mount(own[2], root, point, source[0], (*own[5].split(","), source[-1].partition(",")[0])))
+        system_options = tuple(source[-1].split(","))
+        found.append(Mount(own[2], root, point, source[0], (*own[5].split(","), system_options[0]), system_options))
     return found
+
+
+def is_remote(kind: str) -> bool:
+    """Whether a server or a program provides a type of file system, so that it can hang."""
+    return kind not in LOCAL and bool(WITH_DATA.fullmatch(kind))
 
 
 def covering(host: Sequence[Mount], source: str, seen: Mount) -> str:
@@ -70,20 +78,25 @@ class FileSystems:
     def __init__(self) -> None:
         self.mounts = read_mounts()
         self._types = {mount.point: mount.kind for mount in self.mounts}
-        found = {path: _lacks(path) for path, kind in self._types.items() if kind in LOCAL}
-        self.full = {path: lacks for path, lacks in found.items() if lacks}
+        local = [path for path, kind in self._types.items() if kind in LOCAL and not self.can_hang(path)]
+        self.full = {path: lacking for path, lacking in zip(local, map(lacks, local)) if lacking}
+
+    def can_hang(self, path: str) -> bool:
+        """Whether the way to a path leads through a file system that a server provides."""
+        folders = (PurePosixPath(path), *PurePosixPath(path).parents)[:-1]
+        return any(is_remote(self._types.get(str(folder), "")) for folder in folders)
 
     def full_at(self, path: str) -> str:
         """The mount point of a path if its file system is full, otherwise ""."""
         if not self.full or self._types.get(self._mount_point(path)) not in LOCAL:
             return ""
-        found = self._mount_point(os.path.realpath(path))
+        found = self._mount_point(self.resolved(path))
         return found if found in self.full else ""
 
     def resolved(self, path: str) -> str:
         """A path without symbolic links, as far as it is on local file systems."""
         for _link in range(MAX_LINKS):
-            parts = (*reversed(Path(path).parents), Path(path))
+            parts = [part for part in (*reversed(Path(path).parents), Path(path)) if not self.can_hang(str(part))]
             link = next((each for each in parts if self._types.get(self._mount_point(str(each))) in LOCAL and each.is_symlink()), None)
             if link is None:
                 break
@@ -94,7 +107,17 @@ class FileSystems:
         return next((str(each) for each in (PurePosixPath(path), *PurePosixPath(path).parents) if str(each) in self._types), "")
 
 
-def _lacks(path: str) -> str:
+def is_empty(folder: str) -> bool:
+    """Whether a folder has no entry that can be read."""
+    try:
+        with os.scandir(folder) as entries:
+            return next(entries, None) is None
+    except OSError:
+        return True
+
+
+def lacks(path: str) -> str:
+    """Return what the file system of a path has run out of: "space", "inodes" or ""."""
     try:
         state = os.statvfs(path)
     except OSError:

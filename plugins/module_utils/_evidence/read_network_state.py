@@ -16,6 +16,7 @@ from .._core.errors import CommandFailed
 from .._kernel import routing
 from .._system.host import Host
 from .cluster import GWBRIDGE, addresses_of
+from .read_host import text_of
 from .read_nftables import HANDLES, list_ruleset
 
 Shown = dict[str, Any]
@@ -26,6 +27,8 @@ SYSCTLS = Path("/proc/sys")
 OF_CONTAINERS = re.compile(r"\b(?:veth\w+|br-[0-9a-f]{12}|vx-[\w-]+|docker0)\b")
 _OF_DOCKER = re.compile(r"^-A (?!DOCKER-USER)DOCKER|--bytecode|--u32|meshwork|--dport 2377 .*-j ACCEPT|-s (\S+) -d \1 .*-j MASQUERADE")
 """Rules that depend on the tasks and the role of a node. The checks follow packets through them."""
+_OF_ONE_CONTAINER = re.compile(r"-A PREROUTING -d \S+/(?:32|128) ! -i (?:docker_gwbridge|lo -p \w+ -m \w+ --dport \d+) -j DROP")
+"""Since Engine 28, the table raw has such a rule for each container, and for each port on 127.0.0.1."""
 _VARYING = re.compile(r"_key$|secret|_count$|/base_reachable_time$|/retrans_time$")
 """Keys, counters, and old names of other parameters."""
 _COUNTERS = re.compile(r"counter packets \d+ bytes \d+ ?| # handle \d+| expires \w+")
@@ -39,14 +42,6 @@ def lines(host: Host, *command: str) -> list[str]:
         return host.output(Command(command)).splitlines()
     except CommandFailed:
         return []
-
-
-def text_of(path: str | Path) -> str:
-    """The text of a file, "" if it cannot be read."""
-    try:
-        return Path(path).read_text(encoding="utf-8", errors="replace").strip()
-    except OSError:
-        return ""
 
 
 def _cards(evidence: Shown) -> Shown:
@@ -77,6 +72,8 @@ def _iptables(host: Host) -> Iterator[str]:
         table = ""
         for line in lines(host, f"{program}-save"):
             table = line[1:] if line.startswith("*") else table
+            if table == "raw" and _OF_ONE_CONTAINER.fullmatch(line):
+                continue
             if line.startswith("-A ") and not _OF_DOCKER.search(line):
                 yield f"{program} -t {table} {line}"
             elif line.startswith(":") and " DROP " in line:

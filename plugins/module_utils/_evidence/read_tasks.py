@@ -19,7 +19,7 @@ from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
 from .._volume_backups.apply_backup import ORIGIN
 from .errors import shortened, without_credentials
-from .read_mounts import FileSystems, covering, read_mounts, unseen_below
+from .read_mounts import FileSystems, covering, is_empty, read_mounts, unseen_below
 from .read_namespaces import program_ports
 
 Shown = dict[str, Any]
@@ -102,16 +102,17 @@ def _wants_mounts_below(engine: Any, container: Document, source: str, target: s
     return not single and not any(PurePosixPath(folder).is_relative_to(source) for folder in watched)
 
 
-def read_volumes(engine: Any) -> dict[str, Shown]:
+def read_volumes(engine: Any, systems: FileSystems) -> dict[str, Shown]:
     """The named volumes on the disk of this host: when each was `created`, whether it is `empty`, and the `origin` of its data."""
     return {
         str(each["Name"]): {
             "created": instant(str(each.get("CreatedAt") or "")) or 0.0,
-            "empty": _is_empty(str(each["Mountpoint"])),
+            "empty": is_empty(str(each["Mountpoint"])),
             "origin": _origin(str(each["Mountpoint"])),
         }
         for each in engine.get("/volumes").get("Volumes") or ()
         if each.get("Driver") == "local" and not each.get("Options") and not re.fullmatch("[0-9a-f]{64}", each["Name"])
+        if not systems.can_hang(systems.resolved(each["Mountpoint"]))
     }
 
 
@@ -120,14 +121,6 @@ def _origin(folder: str) -> str:
         return os.getxattr(folder, ORIGIN).decode()
     except OSError:
         return ""
-
-
-def _is_empty(folder: str) -> bool:
-    try:
-        with os.scandir(folder) as entries:
-            return next(entries, None) is None
-    except OSError:
-        return True
 
 
 def read_troubled(engine: Any, clock: float) -> dict[str, Shown]:

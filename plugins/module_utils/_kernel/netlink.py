@@ -20,6 +20,7 @@ import errno
 import socket
 import struct
 from collections.abc import Iterable, Iterator
+from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -48,6 +49,8 @@ FORWARDING = b"\x03"
 OUTGOING = 1
 """XFRM_POLICY_OUT."""
 SEEN_REPLY = 0x2
+MAX_FLOWS = 20000
+SYN_SENT = 1
 OPEN_STATES = range(1, 6)
 """TCP_CONNTRACK_SYN_SENT to TCP_CONNTRACK_CLOSE_WAIT."""
 
@@ -215,10 +218,51 @@ def connections(address: str) -> list[Connection]:
         values = _attributes(message[4:])
         directions = [_attributes(values[1]), _attributes(values[2])]
         if packed in (_attributes(each[1])[1] for each in directions):
-            state = _attributes(_attributes(values.get(4, b"")).get(1, b"")).get(1)
-            busy = state[0] in OPEN_STATES if state else not int.from_bytes(values[3], "big") & SEEN_REPLY
+            state = _tcp_state(values)
+            busy = state in OPEN_STATES if state is not None else not int.from_bytes(values[3], "big") & SEEN_REPLY
             found.append(Connection(_attributes(directions[0][2])[1][0], busy, values[1]))
     return found
+
+
+class Flow(NamedTuple):
+    """An entry of conntrack to `address` and `port`. After address translation, it leads to `receiver`."""
+
+    source: str
+    source_port: int
+    address: str
+    port: int
+    receiver: str
+    seconds_left: int
+
+
+def unanswered_flows(protocol: int) -> list[Flow]:
+    """Return the IPv4 flows of TCP or UDP whose first packet got no answer. Raises OSError."""
+    # CTA_STATUS and CTA_STATUS_MASK. Kernels before 5.15 ignore them, and list all entries
+    unanswered = _attribute(3, bytes(4)) + _attribute(26, SEEN_REPLY.to_bytes(4, "big"))
+    flows = []
+    for message in islice(_dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0]) + unanswered), MAX_FLOWS):
+        values = _attributes(message[4:])
+        if int.from_bytes(values[3], "big") & SEEN_REPLY or _tcp_state(values) not in (None, SYN_SENT):
+            continue
+        original = _attributes(values[1])
+        addresses = _attributes(original[1])
+        ports = _attributes(original[2])
+        if ports[1][0] == protocol:
+            flow = Flow(
+                source=_address(addresses[1]),
+                source_port=int.from_bytes(ports[2], "big"),
+                address=_address(addresses[2]),
+                port=int.from_bytes(ports[3], "big"),
+                receiver=_address(_attributes(_attributes(values[2])[1])[1]),
+                seconds_left=int.from_bytes(values.get(7, b""), "big"),
+            )
+            flows.append(flow)
+    return flows
+
+
+def _tcp_state(entry: dict[int, bytes]) -> int | None:
+    state = _attributes(_attributes(entry.get(4, b"")).get(1, b"")).get(1)
+    return state[0] if state else None
 
 
 def forget(entries: Iterable[Connection]) -> None:

@@ -16,6 +16,9 @@ from pathlib import Path
 
 CONNECT_SECONDS = 3.0
 SOCKETS = Path("/proc/thread-self/net")
+QUEUES = 4
+INODE = 9
+"""Columns of /proc/net/tcp."""
 LISTENING = {"tcp": "0A", "udp": "07"}
 """The state of a socket that waits for clients: TCP_LISTEN, and TCP_CLOSE for UDP (net/tcp_states.h)."""
 
@@ -25,14 +28,27 @@ def listening() -> dict[str, list[str]]:
     found: dict[tuple[int, str], list[str]] = {}
     for protocol, state in LISTENING.items():
         for name in (protocol, f"{protocol}6"):
-            for address, port, _inode in _sockets(name, state):
+            for address, port, _columns in _sockets(name, state):
                 found.setdefault((port, protocol), []).append(address)
     return {f"{port}/{protocol}": sorted(set(addresses)) for (port, protocol), addresses in sorted(found.items())}
 
 
+def unaccepted() -> dict[str, int]:
+    """Return how many connections wait until a program accepts them, for each port that has any."""
+    waiting = {}
+    for name in ("tcp", "tcp6"):
+        for _address, port, columns in _sockets(name, LISTENING["tcp"]):
+            count = int(columns[QUEUES].partition(":")[2], 16)
+            if count:
+                waiting[f"{port}/tcp"] = count
+    return waiting
+
+
 def listens(program: str, port: int) -> bool:
     """Whether a process with this name listens on a TCP port."""
-    own = {f"socket:[{inode}]" for name in ("tcp", "tcp6") for _address, found, inode in _sockets(name, LISTENING["tcp"]) if found == port}
+    own = set()
+    for name in ("tcp", "tcp6"):
+        own.update(f"socket:[{columns[INODE]}]" for _address, number, columns in _sockets(name, LISTENING["tcp"]) if number == port)
     return bool(own) and not own.isdisjoint(_open_files(program))
 
 
@@ -45,8 +61,8 @@ def _open_files(program: str) -> Iterator[str]:
                     yield str(file.readlink())
 
 
-def _sockets(name: str, state: str) -> Iterator[tuple[str, int, str]]:
-    """Address, port and inode of each socket with a state. The kernel lists listening TCP sockets first, so the others are not read."""
+def _sockets(name: str, state: str) -> Iterator[tuple[str, int, list[str]]]:
+    """Address, port and columns of each socket with a state. The kernel lists listening TCP sockets first, so the others are not read."""
     try:
         with (SOCKETS / name).open(encoding="ascii") as lines:
             next(lines)
@@ -59,7 +75,7 @@ def _sockets(name: str, state: str) -> Iterator[tuple[str, int, str]]:
                 address, _colon, port = columns[1].partition(":")
                 words = struct.unpack(f">{len(address) // 8}I", bytes.fromhex(address))
                 packed = struct.pack(f"={len(words)}I", *words)
-                yield socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed), int(port, 16), columns[9]
+                yield socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed), int(port, 16), columns
     except (OSError, StopIteration):
         # the kernel has no IPv6
         return

@@ -25,6 +25,8 @@ FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK = (
 )
 NAMES, REQUEST = "names", "request"
 """Nameservers, and connections to published ports. What causes a PORT or a PATH to fail also explains a REQUEST."""
+CHECK = "check"
+"""A failed check of an application."""
 EVERYTHING = frozenset(
     (NODE, CONNECT, GOSSIP, PATH, SIZE, ESP, FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK, NAMES)
 )
@@ -39,6 +41,8 @@ class Case:
     `kind` is what it is, and `causes` are the kinds of findings that it can explain. `hosts` are the hosts with the problem: two for a
     connection. `scopes` are the sets of hosts for which it explains others; by default `hosts`. An empty set means all hosts or all
     `networks`. A `minor` case is reported only if it explains another one. No other case explains one whose cause is `proven`.
+
+    A case about `services` explains only the `symptoms` of these.
 
     For the evidence: `suspects` are the hosts of a case without `hosts`, `peers` those that lose packets to or from its host, and `age`
     the seconds since it began.
@@ -55,9 +59,14 @@ class Case:
     suspects: frozenset[str] = frozenset()
     peers: tuple[str, ...] = ()
     age: float | None = None
+    services: frozenset[str] = frozenset()
+    symptoms: tuple[Finding, ...] = ()
 
     def explains(self, other: Case) -> bool:
         """Whether this case is the cause of another one."""
+        if self.services:
+            about_same = bool(other.services) and other.services <= self.services
+            return about_same and other.kind in self.causes and not other.proven
         kinds = (PORT, PATH) if other.kind == REQUEST else (other.kind,)
         if other.proven or self.causes.isdisjoint(kinds) or (self.networks and other.networks and not self.networks & other.networks):
             return False
@@ -99,4 +108,9 @@ def _with(case: Case, explained: Sequence[Case]) -> Case:
     # a service that lacks tasks is always named
     services = listed(list(dict.fromkeys(each.finding.subject for each in explained if each.kind == TASKS)))
     impact = f"{case.finding.impact}. It also affects {services}" if services else case.finding.impact
-    return replace(case, finding=replace(case.finding, explains=tuple(texts), repair=repair, fix=fix, impact=impact), minor=False)
+    finding = replace(case.finding, explains=tuple(texts), repair=repair, fix=fix, impact=impact)
+    if not case.services:
+        return replace(case, finding=finding, minor=False)
+    symptoms = tuple(other.finding for other in explained)
+    evidence = (*(symptom.seen for symptom in symptoms), *finding.evidence)
+    return replace(case, finding=replace(finding, impact=case.finding.impact, evidence=evidence), symptoms=symptoms)

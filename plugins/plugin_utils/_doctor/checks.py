@@ -6,15 +6,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._checks.answers import Answer
 from ...module_utils._evidence.cluster import Cluster, read_cluster
 from . import (
     checks_backups,
     checks_balancers,
     checks_containers,
     checks_data,
+    checks_destinations,
     checks_encryption,
     checks_engines,
     checks_gwbridge,
@@ -30,8 +32,12 @@ from . import (
     checks_tasks,
 )
 from .cases import Case, fold
+from .checks_applications import check_answers
 from .losses import losses
 from .model import Finding
+from .observations import Group, faults, grouped, with_observations
+from .task_reach import observe_reach
+from .task_waits import observe_waits
 
 Check = Callable[[Cluster], Iterator[Case]]
 CAUSES: tuple[Check, ...] = (
@@ -57,6 +63,7 @@ CAUSES: tuple[Check, ...] = (
     checks_networks.check_node_local_networks,
     checks_networks.check_addresses,
     checks_networks.check_mtu,
+    checks_destinations.check_virtual_ips,
     checks_gwbridge.check_gwbridge,
     checks_gwbridge.check_bridge_ports,
     checks_hosts.check_parameters,
@@ -86,6 +93,7 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_data.check_volumes,
     checks_data.check_covered,
     checks_published.check_programs,
+    checks_destinations.check_udp_flows,
     checks_backups.check_backups,
 )
 BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
@@ -97,7 +105,12 @@ def diagnose(evidence: Mapping[str, Mapping[str, Any]]) -> tuple[Finding, ...]:
     return tuple(case.finding for case in find_causes(read_cluster(evidence)))
 
 
-def find_causes(cluster: Cluster) -> tuple[Case, ...]:
+def observe_tasks(cluster: Cluster) -> list[Group]:
+    """Return what the tasks wait for, and whom they try to reach."""
+    return grouped([*observe_waits(cluster), *observe_reach(cluster)])
+
+
+def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case, ...]:
     """The findings with what they can explain."""
 
     def run(checks: tuple[Check, ...]) -> list[Case]:
@@ -106,5 +119,7 @@ def find_causes(cluster: Cluster) -> tuple[Case, ...]:
     causes, states, underlay, overlay = run(CAUSES), run(STATES), run(BETWEEN_HOSTS), run(BETWEEN_CONTAINERS)
     unexplained = [case for case in (*fold([*causes, *underlay]), *fold([*causes, *states, *overlay])) if not case.finding.id]
     lost = losses(cluster, unexplained)
-    found = fold([*causes, *lost, *states, *run(CONSEQUENCES), *underlay, *overlay, *checks_published.check_requests(cluster)])
-    return tuple(case for case in found if case.finding.id)
+    observed = observe_tasks(cluster)
+    symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers)]
+    cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
+    return tuple(with_observations(case, observed) for case in cases if case.finding.id)

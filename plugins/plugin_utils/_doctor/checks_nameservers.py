@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._evidence.cluster import DEFAULT_ROUTE, Cluster, HostState
 from .cases import NAMES, Case
+from .directory import Directory
 from .model import HINT, Finding, Note, listed
 
 STUB = "127.0.0.53"
@@ -61,13 +62,14 @@ def _silent_routers(cluster: Cluster) -> set[str]:
 def nameserver_hints(cluster: Cluster) -> Iterator[Note]:
     """Nameservers that do not answer, where that is no finding: another one answers, or containers ask a router that does not."""
     silent = _silent_routers(cluster)
+    directory = Directory(cluster)
     groups: dict[str, list[str]] = {}
     for host in cluster.active:
         servers, errors = _own(host), host.evidence.get("nameservers") or {}
         dead = [server for server in servers if errors.get(server)]
         if dead and dead != servers:
             groups.setdefault(f"{', '.join(dead)} does not answer, so names can resolve slowly", []).append(host.name)
-        elif dead and silent.issuperset(dead) and "external_names" in host.evidence["journal"]:
+        elif dead and silent.issuperset(dead) and not all(map(directory.is_internal, host.evidence.get("failed_lookups") or ())):
             text = f"containers ask for names outside of the swarm, but the router {', '.join(dead)} answers no host"
             groups.setdefault(text, []).append(host.name)
     yield from (Note(HINT, listed(hosts), "nameservers", text) for text, hosts in groups.items())

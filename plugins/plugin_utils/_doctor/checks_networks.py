@@ -76,6 +76,11 @@ def _allocation_fault(network: Document, others: Sequence[Document], cluster: Cl
             f"the default address pools ({pools}) are full",
             "Remove unused networks, or create it with a subnet outside of the pools",
         )
+    for host in cluster.active:
+        logged = (host.evidence.get("allocation_errors") or {}).get(network["id"])
+        if logged:
+            fix = f"Correct its definition, and remove it with `docker network rm {network['name']}`"
+            return "F17", f'Docker on {host.name} reports "{logged}"', fix
     return (
         "F17",
         f"{UNKNOWN}. Only the log of the leader has the reason, such as a subnet that overlaps one from the pools",

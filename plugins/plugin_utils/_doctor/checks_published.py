@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState
 from ...module_utils._secrets.use import IN_PROGRESS
-from .cases import BALANCER, REQUEST, RULES, TASKS, Case
+from .cases import BALANCER, CHECK, REQUEST, RULES, TASKS, Case
 from .checks_hosts import is_ours, removal_fix
 from .model import NOT_CHECKED, UNKNOWN, Finding, Note, listed
 
@@ -67,7 +67,8 @@ def check_programs(cluster: Cluster) -> Iterator[Case]:
             impact=f"connections to port {published} fail",
             fix="Correct `target_port` or the protocol, or let the program listen on 0.0.0.0 with this port",
         )
-        yield Case(finding, TASKS, frozenset(hosts) if len(hosts) == 1 else frozenset())
+        place = frozenset(hosts) if len(hosts) == 1 else frozenset()
+        yield Case(finding, TASKS, place, causes=frozenset((CHECK,)), services=frozenset((name,)))
 
 
 def _closed_ports(cluster: Cluster) -> dict[str, list[tuple[str, Document, str]]]:
@@ -156,7 +157,8 @@ def check_requests(cluster: Cluster) -> Iterator[Case]:
         finding = Finding(identity, where, "published ports", seen, "each one gets an answer", cause, impact, fix)
         # the routing mesh sends connections to any other node
         place, networks = (frozenset(hosts), frozenset((GWBRIDGE,))) if mode == "host" else (frozenset(), ingress)
-        yield Case(finding, REQUEST, place, networks, suspects=frozenset(hosts))
+        services = frozenset(failure.service["name"] for failure in failures)
+        yield Case(finding, REQUEST, place, networks, frozenset((CHECK,)), suspects=frozenset(hosts), services=services)
 
 
 def _cause(failure: Failure) -> tuple[str, str, str]:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import CURRENT, ENDED, WAITING_SECONDS, Cluster, HostState
 from ...module_utils._evidence.errors import pattern_of, shortened
-from .cases import TASKS, Case
+from .cases import CHECK, TASKS, Case
 from .checks_engines import has_full_disk
 from .checks_errors import KILLED, MOVED, TERMINATED, Cause, find_cause, free, lacking, placement
 from .model import UNKNOWN, Finding, duration
@@ -220,7 +220,8 @@ def _case(cluster: Cluster, service: Document, cause: Cause, seen: str, nodes: S
     # the full disk of Docker has its own finding
     proven = cause.proven and not (cause.id == "F104" and finding.host in cluster.by_name and has_full_disk(cluster.by_name[finding.host]))
     networks = frozenset(service["networks"]) if len(service["networks"]) == 1 else frozenset()
-    return Case(finding, TASKS, frozenset(nodes) if len(nodes) == 1 else frozenset(), networks, proven=proven)
+    hosts = frozenset(nodes) if len(nodes) == 1 else frozenset()
+    return Case(finding, TASKS, hosts, networks, frozenset((CHECK,)), proven=proven, services=frozenset((name,)))
 
 
 def check_mounts(cluster: Cluster) -> Iterator[Case]:

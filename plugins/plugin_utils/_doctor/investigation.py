@@ -12,7 +12,7 @@ from dataclasses import replace
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._evidence.errors import pattern_of
-from .cases import NODE, TASKS, Case
+from .cases import CHECK, NODE, TASKS, Case
 from .differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of
 from .model import Finding, duration
 
@@ -45,7 +45,7 @@ def _evidence(cluster: Cluster, case: Case, affected: set[str]) -> tuple[str, ..
     # without a node that works, the one that differs from all others is the best guess
     compared = [(host, healthy or [each for each in read if each is not host]) for host in suspects[:MAX_SUSPECTS]]
     errors = [line for _time, line in sorted(each for host, _others in compared for each in _errors(host, healthy, case))]
-    runtime = case.kind in (TASKS, NODE)
+    runtime = case.kind in (TASKS, NODE, CHECK)
     parts: Sequence[str] = (*OF_RUNTIME, "interfaces", "network parameters") if runtime else OF_NETWORK
     if case.proven and case.finding.id != "F110":
         # its cause is exact. But a node can be why a program fails

@@ -18,6 +18,13 @@ UNKNOWN = "not known"
 ORIGIN_UNKNOWN = f"How this came about is {UNKNOWN}"
 NOT_CHECKED, HINT = "not_checked", "hint"
 LISTED = 5
+LIMIT = "F140"
+BLOCKED = "F141"
+MOUNT = "F142"
+IMAGE = "F143"
+NAME = "F144"
+ADDRESS = "F145"
+FAILED_CHECK = "F146"
 
 
 @dataclass(frozen=True)

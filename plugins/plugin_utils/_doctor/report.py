@@ -9,9 +9,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ...module_utils._evidence.cluster import read_cluster
+from ...module_utils._checks.answers import Answer
+from ...module_utils._evidence.cluster import Cluster, read_cluster
 from .._preflight.checks import Result
 from .._text_table import Line, text_table, wrapped
+from .checks_applications import sent_checks
 from .investigation import FIRST_LINES
 from .model import NOT_CHECKED, Finding, Note
 
@@ -21,7 +23,11 @@ MAX_HOSTS = 3
 
 
 def render(
-    findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], details: bool = False, notes: Sequence[Note] = ()
+    findings: Sequence[Finding],
+    evidence: Mapping[str, Mapping[str, Any]],
+    details: bool = False,
+    notes: Sequence[Note] = (),
+    answers: Sequence[Answer] = (),
 ) -> list[Line]:
     """The report. `details` also lists what each finding explains."""
     lines: list[Line] = []
@@ -31,19 +37,28 @@ def render(
     for note in notes:
         label = "not checked" if note.kind == NOT_CHECKED else "hint"
         lines += [(line, "purple") for line in wrapped(f"{note.host}: {note.subject}: {note.text}", WIDTH, f"{label:<13}")]
-    return [*lines, ("", ""), (summary(findings, evidence, notes), "red" if findings else "green")]
+    return [*lines, ("", ""), (summary(findings, evidence, notes, answers), "red" if findings else "green")]
 
 
-def summary(findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], notes: Sequence[Note] = ()) -> str:
+def summary(
+    findings: Sequence[Finding], evidence: Mapping[str, Mapping[str, Any]], notes: Sequence[Note] = (), answers: Sequence[Answer] = ()
+) -> str:
     """The last line of the report."""
     cluster = read_cluster(evidence)
     if not findings:
         parts = [(len(cluster.hosts), "host"), (len(cluster.networks), "network"), (len(cluster.services), "service")]
         incomplete = " Not everything was checked." if any(note.kind == NOT_CHECKED for note in notes) else ""
-        return f"No problems found: {', '.join(_count(number, name) for number, name in parts)}.{incomplete}"
+        return f"No problems found: {', '.join(_count(number, name) for number, name in parts)}. {_examined(cluster, answers)}{incomplete}"
     hosts = {finding.host for finding in findings if finding.host not in ANY_HOST}
     where = f" on {', '.join(sorted(hosts))}" if 0 < len(hosts) <= MAX_HOSTS else ""
     return f"{_count(len(findings), 'problem')} found{where}."
+
+
+def _examined(cluster: Cluster, answers: Sequence[Answer]) -> str:
+    tasks = _count(sum(len(host.activities) for host in cluster.hosts), "task")
+    if answers:
+        return f"Examined nodes, overlays, ports, {tasks} and {_count(sent_checks(answers), 'check')}."
+    return f"Examined nodes, overlays, ports and {tasks}. No application was asked (see swarm_checks)."
 
 
 def _count(number: int, name: str) -> str:

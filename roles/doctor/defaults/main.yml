@@ -7,3 +7,4 @@ doctor_fail: true
 doctor_report_path: ""
 doctor_junit_path: ""
 doctor_metrics_path: ""
+doctor_watch_seconds: 3

@@ -28,3 +28,8 @@ argument_specs:
         type: path
         default: ""
         version_added: 1.3.0
+      doctor_watch_seconds:
+        description: For how long each host watches its tasks. After a finding, it watches five seconds longer. With 0, it does not watch them.
+        type: int
+        default: 3
+        version_added: 1.4.0

@@ -18,6 +18,10 @@
   ansible.builtin.import_tasks: evidence.yml
   vars:
     __doctor_details: true
+    __doctor_watch: "{{ doctor_watch_seconds | int and doctor_watch_seconds | int + 5 }}"
+
+- name: Send the checks
+  ansible.builtin.import_tasks: checks.yml
 
 - name: Show the problems
   meshwork.swarm.diagnosis:

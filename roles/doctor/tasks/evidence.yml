@@ -25,6 +25,7 @@
     reference_clock: "{{ now().timestamp() }}"
     timeout: 20
     _details: "{{ __doctor_details | default(false) }}"
+    _watch: "{{ __doctor_watch | default(0) }}"
   register: doctor_evidence
   # the diagnosis reports hosts that do not answer
   ignore_unreachable: true

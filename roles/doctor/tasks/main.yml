@@ -5,6 +5,11 @@
 ---
 - name: Read the evidence of each host
   ansible.builtin.import_tasks: evidence.yml
+  vars:
+    __doctor_watch: "{{ doctor_watch_seconds }}"
+
+- name: Send the checks
+  ansible.builtin.import_tasks: checks.yml
 
 - name: Compare all hosts
   meshwork.swarm.diagnosis:

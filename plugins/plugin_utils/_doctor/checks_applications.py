@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The checks of `swarm_checks` and of labels. One that fails is a symptom, which other findings can explain."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ...module_utils._checks.answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, describe
+from ...module_utils._evidence.cluster import Cluster
+from .cases import CHECK, Case
+from .model import FAILED_CHECK, NOT_CHECKED, UNKNOWN, Finding, Note
+
+
+def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]:
+    """Return one case for each service and each URL whose check fails."""
+    failures: dict[str, list[Answer]] = {}
+    for answer in answers:
+        if answer.state == FAILED:
+            subject = f"service {answer.service}" if answer.service else answer.name
+            failures.setdefault(subject, []).append(answer)
+    for subject, failed in failures.items():
+        service = failed[0].service
+        fix = "Check the name, the certificate and the proxy of this URL, and the logs of its service"
+        if service:
+            fix = f"Read `docker service logs {service}`"
+        impact = "clients do not get the answer that the check expects"
+        finding = Finding(FAILED_CHECK, "swarm", subject, "; ".join(describe(failed)), "", UNKNOWN, impact, fix)
+        tasks = cluster.running(service) if service in cluster.tasks_of else []
+        hosts = frozenset(cluster.host_name(task["node"]) for task in tasks)
+        yield Case(finding, CHECK, suspects=hosts, services=frozenset({service} - {""}))
+
+
+def untested_checks(answers: Sequence[Answer]) -> Iterator[Note]:
+    """Name the checks that have not reached their application."""
+    for line in describe(answer for answer in answers if answer.state in (BLOCKED, UNSENT)):
+        yield Note(NOT_CHECKED, "swarm", "checks", line)
+
+
+def sent_checks(answers: Sequence[Answer]) -> int:
+    """Count the checks that have a result."""
+    return len({answer.name for answer in answers if answer.state in (PASSED, FAILED)})
