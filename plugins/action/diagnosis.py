@@ -21,7 +21,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import TASKS, Case
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import untested_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_floating import check_floating
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
@@ -79,7 +78,7 @@ class ActionModule(ActionBase):
                 "confirmed": False,
                 "_count": plan_counts(cluster, cases),
             }
-        notes += [*untested_checks(answers), *find_notes(cluster, repeated)]
+        notes += find_notes(cluster, repeated, answers)
         for case in cases:
             # a task can make an attempt too rarely for both readings
             if case not in repeated and (case.services or not confirmed):

@@ -44,7 +44,7 @@ class Questions:
         if device in self._running:
             return
         self._deadline = time.monotonic() + ANSWER_SECONDS
-        self._running[device] = subprocess.Popen(  # pylint: disable=ansible-bad-function
+        self._running[device] = subprocess.Popen(
             ("stat", "-f", path),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,

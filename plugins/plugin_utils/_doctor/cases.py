@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from .model import Finding, Repair, listed
+from .model import FAILED_CHECK, Finding, Repair, listed
 from .repairs import text
 
 NODE, CONNECT, GOSSIP, PATH, SIZE, ESP = "node", "connect", "gossip", "path", "size", "esp"
@@ -27,6 +27,8 @@ NAMES, REQUEST = "names", "request"
 """Nameservers, and connections to published ports. What causes a PORT or a PATH to fail also explains a REQUEST."""
 CHECK = "check"
 """A failed check of an application."""
+SYMPTOMS = ("F110", "F118", FAILED_CHECK)
+"""The findings that only say that a service does not work."""
 EVERYTHING = frozenset(
     (NODE, CONNECT, GOSSIP, PATH, SIZE, ESP, FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK, NAMES)
 )
@@ -66,7 +68,7 @@ class Case:
         """Whether this case is the cause of another one."""
         if self.services:
             about_same = bool(other.services) and other.services <= self.services
-            return about_same and other.kind in self.causes and not other.proven
+            return about_same and other.kind in self.causes and other.finding.id in SYMPTOMS and not other.proven
         kinds = (PORT, PATH) if other.kind == REQUEST else (other.kind,)
         if other.proven or self.causes.isdisjoint(kinds) or (self.networks and other.networks and not self.networks & other.networks):
             return False

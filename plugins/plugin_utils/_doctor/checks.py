@@ -32,7 +32,7 @@ from . import (
     checks_tasks,
 )
 from .cases import Case, fold
-from .checks_applications import check_answers
+from .checks_applications import check_answers, working_services
 from .losses import losses
 from .model import Finding
 from .observations import Group, faults, grouped, with_observations
@@ -105,9 +105,9 @@ def diagnose(evidence: Mapping[str, Mapping[str, Any]]) -> tuple[Finding, ...]:
     return tuple(case.finding for case in find_causes(read_cluster(evidence)))
 
 
-def observe_tasks(cluster: Cluster) -> list[Group]:
+def observe_tasks(cluster: Cluster, answers: Sequence[Answer]) -> list[Group]:
     """Return what the tasks wait for, and whom they try to reach."""
-    return grouped([*observe_waits(cluster), *observe_reach(cluster)])
+    return grouped([*observe_waits(cluster, working_services(answers)), *observe_reach(cluster)])
 
 
 def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case, ...]:
@@ -119,7 +119,7 @@ def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case,
     causes, states, underlay, overlay = run(CAUSES), run(STATES), run(BETWEEN_HOSTS), run(BETWEEN_CONTAINERS)
     unexplained = [case for case in (*fold([*causes, *underlay]), *fold([*causes, *states, *overlay])) if not case.finding.id]
     lost = losses(cluster, unexplained)
-    observed = observe_tasks(cluster)
+    observed = observe_tasks(cluster, answers)
     symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers)]
     cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
     return tuple(with_observations(case, observed) for case in cases if case.finding.id)

@@ -26,6 +26,7 @@ def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]
         fix = "Check the name, the certificate and the proxy of this URL, and the logs of its service"
         if service:
             fix = f"Read `docker service logs {service}`"
+        fix += ". If there are other findings, repair them first"
         impact = "clients do not get the answer that the check expects"
         finding = Finding(FAILED_CHECK, "swarm", subject, "; ".join(describe(failed)), "", UNKNOWN, impact, fix)
         tasks = cluster.running(service) if service in cluster.tasks_of else []
@@ -42,3 +43,9 @@ def untested_checks(answers: Sequence[Answer]) -> Iterator[Note]:
 def sent_checks(answers: Sequence[Answer]) -> int:
     """Count the checks that have a result."""
     return len({answer.name for answer in answers if answer.state in (PASSED, FAILED)})
+
+
+def working_services(answers: Sequence[Answer]) -> set[str]:
+    """Return the services that have passed a check, and failed none."""
+    passed = {answer.service for answer in answers if answer.state == PASSED}
+    return passed - {answer.service for answer in answers if answer.state == FAILED}

@@ -14,10 +14,12 @@ from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._evidence.errors import pattern_of
 from .cases import CHECK, NODE, TASKS, Case
 from .differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of
-from .model import Finding, duration
+from .model import ADDRESS, IMAGE, LIMIT, NAME, Finding, duration
 
 FIRST_LINES, ALL_LINES = 10, 40
 """How many lines the report shows, and how many with -v."""
+OF_DEFINITION = (LIMIT, IMAGE, NAME, ADDRESS)
+"""The cause of these findings is in a service, so the errors of its nodes would only distract."""
 MAX_SUSPECTS = 5
 RECENT_SECONDS, BEFORE_SECONDS = 600.0, 60.0
 """How old an error can be if the beginning of the problem is not known, and how long it can be before a known beginning."""
@@ -34,6 +36,8 @@ def _names(case: Case) -> frozenset[str]:
 
 
 def _evidence(cluster: Cluster, case: Case, affected: set[str]) -> tuple[str, ...]:
+    if case.finding.id in OF_DEFINITION:
+        return case.finding.evidence
     read = [host for host in cluster.hosts if state_of(host)]
     suspects = [host for host in read if host.name in _names(case)]
     others = [host for host in read if host not in suspects and host.active]

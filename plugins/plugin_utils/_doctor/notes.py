@@ -9,11 +9,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from ...module_utils._checks.answers import Answer
 from ...module_utils._evidence.cluster import Cluster
 from ...module_utils._nodes.windows import untested_nodes
 from ...module_utils._services.names import shared_names
 from .cases import Case
 from .checks import observe_tasks
+from .checks_applications import untested_checks
 from .checks_backups import backup_notes
 from .checks_nameservers import nameserver_hints
 from .checks_published import untested_ports
@@ -23,11 +25,11 @@ from .observations import hints
 from .task_reach import lookup_hints
 
 
-def find_notes(cluster: Cluster, cases: Sequence[Case] = ()) -> tuple[Note, ...]:
+def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[Answer] = ()) -> tuple[Note, ...]:
     """All notes, from those about what was not checked. They do not repeat the `cases`."""
     sources = (_nodes, _unread, untested_ports, backup_notes, nameserver_hints, lookup_hints, _shared_names, _updates, _empty_nodes)
     notes = [note for source in sources for note in source(cluster)]
-    return (*notes, *hints(observe_tasks(cluster), cases))
+    return (*untested_checks(answers), *notes, *hints(observe_tasks(cluster, answers), cases))
 
 
 def _nodes(cluster: Cluster) -> Iterator[Note]:

@@ -106,11 +106,21 @@ def faults(groups: Iterable[Group]) -> Iterator[Case]:
 
 def with_observations(case: Case, groups: Sequence[Group]) -> Case:
     """Add the observations about the services of a case. A suspect can be a cause that is not known."""
-    related = [group for group in groups if group.first.weight != Weight.FAULT and case.services & set(group.services)]
+    weights = (Weight.SUSPECT,) if case.proven else (Weight.SUSPECT, Weight.LIKELY, Weight.DETAIL)
+    related = []
+    others = []
+    for group in groups:
+        if case.services.isdisjoint(group.services):
+            others.append(group)
+        elif group.first.weight in weights:
+            related.append(group)
     finding = case.finding
     if related and related[0].first.weight != Weight.DETAIL and finding.cause.startswith(UNKNOWN):
         suspect = related.pop(0)
         finding = replace(finding, cause=f"{UNKNOWN} for certain. {suspect.line}", fix=suspect.first.fix)
+    if case.kind == CHECK:
+        # a request can pass a proxy, and need a database
+        related += [group for group in others if group.first.weight != Weight.DETAIL]
     evidence = (*finding.evidence, *(group.line for group in related))
     return replace(case, finding=replace(finding, evidence=evidence))
 

@@ -15,7 +15,7 @@ from ...module_utils._evidence.activity import Activity, FailedConnection
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from .checks_tasks import RECENT_SECONDS, STARTING_SECONDS
 from .directory import Directory, Peer
-from .model import ADDRESS, HINT, NAME, Note, listed
+from .model import ADDRESS, HINT, NAME, Note, duration, listed
 from .observations import Observation, Weight
 
 
@@ -58,11 +58,9 @@ def _names(directory: Directory, client: Peer, task: Activity, logged: dict[str,
         # while a service did not run, its name has failed for everyone
         if age > task.age or any(peer.runs and age > peer.available for peer in peers):
             continue
-        for observation in _name(directory, client, name):
-            if directory.bare(name) in client.refers_to:
-                yield observation
-            else:
-                yield replace(observation, weight=Weight.DETAIL, seen=f"a container on this node asks for {name}")
+        # the journal does not say which container has asked
+        if directory.bare(name) in client.refers_to:
+            yield from _name(directory, client, name)
 
 
 def _references(directory: Directory, client: Peer) -> Iterator[Observation]:
@@ -227,11 +225,12 @@ def lookup_hints(cluster: Cluster) -> Iterator[Note]:
         texts = []
         for name, age in _logged_names(directory, host).items():
             peers = directory.by_name.get(directory.bare(name), ())
-            if directory.bare(name) in explained or age > STARTING_SECONDS:
+            if directory.bare(name) in explained:
                 continue
             if not peers:
                 texts.append(f"{name} (no service has this name)")
             elif age < peers[0].available:
                 texts.append(f"{name} ({_only_on(list(peers[0].names))})")
         if texts:
-            yield Note(HINT, host.name, "names", f"a container has got no address for {listed(texts)}")
+            text = f"in the last {duration(RECENT_SECONDS)}, a container has got no address for {listed(texts)}"
+            yield Note(HINT, host.name, "names", text)

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from dataclasses import replace
 
 from ...module_utils._evidence.activity import LOCK, OUTPUT, Activity, Blocked, DataMount, Image
@@ -16,6 +16,7 @@ from .model import BLOCKED, IMAGE, LIMIT, MOUNT, listed
 from .observations import Observation, Weight
 
 NEARLY_ALWAYS = 0.85
+MOSTLY = 0.7
 OFTEN = 0.3
 """Shares of the time."""
 MIN_PERIODS = 10
@@ -23,25 +24,29 @@ MIN_PERIODS = 10
 RESOURCES = {"cpu": "the CPU", "memory": "memory", "io": "its disks"}
 
 
-def observe_waits(cluster: Cluster) -> Iterator[Observation]:
-    """Return the observations about all running tasks."""
+def observe_waits(cluster: Cluster, working: Container[str]) -> Iterator[Observation]:
+    """Return the observations about all running tasks. The `working` services have passed their checks."""
     for host in cluster.active:
         for task in host.activities:
-            for observation in (*_mounts(host, task), *_cpu(task), *_memory(task), *_counts(task), *_waits(task)):
+            # a limit that slows a task down does what it is for, unless a client waits too long
+            has_clients = bool(task.listening) and task.service not in working
+            slowed = (*_cpu(task, has_clients), *_memory(task, has_clients))
+            for observation in (*_mounts(host, task), *slowed, *_counts(task), *_waits(task)):
                 yield replace(observation, service=task.service, host=host.name)
     yield from _images(cluster)
 
 
-def _cpu(task: Activity) -> Iterator[Observation]:
+def _cpu(task: Activity, has_clients: bool) -> Iterator[Observation]:
     """Judge the throttling. A busy node makes a task wait, too, but then it does not reach its limit."""
     usage = task.usage
     if not usage.throttled_seconds or usage.periods < MIN_PERIODS:
         return
     stopped = usage.throttled_seconds / (usage.throttled_seconds + usage.cpu_seconds)
     weight = Weight.DETAIL
-    # without a port, no client waits for the task, and the limit does what it is for
-    if task.listening and usage.throttled_periods >= usage.periods / 2:
-        weight = Weight.FAULT if stopped >= NEARLY_ALWAYS else Weight.LIKELY
+    if has_clients and usage.throttled_periods >= usage.periods / 2:
+        weight = Weight.LIKELY
+        if stopped >= MOSTLY:
+            weight = Weight.FAULT if stopped >= NEARLY_ALWAYS else Weight.SUSPECT
     yield Observation(
         LIMIT,
         weight,
@@ -52,7 +57,7 @@ def _cpu(task: Activity) -> Iterator[Observation]:
     )
 
 
-def _memory(task: Activity) -> Iterator[Observation]:
+def _memory(task: Activity, has_clients: bool) -> Iterator[Observation]:
     usage = task.usage
     cause = "the node lacks memory"
     fix = "Set memory reservations and limits for the services, or add memory"
@@ -61,7 +66,7 @@ def _memory(task: Activity) -> Iterator[Observation]:
         fix = "Raise the memory limit of the service, or let the program use less"
     # each task that reads or writes many files reaches its limit with the page cache, and works
     if usage.memory_limit_hits and usage.pressure["memory"] >= OFTEN:
-        weight = Weight.FAULT if task.listening and usage.thrashes else Weight.LIKELY
+        weight = Weight.FAULT if has_clients and usage.thrashes else Weight.LIKELY
         yield Observation(LIMIT, weight, f"a task waits for memory {usage.pressure['memory']:.0%} of the time", cause, fix)
     if usage.oom_kills_ever:
         weight = Weight.FAULT if usage.oom_kills else Weight.SUSPECT
@@ -213,7 +218,7 @@ def _images(cluster: Cluster) -> Iterator[Observation]:
                 Weight.FAULT,
                 seen=f"its tasks run {len(versions)} different images",
                 cause=f"the service has no digest, and {reference} is {'; '.join(versions)}",
-                fix="Deploy it with a digest or a new tag. Or give all nodes the same image, and replace the tasks",
+                fix="Deploy it with a new tag, or with its digest: `swarm_images: {digests: true}`",
                 impact="clients get different versions in turn",
                 service=service,
                 host=name,

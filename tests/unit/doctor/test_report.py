@@ -29,7 +29,9 @@ def lines(details: bool = False) -> list[str]:
 
 
 def test_no_findings_are_one_line() -> None:
-    assert [line for line, _color in render([], EVIDENCE) if line] == ["No problems found: 3 hosts, 4 networks, 4 services."]
+    (line,) = [line for line, _color in render([], EVIDENCE) if line]
+    assert line.startswith("No problems found: 3 hosts, 4 networks, 4 services. Examined nodes, overlays, ports and")
+    assert line.endswith("No application was asked (see swarm_checks).")
 
 
 def test_a_finding_has_its_impact_and_fix() -> None:
