@@ -50,14 +50,26 @@ options:
         description: Freeze the tasks of the service on the node while restic reads the files. They always continue afterwards.
         type: bool
         default: false
+      database:
+        description: Save all databases and roles of this server, which the service runs, in place of volumes and folders.
+        type: str
+        choices: [mariadb, postgres]
+        version_added: 1.4.0
       command:
         description: A command that runs in a task of the service, such as pg_dump. Its output is saved in place of volumes and folders.
         type: list
         elements: str
       restore_command:
-        description: A command that runs in a task of the service, and reads the saved output, such as psql. Required with a command.
+        description:
+          - A command that reads the saved output in a temporary task of the service, such as psql. Required with a command.
+          - With a database, it loads only the snapshots that an earlier command has made.
         type: list
         elements: str
+      restore_on_create:
+        description: When the playbook site creates the service on a node without data, it first restores the latest snapshot.
+        type: bool
+        default: false
+        version_added: 1.4.0
       repository:
         description: The repository of restic, which all nodes must reach. It is created if it does not exist. Required unless absent.
         type: str
@@ -81,8 +93,27 @@ options:
           weekly: {description: The number of weeks with one snapshot each., type: int}
           monthly: {description: The number of months with one snapshot each., type: int}
           yearly: {description: The number of years with one snapshot each., type: int}
+      forget_without_origin:
+        description: Forget old snapshots also on a file system without extended attributes, where new data can displace them.
+        type: bool
+        default: false
+        version_added: 1.4.0
+      test_schedule:
+        description: When a drill checks the repository and restores the last snapshot beside the data. By default never.
+        type: str
+        version_added: 1.4.0
+      test_command:
+        description: A command that judges the result of a drill by its exit status. It runs in the temporary task.
+        type: list
+        elements: str
+        version_added: 1.4.0
+      test_read_percent:
+        description: How much of the data in the repository a drill reads, in percent.
+        type: int
+        default: 10
+        version_added: 1.4.0
       timeout:
-        description: How long a backup can take, in seconds. It is overdue this long after its time in the schedule.
+        description: How long a backup or a drill can take, in seconds. It is overdue this long after its time in the schedule.
         type: int
         default: 3600
 """

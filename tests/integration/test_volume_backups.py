@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -22,38 +23,59 @@ SERVICE = {
     "name": NAME,
     "image": "meshwork-lab:1",
     "env": {"DRAIN": "0"},
-    "mounts": [f"{NAME}:/data", f"{FOLDER}:/files"],
+    "mounts": [f"{NAME}:/data", f"{FOLDER}:/files", f"{FOLDER}-flags:/flags:ro"],
     "pinned": True,
-    "healthcheck": {"test": "wget -q -O /dev/null http://127.0.0.1:8080/", "interval": "2s", "timeout": "5s", "retries": 2},
+    "healthcheck": {
+        "test": "test ! -e /data/broken && wget -q -O /dev/null http://127.0.0.1:8080/",
+        "interval": "2s",
+        "timeout": "5s",
+        "retries": 2,
+    },
 }
 COMMON = {"service": NAME, "repository": f"sftp:saved-store:{REPOSITORY}", "password": PASSWORD, "env": {"TOKEN": TOKEN}}
 BACKUPS = [
     {**COMMON, "name": "saved-files", "volumes": [NAME], "folders": [FOLDER], "pause": True, "keep": {"last": 1}},
-    {**COMMON, "name": "saved-dump", "command": ["cat", "/data/rows"], "restore_command": ["sh", "-c", "cat >/data/rows"]},
+    {
+        **COMMON,
+        "name": "saved-dump",
+        "command": ["cat", "/data/rows"],
+        "restore_command": ["sh", "-c", "cat >/data/rows && ! grep -q refused /data/rows"],
+        "test_schedule": "yearly",
+        "test_command": ["grep", "-q", "two", "/data/rows"],
+    },
 ]
+DISK = "saved-disk"
+ON_DISK = {
+    "swarm_volumes": [{"name": DISK, "driver_opts": {"type": "ext4", "device": "/dev/loop7"}}],
+    "swarm_services": [{**SERVICE, "name": DISK, "mounts": [f"{DISK}:/data"]}],
+    "swarm_backups": [{**COMMON, "name": DISK, "service": DISK, "volumes": [DISK], "restore_on_create": True}],
+}
 FILL = f"""cd {VOLUME} && echo one >rows && mkdir sub && head -c 3000000 /dev/urandom >sub/blob && ln sub/blob hard && ln -s rows soft
 chown -R 999:998 . && chmod 2750 sub && chmod 700 . && setfattr -n user.color -v blue sub/blob && echo upload >{FOLDER}/upload"""
 LISTING = f"""for each in {VOLUME} {FOLDER}; do cd $each; find . | sort | xargs stat -c '%N %F %u %g %a %h %Y'
-find . | sort | xargs getfattr -h -d -m -; find . -type f | sort | xargs sha256sum; done"""
+find . | sort | xargs getfattr -h -d -m - | grep -v swarm.generation; find . -type f | sort | xargs sha256sum; done"""
 
 
 @pytest.fixture(scope="module")
 def lab(cluster: Machines) -> Iterator[Machines]:
     """The first node stores the repository, and each node reaches it with SFTP."""
-    offer(cluster, "restic", "attr")
+    offer(cluster, "restic", "attr", "e2fsprogs")
     store = cluster.shell(cluster.manager, "docker info --format '{{.Swarm.NodeAddr}}'").strip()
     config = f"Host saved-store\n HostName {store}\n User admin\n IdentityFile /root/saved-key\n StrictHostKeyChecking accept-new\n"
     keys = cluster.everywhere(
-        f"apt-get install -qq attr >/dev/null; mkdir -p {FOLDER}; echo '{config}' >/etc/ssh/ssh_config.d/saved.conf;"
+        f"apt-get install -qq attr e2fsprogs >/dev/null; mkdir -p {FOLDER} {FOLDER}-flags; echo '{config}' >/etc/ssh/ssh_config.d/saved.conf;"
         "test -e /root/saved-key || ssh-keygen -q -t ed25519 -N '' -C saved-key -f /root/saved-key; cat /root/saved-key.pub"
     )
     cluster.shell(cluster.manager, "mkdir -p ~admin/.ssh; cat >>~admin/.ssh/authorized_keys", stdin="".join(keys.values()))
     yield cluster
-    label = f"for n in {OLD} {NEW}; do docker node update --label-rm io.meshwork.swarm.pinned.{NAME} $n; done"
-    cluster.shell(cluster.manager, f"docker service rm {NAME}; {label}; sed -i /saved-key/d ~admin/.ssh/authorized_keys", check=False)
+    unlabel = "docker node ls -q | xargs -n1 docker node update --label-rm io.meshwork.swarm.pinned"
+    label = f"{unlabel}.{NAME}; {unlabel}.{DISK}"
+    cluster.shell(
+        cluster.manager, f"docker service rm {NAME} {DISK}; {label}; sed -i /saved-key/d ~admin/.ssh/authorized_keys", check=False
+    )
     cluster.everywhere(
-        f"docker ps -aq --filter name={NAME} | xargs -r docker rm -f; docker volume rm {NAME};"
-        "systemctl disable --now meshwork-backup-saved-{files,dump}.timer; rm -rf /etc/systemd/system/meshwork-backup-saved-*"
+        f"docker ps -aq --filter name=saved- | xargs -r docker rm -f; docker volume rm {NAME} {DISK}; losetup -d /dev/loop7;"
+        "cd /etc/systemd/system; systemctl disable --now meshwork-*-saved-*.timer; rm -rf meshwork-*-saved-*"
         f" /etc/meshwork-swarm/backups/saved-* /var/lib/meshwork-swarm/backups/saved-* {FOLDER}* {REPOSITORY} /root/saved-key*"
         " /etc/ssh/ssh_config.d/saved.conf",
         check=False,
@@ -75,8 +97,8 @@ def snapshots(lab: Machines, name: str) -> list[str]:
     return [each["short_id"] for each in json.loads(listed[listed.index("[") :])]
 
 
-def rows(lab: Machines, node: str) -> list[str]:
-    (container,) = lab.containers(NAME, node)
+def rows(lab: Machines, node: str, service: str = NAME) -> list[str]:
+    (container,) = lab.containers(service, node)
     return lab.shell(node, f"docker exec {container} cat /data/rows").split()
 
 
@@ -94,8 +116,9 @@ def test_site_installs_the_timers_and_shows_no_credentials(lab: Machines, ansibl
 def test_a_worker_backs_up_and_a_killed_backup_ends_its_pause(lab: Machines, ansible: Ansible) -> None:
     lab.shell(OLD, FILL)
     tasks = lab.tasks(NAME)
-    for node, name in ((OLD, "saved-files"), (NEW, "saved-files"), (OLD, "saved-dump")):
-        back_up(lab, node, name)
+    for name in ("saved-files", "saved-dump"):
+        back_up(lab, OLD, name)
+    assert "nothing was saved" in lab.shell(NEW, "systemctl start meshwork-backup-saved-files || journalctl -u meshwork-backup-saved-files")
     assert len(snapshots(lab, "saved-files")) == 1
     unit, paused = "meshwork-backup-saved-files.service", "docker ps -q --filter status=paused"
     hold = f"until {paused} | grep -q .; do sleep 0.1; done; systemctl kill -s STOP {unit}; sleep 20; {paused}"
@@ -121,7 +144,9 @@ def test_a_killed_move_is_completed_by_the_next_run(lab: Machines, ansible: Ansi
 def test_a_restore_onto_another_node_keeps_what_it_replaces(lab: Machines, ansible: Ansible) -> None:
     lab.shell(NEW, f"echo two >>{VOLUME}/rows")
     back_up(lab, NEW, "saved-files")
-    assert len(snapshots(lab, "saved-files")) == 1, "the moved data continues its snapshots"
+    listed = play(ansible, "list_snapshots", variables={"restore_volume_backup": "saved-files"}).succeeded()
+    assert all(map(listed.shows, snapshots(lab, "saved-files")))
+    assert len(set(re.findall(r"origin \w+", listed.output))) == 1, "the moved data continues its snapshots"
     saved = lab.shell(NEW, LISTING)
     lab.shell(NEW, f"echo three >>{VOLUME}/rows")
     play(ansible, "restore_volume", variables={"restore_volume_backup": "saved-files", "restore_volume_node": OLD}).succeeded()
@@ -133,8 +158,43 @@ def test_the_output_of_a_command_is_restored(lab: Machines, ansible: Ansible) ->
     (first,) = snapshots(lab, "saved-dump")
     back_up(lab, OLD, "saved-dump")
     play(ansible, "restore_volume", variables={"restore_volume_backup": "saved-dump", "restore_volume_snapshot": first}).succeeded()
-    assert rows(lab, OLD) == ["one"]
+    assert rows(lab, OLD) == ["one"] and lab.shell(OLD, f"ls {VOLUME}/sub; cat {FOLDER}/upload").split() == ["blob", "upload"]
     assert lab.shell(OLD, "cat /var/lib/meshwork-swarm/backups/saved-dump/output.replaced-*").split() == ["one", "two"]
+
+
+def leftovers(lab: Machines) -> str:
+    listing = "docker service ls; docker network ls; docker ps -a; ls -a /srv /var/lib/docker/volumes/*/"
+    return "".join(lab.everywhere(f"({listing}) 2>&1 | grep -E 'meshwork-(restore|drill|timer|new|swarm-empty)'", check=False).values())
+
+
+def test_a_drill_leaves_the_service_alone(lab: Machines, ansible: Ansible) -> None:
+    tasks = lab.tasks(NAME)
+    drill = {"restore_volume_backup": "saved-dump", "restore_volume_test": True, "restore_volume_test_command": "grep -q nine /data/rows"}
+    failed = play(ansible, "restore_volume", variables=drill)
+    assert failed.returncode and failed.shows("the test command has failed"), failed.output
+    lab.shell(OLD, "systemctl start meshwork-drill-saved-dump", timeout=300)
+    assert rows(lab, OLD) == ["one"] and lab.tasks(NAME) == tasks and not leftovers(lab)
+
+
+def test_a_dump_that_does_not_load_leaves_the_service_on_its_node(lab: Machines, ansible: Ansible) -> None:
+    tasks = lab.tasks(NAME)
+    lab.shell(OLD, f"echo refused >{VOLUME}/rows")
+    back_up(lab, OLD, "saved-dump")
+    lab.shell(OLD, f"echo one >{VOLUME}/rows")
+    failed = play(ansible, "restore_volume", variables={"restore_volume_backup": "saved-dump", "restore_volume_node": NEW})
+    assert failed.returncode and failed.shows(f"with its data on {OLD}"), failed.output
+    assert rows(lab, OLD) == ["one"] and lab.tasks(NAME) == tasks and not leftovers(lab)
+
+
+def test_a_service_that_does_not_start_gets_its_old_data_back(lab: Machines, ansible: Ansible) -> None:
+    # the link leads nowhere until the backup is made, so the running task stays healthy
+    lab.shell(OLD, f"ln -s /flags/broken {VOLUME}/broken")
+    back_up(lab, OLD, "saved-files")
+    lab.shell(OLD, f"rm {VOLUME}/broken; touch {FOLDER}-flags/broken")
+    before = lab.shell(OLD, LISTING)
+    failed = play(ansible, "restore_volume", variables={"restore_volume_backup": "saved-files"}, timeout=600)
+    assert failed.returncode and failed.shows(f"Service {NAME} stays on {OLD}"), failed.output
+    assert rows(lab, OLD) == ["one"] and lab.shell(OLD, LISTING) == before
 
 
 def test_a_failed_copy_leaves_the_service_running_and_an_old_copy_is_no_problem(lab: Machines, ansible: Ansible) -> None:
@@ -146,11 +206,27 @@ def test_a_failed_copy_leaves_the_service_running_and_an_old_copy_is_no_problem(
     assert rows(lab, OLD) == ["one"] and not lab.shell(OLD, f"ls {obstacle}", check=False)
     doctor = play(ansible, "doctor")
     assert not doctor.shows("F125") and not doctor.shows("F134") and doctor.shows(f"{OLD}: backup saved-files: its last snapshot")
+    assert not doctor.shows("F180") and doctor.shows("it was last proved")
+
+
+def test_a_volume_on_a_disk_is_moved_and_site_restores_it_after_its_loss(lab: Machines, ansible: Ansible) -> None:
+    lab.everywhere(f"truncate -s 64M {FOLDER}.img && losetup /dev/loop7 {FOLDER}.img && mkfs.ext4 -q /dev/loop7")
+    play(ansible, "site", "--tags", "services", variables=ON_DISK, timeout=600).succeeded()
+    (first,) = lab.tasks(DISK).values()
+    lab.shell(first, f"echo on-disk >/var/lib/docker/volumes/{DISK}/_data/rows")
+    back_up(lab, first, DISK)
+    play(ansible, "move_volume", variables={"move_volume_service": DISK, "move_volume_node": OLD}).succeeded()
+    assert first != OLD and rows(lab, OLD, DISK) == ["on-disk"]
+    lab.shell(lab.manager, f"docker service rm {DISK}")
+    eventually(lambda: lab.shell(OLD, "grep loop7 /proc/mounts", check=False), "".__eq__, 60, "Docker unmounts the disk")
+    lab.shell(OLD, "mkfs.ext4 -qF /dev/loop7")
+    play(ansible, "site", "--tags", "services", variables=ON_DISK, timeout=600).succeeded()
+    assert rows(lab, OLD, DISK) == ["on-disk"] and not leftovers(lab)
 
 
 def test_a_removal_leaves_the_snapshots_and_no_credentials(lab: Machines, ansible: Ansible) -> None:
-    absent = [{"name": each["name"], "state": "absent"} for each in BACKUPS]
+    absent = [{"name": each["name"], "state": "absent"} for each in (*BACKUPS, *ON_DISK["swarm_backups"])]
     play(ansible, "site", "--tags", "volume_backups", variables={"swarm_backups": absent}).succeeded()
-    left = f"systemctl list-units --all --no-legend 'meshwork-backup-saved-*'; grep -rls {PASSWORD} /etc /var/lib/meshwork-swarm"
+    left = f"systemctl list-units --all --no-legend 'meshwork-*-saved-*'; grep -rls {PASSWORD} /etc /var/lib/meshwork-swarm"
     assert not any(lab.everywhere(left, check=False).values())
-    assert len(snapshots(lab, "saved-dump")) == 2
+    assert len(snapshots(lab, "saved-dump")) == 3

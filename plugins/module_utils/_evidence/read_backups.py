@@ -7,34 +7,51 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import asdict
 from pathlib import Path
-from typing import Any
 
-from .._volume_backups import apply_backup as program
+from .._backup_program import apply_state
+from .._backup_program.apply_backup import unrestored_snapshot
+from .._backup_program.apply_state import Backup
+from .._backup_program.model import Failed
+from .._core.table import Json
+from .._volume_backups.report import BackupReport
 
 
-def read_backups(clock: float, services: Collection[str]) -> list[dict[str, Any]]:
-    """One entry for each backup, without its credentials. `services` have a container here. Times are in seconds since 1970."""
-    found = []
-    for path in sorted(Path(program.SETTINGS).glob("*.json")):
-        settings: dict[str, Any] = {}
+def read_backups(clock: float, services: Collection[str]) -> list[Json]:
+    """Report each backup, without its credentials. `services` have a container here."""
+    reports = []
+    for path in sorted(Path(apply_state.SETTINGS).glob("*.json")):
         try:
-            settings = program.load(str(path)) or {}
-            status = program.load(f"{program.STATE}/{path.stem}/status.json") or {}
-        except (program.Failed, OSError) as error:
-            status = {"error": str(error), "last_attempt": clock}
-        service, success = settings.get("service", ""), status.get("last_success")
-        found.append(
-            {
-                "name": path.stem,
-                "service": service,
-                "has_data": service in services if service else bool(success or status.get("error")),
-                "last_success": success,
-                "age": None if success is None else max(clock - success, 0),
-                "last_attempt": status.get("last_attempt"),
-                "error": status.get("error", ""),
-                "overdue": clock > status.get("due", 0) + settings.get("timeout", 0),
-                "snapshot": status.get("snapshot", ""),
-            }
-        )
-    return found
+            reports.append(_report(Backup.named(path.stem, 30), clock, services))
+        except (Failed, OSError) as error:
+            reports.append(BackupReport(path.stem, has_data=True, error=str(error), last_attempt=clock))
+    return [asdict(report) for report in reports]
+
+
+def _report(backup: Backup, clock: float, services: Collection[str]) -> BackupReport:
+    settings = backup.settings
+    status = backup.status()
+    has_task = bool(settings.service) and settings.service in services
+    return BackupReport(
+        name=settings.name,
+        service=settings.service,
+        has_data=has_task if settings.service else bool(status.last_success or status.error),
+        last_success=status.last_success or None,
+        age=max(clock - status.last_success, 0) if status.last_success else None,
+        last_attempt=status.last_attempt or None,
+        error=status.error,
+        overdue=clock > status.due + settings.timeout,
+        snapshot=status.snapshot,
+        warning=status.warning,
+        restored=status.restored,
+        generation=status.generation,
+        unrestored=unrestored_snapshot(backup) if has_task else "",
+        last_proof=status.last_proof,
+        proof_age=max(clock - status.last_proof, 0) if status.last_proof else None,
+        last_test=status.last_test,
+        test_error=status.test_error,
+        test_overdue=bool(settings.test_schedule) and clock > status.test_due + settings.timeout,
+        last_check=status.last_check,
+        repository_error=status.repository_error,
+    )

@@ -7,38 +7,57 @@
 from __future__ import annotations
 
 import inspect
-import json
 import shutil
 import sys
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
+from .._backup_program import apply_state as state
+from .._backup_program import apply_timer
+from .._backup_program.apply_backup import unrestored_snapshot
+from .._backup_program.apply_programs import next_run
+from .._backup_program.apply_state import Backup
+from .._backup_program.model import Failed, Settings, TimedOut
+from .._backup_program.snapshots import histories
 from .._core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from .._core.errors import SwarmError, sentence
-from .._core.formats import KEY
-from .._core.item import Item
 from .._core.lock_holder import run_option
 from .._core.plan import Plan, Step
+from .._core.table import Document, Json
 from .._core.work import Reconciliation
 from .._services.read_filesystems import filesystems
 from .._system.host import Host
-from . import apply_backup as program
-from .model import BACKUPS, PROGRAM, UNITS, parse_backups, unit, unit_files
+from .model import BACKUP, BACKUPS, DRILL, LAUNCHER, PACKAGE, PROGRAM, UNITS, parse_backups, schedules, unit, unit_files
 from .plan import SetTimer, Timers, plan_backups
 
 RELOAD = Command(("systemctl", "daemon-reload"))
 REPOSITORY_SECONDS = 120
+CONFIG_SECONDS = 45
+"""Since 0.17, restic tries a repository that is down again and again."""
 
 
 @contextmanager
 def reported(where: str) -> Iterator[None]:
-    """Turns the errors of the program of the timers, and those of files, into errors of a module."""
+    """Turn the errors of the program of the timers, and those of files, into errors of a module."""
     try:
         yield
-    except (program.Failed, OSError) as error:
+    except (Failed, OSError) as error:
         raise SwarmError(f"{where}: {sentence(str(error), capital=False)}") from None
+
+
+def program_files() -> dict[str, str]:
+    """Return the source of the program of the timers, by its path on the host."""
+    files = {f"{PACKAGE}/__init__.py": "# Managed by meshwork.swarm\n"}
+    # apply_timer has imported all files of its folder
+    for name, module in sorted(sys.modules.items()):
+        package, _dot, file = name.rpartition(".")
+        if package == apply_timer.__name__.rpartition(".")[0]:
+            files[f"{PACKAGE}/{file}.py"] = inspect.getsource(module)
+    files[PROGRAM] = LAUNCHER
+    return files
 
 
 class BackupsWork(Reconciliation[Timers]):
@@ -46,31 +65,43 @@ class BackupsWork(Reconciliation[Timers]):
 
     def __init__(self, module: Any) -> None:
         self.requested = parse_backups(module.params["backups"])
+        self._module = module
         self._host = Host(timeout=180)
-
-    def _files(self, item: Item) -> dict[str, str]:
-        return {PROGRAM: inspect.getsource(program), **unit_files(item.values, sys.executable)}
 
     def read(self) -> Timers:
         with reported("swarm_backups"):
-            settings = {path.stem: program.load(str(path)) or {} for path in sorted(Path(program.SETTINGS).glob("*.json"))}
-        present = [item for item in self.requested if item.state == "present"]
-        complete = frozenset(item.name for item in present if item.name in settings and self._is_complete(item))
-        schedules = {}
-        for item in (each for each in present if each.name not in complete):
-            try:
-                program.next_run(program.Programs(60), item.values["schedule"])
-            except program.Failed as error:
-                schedules[item.name] = str(error)
-        return Timers(settings, complete, self._host.has("restic"), schedules, filesystems())
+            installed = {path.stem: Backup.named(path.stem).settings for path in sorted(Path(state.SETTINGS).glob("*.json"))}
+        complete = set()
+        bad_schedules = {}
+        warnings = []
+        for backup in self.requested:
+            if not backup.is_present:
+                continue
+            if installed.get(backup.name) == backup.settings and self._is_complete(backup.settings):
+                complete.add(backup.name)
+                warnings += _data_warnings(backup.settings)
+                continue
+            for schedule in schedules(backup.settings).values():
+                try:
+                    next_run(schedule)
+                except Failed as error:
+                    bad_schedules[schedule] = str(error)
+        has_restic = self._host.has("restic")
+        return Timers(installed, frozenset(complete), has_restic, bad_schedules, filesystems(), _lacks_epel(), tuple(warnings))
 
-    def _is_complete(self, item: Item) -> bool:
-        if Path(program.SETTINGS, f"{item.name}.json").stat().st_mode & 0o077 or not Path(program.STATE, item.name, "status.json").exists():
+    def _outdated_files(self, settings: Settings) -> list[WriteFile]:
+        files = {**program_files(), **unit_files(settings, sys.executable)}
+        return [WriteFile(path, text) for path, text in files.items() if self._host.read(path) != text]
+
+    def _is_complete(self, settings: Settings) -> bool:
+        is_private = not Path(state.SETTINGS, f"{settings.name}.json").stat().st_mode & 0o077
+        with reported(f"backup {settings.name}"):
+            has_status = bool(Backup(settings).status().next_run)
+        if not is_private or not has_status or self._outdated_files(settings):
             return False
-        if any(self._host.read(path) != text for path, text in self._files(item).items()):
-            return False
-        state = self._host.run(Command(("systemctl", "show", "--property=ActiveState,UnitFileState", unit(item.name, "timer"))))
-        return set(state.output.split()) == {"ActiveState=active", "UnitFileState=enabled"}
+        timers = [unit(settings.name, "timer", work) for work in schedules(settings)]
+        shown = self._host.run(Command(("systemctl", "show", "--property=ActiveState,UnitFileState", *timers)))
+        return set(shown.output.split()) == {"ActiveState=active", "UnitFileState=enabled"}
 
     def plan(self, found: Timers) -> Plan[Timers]:
         return plan_backups(self.requested, found)
@@ -79,52 +110,112 @@ class BackupsWork(Reconciliation[Timers]):
         if not isinstance(step.call, SetTimer):
             raise SwarmError("restic is not installed on this host. Install it, or use the role volume_backups.")
         with reported(step.item):
-            (self._remove if step.action == "remove" else self._install)(step.call.item)
+            if step.call.backup.is_present:
+                self._install(step.call.backup.settings)
+            else:
+                self._remove(step.call.backup.name)
 
-    def _install(self, item: Item) -> None:
-        """The settings come last, so an interrupted run has the same step again, and a wrong password replaces no right one."""
-        backup, timer = program.Backup(item.values, REPOSITORY_SECONDS), unit(item.name, "timer")
-        open_repository(backup)
-        path = f"{program.SETTINGS}/{item.name}.json"
-        # a change of other options must not hide that a backup is overdue
-        if "due" not in backup.status() or (program.load(path) or {}).get("schedule") != item.values["schedule"]:
-            backup.record(due=program.next_run(backup, item.values["schedule"]))
-        files = [WriteFile(path, text) for path, text in self._files(item).items()]
-        self._host.do(Commands((*files, RELOAD, *(Command(("systemctl", verb, timer)) for verb in ("enable", "restart")))))
-        program.save(path, json.dumps(item.values, sort_keys=True))
+    def _install(self, settings: Settings) -> None:
+        """Install a backup. The settings come last, so an interrupted run has the same step again."""
+        open_repository(settings)
+        begin_status(settings)
+        if not settings.test_schedule:
+            self._remove_units(settings.name, DRILL)
+        timers = [unit(settings.name, "timer", work) for work in schedules(settings)]
+        start = [Command(("systemctl", verb, *timers)) for verb in ("enable", "restart")]
+        self._host.do(Commands((*self._outdated_files(settings), RELOAD, *start)))
+        state.store(f"{state.SETTINGS}/{settings.name}.json", settings)
+        for warning in _data_warnings(settings):
+            self._module.warn(warning)
 
-    def _remove(self, item: Item) -> None:
-        timer, service = (unit(item.name, kind) for kind in ("timer", "service"))
-        for name, words in ((timer, ("disable", "--now")), (service, ("stop",))):
-            if self._host.exists(f"{UNITS}/{name}"):
-                self._host.do(Commands((Command(("systemctl", *words, name)), RemoveFile(f"{UNITS}/{name}"))))
-        self._host.output(RELOAD)
-        # this fails unless the last backup has failed
+    def _remove_units(self, name: str, work: str) -> None:
+        service = unit(name, "service", work)
+        for file, words in ((unit(name, "timer", work), ("disable", "--now")), (service, ("stop",))):
+            if self._host.exists(f"{UNITS}/{file}"):
+                self._host.do(Commands((Command(("systemctl", *words, file)), RemoveFile(f"{UNITS}/{file}"))))
+        # this fails unless the last run has failed
         self._host.run(Command(("systemctl", "reset-failed", service)))
-        self._host.do(Commands((RemoveFile(f"{program.STATE}/{item.name}/status.json"), RemoveFolder(f"{program.STATE}/{item.name}"))))
-        self._host.remove(RemoveFile(f"{program.SETTINGS}/{item.name}.json"))
-        if not any(Path(program.SETTINGS).glob("*.json")):
-            shutil.rmtree(program.CACHE, ignore_errors=True)
-            self._host.do(Commands((RemoveFile(PROGRAM), RemoveFolder(program.SETTINGS))))
 
-    def show(self, state: Timers) -> Mapping[str, Any]:
-        return {
-            name: {key: value for key, value in each.items() if value and key not in (KEY, "name")} for name, each in state.settings.items()
-        }
+    def _remove(self, name: str) -> None:
+        self._remove_units(name, DRILL)
+        self._remove_units(name, BACKUP)
+        folder = f"{state.STATE}/{name}"
+        self._host.do(Commands((RELOAD, RemoveFile(f"{folder}/status.json"), RemoveFile(f"{folder}/status.lock"), RemoveFolder(folder))))
+        self._host.remove(RemoveFile(f"{state.SETTINGS}/{name}.json"))
+        if not any(Path(state.SETTINGS).glob("*.json")):
+            shutil.rmtree(state.CACHE, ignore_errors=True)
+            shutil.rmtree(PACKAGE, ignore_errors=True)
+            self._host.do(Commands((RemoveFile(PROGRAM), RemoveFolder(state.SETTINGS))))
+
+    def show(self, state: Timers) -> Document:
+        shown = {}
+        for name, settings in state.settings.items():
+            shown[name] = {option: value for option, value in asdict(settings).items() if value and option != "name"}
+        return shown
 
 
-def open_repository(backup: program.Backup) -> None:
-    """Check the repository and its password, and create it if there is none. The timer never does: it would hide a lost one."""
+def _lacks_epel() -> bool:
+    if not Path("/etc/redhat-release").exists() or Path("/etc/fedora-release").exists():
+        return False
+    return not any(b"epel" in path.read_bytes().lower() for path in Path("/etc/yum.repos.d").glob("*.repo"))
+
+
+def _data_warnings(settings: Settings) -> list[str]:
+    """Repeat the warning of the last backup, and warn about new data beside the snapshots of other data."""
+    backup = Backup(settings, 30)
+    warnings = []
+    # Docker can be stopped, and the run is to start it
+    with suppress(Failed):
+        if backup.status().warning and (backup.tasks() or not settings.service):
+            warnings.append(f"backup {backup.name}: {backup.status().warning}.")
+    snapshot = unrestored_snapshot(backup)
+    if snapshot:
+        warnings.append(
+            f"backup {backup.name}: service {settings.service} runs on new data, and the repository has snapshot {snapshot} "
+            "of earlier data. Run restore_volume to bring it back. With `restore_on_create: true`, site does so for a new service."
+        )
+    return warnings
+
+
+def open_repository(settings: Settings) -> None:
+    """Check the repository and its password, and create it if there is none.
+
+    The timer never creates one: that would hide a lost repository. Raises Failed.
+    """
     try:
-        backup.restic("cat", "config", "--no-lock")
-    except program.Failed as error:
+        Backup(settings, CONFIG_SECONDS).restic("cat", "config", "--no-lock")
+    except Failed as error:
+        reason = f"this host cannot open the repository: {error}"
+        if isinstance(error, TimedOut):
+            raise Failed(f"{reason}. Check its address") from None
+        if "unsupported repository version" in str(error):
+            raise Failed(f"{reason}. A newer restic has created it. Install restic 0.14 or later here") from None
         try:
             # this refuses a repository that exists
-            backup.restic("init")
-        except program.Failed as second:
-            raise program.Failed(f"this host cannot open the repository: {error}. It cannot create it either: {second}") from None
+            Backup(settings, REPOSITORY_SECONDS).restic("init")
+        except Failed as second:
+            raise Failed(f"{reason}. It cannot create it either: {second}") from None
 
 
-def options() -> dict[str, Any]:
-    """The argument spec of the module."""
+def begin_status(settings: Settings) -> None:
+    """Note what the repository has, and when the timers of new settings are due."""
+    backup = Backup(settings, REPOSITORY_SECONDS)
+    known = histories(backup.snapshots())
+    earlier = state.load(f"{state.SETTINGS}/{settings.name}.json") or {}
+    with backup.recording() as status:
+        status.histories = known
+        status.warning = ""
+        status.next_run = next_run(settings.schedule)
+        # a change of other options must not hide that a backup is overdue
+        if not status.due or earlier.get("schedule") != settings.schedule:
+            status.due = status.next_run
+        if settings.test_schedule and (not status.test_due or earlier.get("test_schedule") != settings.test_schedule):
+            status.test_due = next_run(settings.test_schedule)
+        if earlier.get("repository") != settings.repository:
+            status.repository_error = ""
+            status.last_proof = 0
+
+
+def options() -> Json:
+    """Return the argument spec of the module."""
     return {"backups": BACKUPS, **run_option()}

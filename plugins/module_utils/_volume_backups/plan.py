@@ -6,75 +6,98 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
-from .._core.item import Item
+from .._backup_program.model import Settings
 from .._core.plan import Plan, Problem, Step
 from .._services.local_data import Storage, local_data
-from .model import PROGRAM, unit
+from .model import PROGRAM, RequestedBackup, unit
 
 
 @dataclass(frozen=True)
 class Timers:
-    """The backups of a host. `settings` are by name, and `complete` are the requested ones whose files and timer are as they should be.
+    """The backups of a host, by name. `complete` are those whose files and timers are as requested.
 
-    `schedules` has the error of systemd for each requested schedule that it refuses. `filesystems` has the type of each mount point.
+    `bad_schedules` has the error of systemd for each schedule that it refuses. `filesystems` has the
+    type of each mount point. `warnings` are about the data that the backups have seen.
     """
 
-    settings: Mapping[str, Mapping[str, Any]] = field(repr=False)
+    settings: Mapping[str, Settings]
     complete: frozenset[str] = frozenset()
     restic: bool = True
-    schedules: Mapping[str, str] = field(default_factory=dict)
+    bad_schedules: Mapping[str, str] = field(default_factory=dict)
     filesystems: Mapping[str, str] = field(default_factory=dict)
+    lacks_epel: bool = False
+    warnings: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
 class SetTimer:
-    """Write the files of a backup and start its timer, or remove them."""
+    """Write the files of a backup and start its timers, or remove them."""
 
-    item: Item = field(repr=False)
+    backup: RequestedBackup
 
     def __str__(self) -> str:
-        timer = unit(self.item.name, "timer")
-        if self.item.state == "absent":
+        timer = unit(self.backup.name, "timer")
+        if not self.backup.is_present:
             return f"systemctl disable --now {timer}; remove its files"
         return f"restic cat config || restic init; write {PROGRAM}, the settings and the units; systemctl enable --now {timer}"
 
 
-def _on_own_disk(repository: str, filesystems: Mapping[str, str]) -> bool:
-    mount = {"Type": "bind", "Source": repository}
-    spec = {"TaskTemplate": {"ContainerSpec": {"Mounts": [mount]}}}
-    return repository.startswith("/") and bool(local_data(spec, Storage(filesystems=filesystems)))
+def plan_backups(requested: Sequence[RequestedBackup], current: Timers) -> Plan[Timers]:
+    """Plan the requested backups. Others stay as they are."""
+    present = [backup for backup in requested if backup.is_present]
+    steps = []
+    if present and not current.restic:
+        steps.append(Step("install", "package restic", "install restic", "the role installs the package"))
+    settings = dict(current.settings)
+    for backup in requested:
+        is_as_requested = backup.name in current.complete and settings.get(backup.name) == backup.settings
+        if backup.is_present and not is_as_requested:
+            steps.append(_install_step(backup, "update" if backup.name in settings else "create"))
+            settings[backup.name] = backup.settings
+        elif not backup.is_present and backup.name in settings:
+            item = f"backup {backup.name}"
+            steps.append(Step("remove", item, f"remove {item}", SetTimer(backup), "its snapshots stay in the repository"))
+            del settings[backup.name]
+    after = replace(current, settings=settings, complete=frozenset(backup.name for backup in present), restic=True)
+    return Plan(current, after, tuple(steps), tuple(_problems(present, current)), tuple(_warnings(requested, current)))
 
 
-def plan_backups(requested: Sequence[Item], found: Timers) -> Plan[Timers]:
-    """The steps for the requested backups. Others stay as they are."""
-    present = [item for item in requested if item.state == "present"]
-    steps = [Step("install", "package restic", "install restic", "the role installs the package")] if present and not found.restic else []
-    after = dict(found.settings)
-    for item in requested:
-        name, exists = f"backup {item.name}", item.name in found.settings
-        if item.state == "absent" and exists:
-            steps.append(Step("remove", name, f"remove {name}", SetTimer(item), "its snapshots stay in the repository"))
-            del after[item.name]
-        elif item.state == "present" and (item.name not in found.complete or found.settings.get(item.name) != item.values):
-            action = "update" if exists else "create"
-            impact = f"service {item.values['service']} does not answer during each backup" if item.values["pause"] else ""
-            steps.append(Step(action, name, f"{action} {name}, with the schedule {item.values['schedule']}", SetTimer(item), impact))
-            after[item.name] = item.values
+def _install_step(backup: RequestedBackup, action: str) -> Step:
+    settings = backup.settings
+    description = f"{action} backup {backup.name}, with the schedule {settings.schedule}"
+    if settings.test_schedule:
+        description += f" and a drill at {settings.test_schedule}"
+    impact = f"service {settings.service} does not answer during each backup" if settings.pause else ""
+    return Step(action, f"backup {backup.name}", description, SetTimer(backup), impact)
+
+
+def _problems(present: Sequence[RequestedBackup], current: Timers) -> Iterator[Problem]:
     fix = "Use a calendar event of systemd.time(7), such as '03:00' or 'Sun 02:30'"
-    problems = [Problem(f"{item.where}.schedule", found.schedules[item.name], fix) for item in present if item.name in found.schedules]
-    warnings = [
-        f"backup {name}: its timer runs, but it is not in swarm_backups. To remove it, list it with `state: absent`."
-        for name in sorted(found.settings.keys() - {item.name for item in requested})
-    ]
-    warnings += [
-        f"backup {item.name}: its repository {item.values['repository']} is on the disk of this host. It is lost with the host, and other "
-        "nodes cannot restore from it. Mount shared storage there, or use a location such as sftp:HOST:/PATH."
-        for item in present
-        if _on_own_disk(item.values["repository"], found.filesystems)
-    ]
-    done = replace(found, settings=after, complete=frozenset(item.name for item in present), restic=True)
-    return Plan(found, done, tuple(steps), tuple(problems), tuple(warnings))
+    for backup in present:
+        for option, schedule in (("schedule", backup.settings.schedule), ("test_schedule", backup.settings.test_schedule)):
+            if schedule in current.bad_schedules:
+                yield Problem(f"{backup.where}.{option}", current.bad_schedules[schedule], fix)
+
+
+def _warnings(requested: Sequence[RequestedBackup], current: Timers) -> Iterator[str]:
+    for name in sorted(current.settings.keys() - {backup.name for backup in requested}):
+        yield f"backup {name}: its timer runs, but it is not in swarm_backups. To remove it, list it with `state: absent`."
+    present = [backup.settings for backup in requested if backup.is_present]
+    if present and not current.restic and current.lacks_epel:
+        yield "swarm_backups: restic comes from EPEL, which this host does not seem to have. Install epel-release, or restic itself, first."
+    for settings in present:
+        if _is_on_own_disk(settings.repository, current.filesystems):
+            yield (
+                f"backup {settings.name}: its repository {settings.repository} is on the disk of this host. "
+                "It is lost with the host, and other nodes cannot restore from it. "
+                "Mount shared storage there, or use a location such as sftp:HOST:/PATH."
+            )
+    yield from current.warnings
+
+
+def _is_on_own_disk(repository: str, filesystems: Mapping[str, str]) -> bool:
+    spec = {"TaskTemplate": {"ContainerSpec": {"Mounts": [{"Type": "bind", "Source": repository}]}}}
+    return repository.startswith("/") and bool(local_data(spec, Storage(filesystems=filesystems)))

@@ -2,110 +2,162 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The work of the module `_data_service`, on a manager."""
+"""The work of the module `_switch_service`, on a manager."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
+from dataclasses import dataclass
+from time import monotonic
 from typing import Any
 
-from .._core.errors import SwarmError
+from .._backup_program.records import read_record
+from .._core.errors import NotReady
 from .._core.item import Item
-from .._core.plan import Plan
+from .._core.plan import Plan, Step
+from .._core.table import Document, Json
 from .._engine import client
 from .._maintenance.move import replicas
 from .._maintenance.workload import Service, read_services
 from .._membership.apply_manager import ManagerWork
-from .._nodes.model import hostname, ready
+from .._nodes.model import hostname, ready, takes_tasks
 from .._nodes.read import list_nodes
 from .._services.convergence import progress
-from .service import UNCHANGED, Swarm, bind_sources, data, home, is_movable, label_steps, problems, start_steps, stop_steps
+from .._services.tasks import error_of, has_failed, last_created
+from .model import Switch
+from .service import NO_NODE, global_steps, label_steps, start_steps, stop_steps
 
+STOPPED = "stopped"
+ON_NEW_DATA = "new"
+ON_OLD_DATA = "old"
 ENDED = ("complete", "shutdown", "failed", "rejected", "remove", "orphaned")
+STEADY_SECONDS = 5.0
+"""A task without a health check counts as running before its program has read the data."""
+MAX_FAILURES = 3
+
+
+@dataclass(frozen=True)
+class Swarm:
+    """The nodes, and one service with all its tasks. `service` is None if it does not exist."""
+
+    nodes: Sequence[Item]
+    service: Service | None = None
+    tasks: Sequence[Document] = ()
+
+    def node(self, node_id: str) -> Item | None:
+        return next((node for node in self.nodes if node.id == node_id), None)
+
+
+def read_service(engine: client.Engine, name: str) -> tuple[Document, Sequence[Document]]:
+    """Read a service and all its tasks. Both are empty if it does not exist."""
+    for service in engine.get("/services", {"filters": {"name": [name]}}) or ():
+        if service["Spec"]["Name"] == name:
+            return service, engine.get("/tasks", {"filters": {"service": [service["ID"]]}}) or ()
+    return {}, ()
 
 
 class ServiceWork(ManagerWork[Swarm]):
-    """One step for the service. `hosts` has the host of the run for each node ID."""
+    """Stops the service of a switch, or starts it on its new or its old data."""
 
     def __init__(self, module: Any) -> None:
         super().__init__(module, "service")
-        self._step, self._name, self._node = (str(module.params[option]) for option in ("step", "service", "node"))
-        self._hosts: Mapping[str, str] = module.params["hosts"]
-        self._found: dict[str, Any] = {}
+        self._state = str(module.params["state"])
+        self._switch = read_record(Switch, module.params["switch"])
+        self._member = self._switch.target if self._state == ON_NEW_DATA else self._switch.source
+        self._earlier_tasks: set[str] | None = None
+        self._failed_tasks: dict[str, Document] = {}
+        self._running_since: dict[str, float] = {}
 
     def read(self) -> Swarm:
         self.on_manager()
-        listed = self.engine.get("/services", {"filters": {"name": [self._name]}}) if self._name else ()
-        documents = [each for each in listed or () if each["Spec"]["Name"] == self._name]
-        tasks = (self.engine.get("/tasks", {"filters": {"service": [documents[0]["ID"]]}}) or ()) if documents else ()
-        return Swarm(list_nodes(self.engine), next(iter(read_services(documents, tasks)), None), tasks)
+        document, tasks = read_service(self.engine, self._switch.service)
+        if self._earlier_tasks is None:
+            self._earlier_tasks = {task["ID"] for task in tasks}
+        services = read_services([document], tasks) if document else ()
+        return Swarm(list_nodes(self.engine), next(iter(services), None), tasks)
 
     def plan(self, found: Swarm) -> Plan[Swarm]:
-        service, node = found.service, next((each for each in found.nodes if each.id == self._node), None)
-        if self._step.startswith("plan_"):
-            return self._examine(found, node, self._step == "plan_move")
-        if service is None:
-            steps = label_steps(self._name, found.nodes, node) if self._name and node else []
-        elif not is_movable(service):
-            steps = []
-        else:
-            steps = stop_steps(service, found.nodes) if self._step == "stop" else start_steps(service, found.nodes, node)
-        return Plan(found, found, tuple(steps))
+        return Plan(found, found, tuple(self._steps(found)))
 
-    def _examine(self, found: Swarm, node: Item | None, copies: bool) -> Plan[Swarm]:
-        """A restore leaves a service alone that is missing or has several nodes. The target then checks that nothing uses the data."""
-        service = found.service if found.service and is_movable(found.service) else None
-        if copies and service is None:
-            reason = "it runs on several nodes, on none, or is global" if found.service else "the swarm has no such service, or it is a job"
-            raise SwarmError(f"service {self._name}: {reason}. Name a replicated service with one node. {UNCHANGED}.")
-        source = home(service, found.nodes) if service else None
-        target = node or (source if source and ready(source) else None)
-        if target is None:
-            raise SwarmError(f"restore_volume_node: no running node has the service. Set it to the host that gets the data. {UNCHANGED}.")
-        refused = tuple(problems(service, source, target, copies)) if service else ()
-        for each in (target, source) if copies else (target,):
-            if each and each.id not in self._hosts and not refused:
-                raise SwarmError(f"{hostname(each)}: this node is not in the run. Add it to --limit, and check its SSH. {UNCHANGED}.")
-        self._found = {
-            "node": target.id,
-            "target": self._hosts.get(target.id, ""),
-            "source": self._hosts.get(source.id, hostname(source)) if source else "",
-            "moves": bool(service) and source != target,
-            "stops": bool(service),
-            "data": [{"source": each} for each in data(service)] if service else [],
-            "needs": bind_sources(service) if service else [],
-        }
-        return Plan(found, found, problems=refused)
+    def _steps(self, swarm: Swarm) -> list[Step]:
+        switch = self._switch
+        node = swarm.node(self._member.id) if switch.pins else None
+        if swarm.service is None:
+            return label_steps(switch.service, swarm.nodes, node) if node else []
+        if not switch.stops:
+            return []
+        if not swarm.service.replicated:
+            constraint = NO_NODE if switch.is_shared else f"node.id != {switch.target.id}"
+            return global_steps(swarm.service, constraint if self._state == STOPPED else "")
+        if self._state == STOPPED:
+            return stop_steps(swarm.service, swarm.nodes, switch.pins)
+        if switch.pins and node is None:
+            # its old node has left the swarm, and any other one would give it empty data
+            return []
+        return start_steps(swarm.service, swarm.nodes, node)
 
     def pending(self, found: Swarm) -> Sequence[str]:
-        service = found.service
-        if service is None or not is_movable(service) or self._step.startswith("plan_"):
+        if found.service is None or not self._switch.stops:
             return ()
-        running = {node.id: hostname(node) for node in found.nodes if ready(node)}
-        if self._step == "stop":
-            left = {task["NodeID"] for task in found.tasks if task.get("NodeID") in running and task["Status"]["State"] not in ENDED}
-            return [f"service {service.name} still has a task on {running[each]}" for each in sorted(left)]
-        return self._starting(service, found, running) if set(service.suitable(found.nodes)) & running.keys() else ()
+        if self._state == STOPPED:
+            return self._stopping(found.service, found)
+        return self._starting(found.service, found)
 
-    def _starting(self, service: Service, found: Swarm, names: Mapping[str, str]) -> Sequence[str]:
-        state = progress(service.document, found.tasks, names, clock=self.clock)
-        if self._node and service.suitable(found.nodes) != [self._node]:
-            return [f"Docker has rolled service {service.name} back"]
-        return [str(state)] if state.running < replicas(service.spec) else ()
+    def _stopping(self, service: Service, swarm: Swarm) -> Sequence[str]:
+        busy = {task.get("NodeID") for task in swarm.tasks if task["Status"]["State"] not in ENDED}
+        if not service.replicated and not self._switch.is_shared:
+            busy &= {self._switch.target.id}
+        hosts = [hostname(node) for node in swarm.nodes if node.id in busy and ready(node)]
+        return [f"service {service.name} still has a task on {host}" for host in hosts]
 
-    def show(self, state: Swarm) -> Mapping[str, Any]:
+    def _starting(self, service: Service, swarm: Swarm) -> Sequence[str]:
+        """Say what the start waits for. Raises NotReady if waiting would only prolong the downtime."""
+        usable = service.suitable(filter(takes_tasks, swarm.nodes))
+        if self._state == ON_OLD_DATA and not usable:
+            return ()
+        if self._state == ON_NEW_DATA and self._switch.pins and service.suitable(swarm.nodes) != [self._member.id]:
+            raise NotReady(f"Docker has rolled service {service.name} back.")
+        names = {node.id: hostname(node) for node in swarm.nodes}
+        wanted = replicas(service.spec) if service.replicated else len(usable)
+        for task in swarm.tasks:
+            if has_failed(task) and task["ID"] not in (self._earlier_tasks or ()):
+                self._failed_tasks[task["ID"]] = task
+        if wanted and len(self._failed_tasks) >= MAX_FAILURES * wanted:
+            error = error_of(last_created(self._failed_tasks.values()), names)
+            raise NotReady(f"Service {service.name} does not start: {error}.")
+        steady = 0
+        for task in service.tasks:
+            if monotonic() - self._running_since.setdefault(task["ID"], monotonic()) >= STEADY_SECONDS:
+                steady += 1
+        if steady >= wanted:
+            return ()
+        return [str(progress(service.document, swarm.tasks, names, clock=self.clock))]
+
+    def show(self, state: Swarm) -> Document:
         return {}
 
-    def results(self, state: Swarm) -> Mapping[str, Any]:
-        return self._found
+    def results(self, state: Swarm) -> Document:
+        return {"whereabouts": whereabouts(self._switch)} if self._state == ON_OLD_DATA else {}
 
 
-def options() -> dict[str, Any]:
-    """The argument spec of the module."""
+def whereabouts(switch: Switch) -> str:
+    """Say where a service and its data are after the way back."""
+    if not switch.stops:
+        return ""
+    if not switch.pins:
+        return f"Service {switch.service} has its old data."
+    if not switch.source.id:
+        return f"Service {switch.service} stays stopped, because no node of the swarm has its old data."
+    if not switch.source.is_ready:
+        return f"Service {switch.service} waits for {switch.source.host}, which has its old data and is down."
+    return f"Service {switch.service} stays on {switch.source.host}, with its old data."
+
+
+def options() -> Json:
+    """Return the argument spec of the module."""
     return {
         **client.argument_spec(),
         **client.wait_option(),
-        "step": {"type": "str", "default": "plan_move", "choices": ["plan_move", "plan_restore", "stop", "start"]},
-        **{name: {"type": "str", "default": ""} for name in ("service", "node")},
-        "hosts": {"type": "dict", "default": {}},
+        "state": {"type": "str", "required": True, "choices": [STOPPED, ON_NEW_DATA, ON_OLD_DATA]},
+        "switch": {"type": "dict", "required": True},
     }

@@ -2,100 +2,126 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Backups that have failed or are overdue. The data of a service can move, so no single host knows the state of its backup."""
+"""Backups that have failed, are overdue, cannot be restored, or save other data than they should."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+import functools
+from collections.abc import Iterator
 
-from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import Cluster
-from ...module_utils._volume_backups.model import unit
+from ...module_utils._volume_backups.model import DRILL, unit
+from ...module_utils._volume_backups.report import BackupReport, backup_states
 from .cases import TASKS, Case
 from .model import HINT, NOT_CHECKED, UNKNOWN, Finding, Note, duration
 
-State = dict[str, Any]
+
+def _states(cluster: Cluster) -> list[BackupReport]:
+    return backup_states({host.name: host.evidence for host in cluster.hosts})
 
 
-def backup_states(evidence: Mapping[str, Document]) -> list[State]:
-    """The state of each backup, from the evidence by host. If several hosts have data of their own, one for each of them.
-
-    `host` is the one that has the data, "" if none has.
-    """
-    entries: dict[str, list[State]] = {}
-    for host, own in evidence.items():
-        for entry in own.get("backups") or ():
-            entries.setdefault(entry["name"], []).append({**entry, "host": host})
-    found = []
-    for _name, all_hosts in sorted(entries.items()):
-        holders = [each for each in all_hosts if each["has_data"]]
-        if len(holders) > 1:
-            found += [_state([each], each["host"]) for each in holders]
-        else:
-            found.append(_state(all_hosts, holders[0]["host"] if holders else ""))
-    return found
+def _is_unknown(cluster: Cluster, state: BackupReport) -> bool:
+    """Whether the host with the data can be one that the run has not read."""
+    if state.host:
+        return False
+    return not cluster.live or any(node["state"] == "ready" and node["id"] not in cluster.by_node for node in cluster.nodes)
 
 
-def _state(entries: Sequence[State], host: str) -> State:
-    """An error on a host without the data counts until the next backup, and not at all if another host has the data."""
-    best = max(entries, key=lambda each: (each["last_success"] or 0, each["overdue"]))
-    errors = [
-        each for each in entries if each["error"] and host in ("", each["host"]) and each["last_attempt"] >= (best["last_success"] or 0)
-    ]
-    error = max(errors, key=lambda each: each["last_attempt"])["error"] if errors else ""
-    return {
-        **{key: best[key] for key in ("name", "service", "last_success", "age", "overdue", "snapshot")},
-        "host": host,
-        "failed": bool(error),
-        "error": error,
-    }
+def _last_snapshot(state: BackupReport) -> str:
+    if state.age is None:
+        return "no snapshot is known yet"
+    return f"its last snapshot {state.snapshot} is {duration(state.age)} old"
 
 
-def _last(state: State) -> str:
-    return "no snapshot is known yet" if state["age"] is None else f"its last snapshot {state['snapshot']} is {duration(state['age'])} old"
+def _last_proof(state: BackupReport) -> str:
+    if state.proof_age is None:
+        return "no drill has proved it yet"
+    return f"it was last proved {duration(state.proof_age)} ago"
 
 
-def _states(cluster: Cluster) -> Iterator[tuple[State, bool]]:
-    """Each state, and whether the host with the data can be one that the run has not read."""
-    unread = not cluster.live or any(node["state"] == "ready" and node["id"] not in cluster.by_node for node in cluster.nodes)
-    for state in backup_states({host.name: host.evidence for host in cluster.hosts}):
-        yield state, unread and not state["host"]
-
-
-def _problem(cluster: Cluster, state: State) -> str:
-    """What is wrong with a backup, "" if nothing. A misspelled service would otherwise show only after the first night."""
-    if state["failed"]:
+def _missed_backup(cluster: Cluster, state: BackupReport) -> str:
+    """Say why there is no current snapshot, "" if there is one."""
+    if state.error:
         return "its last run has failed"
-    if state["service"] and cluster.live and all(each["name"] != state["service"] for each in cluster.services):
-        return f"the swarm has no service {state['service']}"
-    return "it is overdue" if state["overdue"] else ""
+    # a misspelled service would otherwise show only after the first night
+    if state.service and cluster.live and all(service["name"] != state.service for service in cluster.services):
+        return f"the swarm has no service {state.service}"
+    return "it is overdue" if state.overdue else ""
+
+
+def _missed_cause(state: BackupReport) -> str:
+    if state.error:
+        return state.error
+    if state.host:
+        return f"{UNKNOWN}. `systemctl status {unit(state.name, 'timer')}` shows whether its timer runs"
+    if state.service:
+        return f"no node runs a task of service {state.service}"
+    return "no node has its volumes and folders"
+
+
+def _findings(cluster: Cluster, state: BackupReport) -> Iterator[Finding]:
+    finding = functools.partial(Finding, host=state.host or "swarm", subject=f"backup {state.name}", expected="", outside_docker=True)
+    service = unit(state.name, "service")
+    restore = f"restore_volume -e restore_volume_backup={state.name}"
+    drill = f"`{restore} -e restore_volume_test=true`"
+    missed = _missed_backup(cluster, state)
+    if missed:
+        yield finding(
+            id="F134" if state.error else "F135",
+            seen=f"{missed}, and {_last_snapshot(state)}",
+            cause=_missed_cause(state),
+            impact="if the node is lost, all changes since the last snapshot are lost",
+            fix=f"Read `journalctl -u {service}` on the node with the data, remove the cause, and run `systemctl start {service}`",
+        )
+    if state.repository_error:
+        yield finding(
+            id="F181",
+            seen="`restic check` has found errors in its repository",
+            cause=state.repository_error,
+            impact="snapshots can be impossible to restore, also new ones that share data with them",
+            fix=f"Repair the repository with restic, or set a new one. Make a backup, and run {drill}",
+        )
+    elif state.test_error or (state.test_overdue and not missed):
+        seen = "its last drill has failed" if state.test_error else "its drill is overdue"
+        yield finding(
+            id="F180",
+            seen=f"{seen}, and {_last_proof(state)}",
+            cause=state.test_error or f"{UNKNOWN}. `systemctl status {unit(state.name, 'timer', DRILL)}` shows whether its timer runs",
+            impact="a restore can fail when it is needed",
+            fix=f"Remove the cause, and run {drill}",
+        )
+    if state.unrestored:
+        yield finding(
+            id="F182",
+            seen=f"service {state.service} runs on new data, and the repository has snapshot {state.unrestored} of earlier data",
+            cause="the service has started on empty storage, for example on a new host",
+            impact="clients do not see the earlier data, and a restore replaces what they write now",
+            fix=f"Run `{restore}`. If the new data is meant, rename the backup, or wait until it has a week of snapshots",
+        )
+    if state.warning:
+        yield finding(
+            id="F183",
+            seen="its last run has ended with a warning",
+            cause=state.warning,
+            impact="the repository does not have the snapshots that swarm_backups suggests",
+            fix="Change the entry in swarm_backups, and run site",
+        )
 
 
 def check_backups(cluster: Cluster) -> Iterator[Case]:
-    """Backups whose last run has failed, or that have missed their schedule by more than their timeout."""
-    for state in (each for each, unknown in _states(cluster) if not unknown and _problem(cluster, each)):
-        service, timer = unit(state["name"], "service"), unit(state["name"], "timer")
-        idle = f"{UNKNOWN}. `systemctl status {timer}` shows whether its timer runs"
-        nowhere = f"no node runs a task of service {state['service']}" if state["service"] else "no node has its volumes and folders"
-        finding = Finding(
-            id="F134" if state["failed"] else "F135",
-            host=state["host"] or "swarm",
-            subject=f"backup {state['name']}",
-            seen=f"{_problem(cluster, state)}, and {_last(state)}",
-            expected="",
-            cause=state["error"] or (idle if state["host"] else nowhere),
-            impact="if the node is lost, all changes since the last snapshot are lost",
-            fix=f"Read `journalctl -u {service}` on the node with the data, remove the cause, and run `systemctl start {service}`",
-            outside_docker=True,
-        )
-        yield Case(finding, TASKS, frozenset(filter(None, (state["host"],))), proven=True)
+    """Find the problems of each backup."""
+    for state in _states(cluster):
+        if _is_unknown(cluster, state):
+            continue
+        for finding in _findings(cluster, state):
+            yield Case(finding, TASKS, frozenset(filter(None, (state.host,))), proven=True)
 
 
 def backup_notes(cluster: Cluster) -> Iterator[Note]:
-    """The age of each backup that has no finding."""
-    for state, unknown in _states(cluster):
-        if unknown:
-            yield Note(NOT_CHECKED, "swarm", f"backup {state['name']}", "no host of this run has its data")
-        elif not _problem(cluster, state):
-            yield Note(HINT, state["host"] or "swarm", f"backup {state['name']}", _last(state))
+    """Give the age and the last proof of each backup."""
+    for state in _states(cluster):
+        subject = f"backup {state.name}"
+        if _is_unknown(cluster, state):
+            yield Note(NOT_CHECKED, "swarm", subject, "no host of this run has its data")
+        elif not _missed_backup(cluster, state) and not state.unrestored:
+            yield Note(HINT, state.host or "swarm", subject, f"{_last_snapshot(state)}, and {_last_proof(state)}")

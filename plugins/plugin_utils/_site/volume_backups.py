@@ -2,14 +2,107 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The options of the module for the timers of backups."""
+"""The options of the modules for the timers of backups, and for the option `restore_on_create`."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
+from ...module_utils._core.formats import write_json
 from ...module_utils._core.table import Json
+from ...module_utils._volume_transfer.model import AWAITS_LABEL
+from .._stacks import load_stacks
+from . import services
+from .networks import present
 from .run import Run
 
 
 def timers(run: Run) -> Json | None:
-    """The backups of the host."""
+    """Return the backups of the host."""
     return {"backups": run.own.volume_backups_list} if run.own.volume_backups_list else None
+
+
+def registries(run: Run) -> Json:
+    """Return the credentials with which a node pulls the image of a temporary service."""
+    return {"registries": run.own.value("services_registries") or run.own.value("stacks_registries") or []}
+
+
+def _restored_on_create(run: Run) -> list[Json]:
+    if run.selection:
+        return []
+    entries = [entry for entry in present(run.own.volume_backups_list) if entry.get("restore_on_create") and entry.get("service")]
+    # of two backups of the same volume, the first one is restored, and a dump is the consistent one
+    return sorted(entries, key=lambda entry: bool(entry.get("volumes") or entry.get("folders")))
+
+
+def _selected_services(run: Run) -> dict[str, Json]:
+    """Return the services that the run can create, by name."""
+    entries = list(run.own.services_list) if run.selects("services") else []
+    if run.selects("stacks"):
+        entries += [service for stack in run.own.stacks for service in stack.services]
+    return {entry["name"]: entry for entry in present(entries)}
+
+
+def first_start(run: Run) -> Json | None:
+    """Return the backups that are restored if their service is new, each with this service."""
+    backups = {}
+    for entry in _restored_on_create(run):
+        if entry["service"] in _selected_services(run):
+            backups[entry["name"]] = entry["service"]
+    return {"backups": backups} if backups else None
+
+
+def first_start_problems(run: Run) -> list[str]:
+    """Say for which backups `restore_on_create` could do nothing."""
+    problems = []
+    for entry in _restored_on_create(run):
+        where = f"swarm_backups ({entry['name']}).restore_on_create"
+        service = _selected_services(run).get(entry["service"])
+        if service and service.get("mode", "replicated") != "replicated":
+            problems.append(f"{where}: service {entry['service']} is not replicated. Use `pinned: true`, or remove this option.")
+        knows_all = run.selects("services") and run.selects("stacks") and len(run.own.stacks) == len(run.own.stacks_list)
+        is_absent = any(listed["name"] == entry["service"] for listed in run.own.services_list)
+        if not service and knows_all and not is_absent:
+            problems.append(f"{where}: site creates no service {entry['service']}. Correct `service`, or remove this option.")
+    return problems
+
+
+def _awaiting(run: Run) -> set[str]:
+    """Return the new services of which the repository has a snapshot."""
+    saved = run.result("volume_backups_snapshots").get("saved", ())
+    return {entry["service"] for entry in _restored_on_create(run) if entry["name"] in saved}
+
+
+def _stack_options(run: Run, module: str) -> Json | None:
+    """Return the options of a module for the stacks that have an awaiting service."""
+    awaiting = _awaiting(run)
+    names = [stack.name for stack in run.own.stacks if any(service["name"] in awaiting for service in stack.services)]
+    options = services.stacks(run)
+    if not names or not options:
+        return None
+    stacks = [stack for stack in options["stacks"] if stack["name"] in names]
+    for entry in load_stacks({**options, "stacks": stacks}).entries:
+        if entry["module"] == module and entry["options"][module]:
+            return dict(entry["options"])
+    return None
+
+
+def stack_objects(module: str) -> Callable[[Run], Json | None]:
+    """A service of a stack needs its networks, secrets and configs, also without replicas."""
+    return lambda run: _stack_options(run, module)
+
+
+def awaiting_services(run: Run) -> Json | None:
+    """Return the options of the module services that create the awaiting services without replicas."""
+    awaiting = _awaiting(run)
+    plain = services.services(run) or {}
+    of_stacks = _stack_options(run, "services") or {}
+    entries = []
+    for entry in (*plain.get("services", ()), *of_stacks.get("services", ())):
+        if entry["name"] in awaiting:
+            replicas = 1 if entry.get("replicas") is None else entry["replicas"]
+            labels = {**(entry.get("labels") or {}), AWAITS_LABEL: write_json("stopped", {"replicas": replicas})}
+            entries.append({**entry, "replicas": 0, "labels": labels})
+    if not entries:
+        return None
+    return {"services": entries, "image_references": plain.get("image_references", {}), **registries(run)}

@@ -9,12 +9,23 @@
     live_manager_gather: [nodes]
     live_manager_needs: [swarm, manager]
 
-- name: Check the variables
-  meshwork.swarm._decide:
-    what: move_volume
-  register: move_volume_request
+- name: Plan the move
+  ansible.builtin.import_tasks: plan.yml
   run_once: true
 
-- name: Move the data
-  ansible.builtin.import_tasks: move.yml
-  run_once: true
+- name: Apply the plan
+  when: not ansible_check_mode
+  block:
+    - name: Note what answers
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: note
+
+    - name: Move the service
+      ansible.builtin.import_tasks: move.yml
+      run_once: true
+
+    - name: Compare with the note
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: compare

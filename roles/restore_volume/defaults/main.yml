@@ -5,5 +5,9 @@
 restore_volume_backup: ""
 restore_volume_node: ""
 restore_volume_snapshot: latest
+restore_volume_test: false
+restore_volume_test_command: ""
+restore_volume_empty: false
+restore_volume_leave_data: false
 restore_volume_timeout: 3600
 restore_volume_wait_timeout: 300

@@ -21,6 +21,26 @@ argument_specs:
         description: The ID of a snapshot, or V(latest).
         type: str
         default: latest
+      restore_volume_test:
+        description: Make a drill, which checks the repository and restores beside the data, without the switch.
+        type: bool
+        default: false
+        version_added: 1.4.0
+      restore_volume_test_command:
+        description: A shell command that judges the result of the drill. By default, the C(test_command) of the backup.
+        type: str
+        default: ""
+        version_added: 1.4.0
+      restore_volume_empty:
+        description: Load the output of a C(command) into empty storage, in place of a copy of the current data.
+        type: bool
+        default: false
+        version_added: 1.4.0
+      restore_volume_leave_data:
+        description: Accept that the service goes to another node without the data that this backup lacks.
+        type: bool
+        default: false
+        version_added: 1.4.0
       restore_volume_timeout:
         description: How long restic or the C(restore_command) can take, in seconds.
         type: int

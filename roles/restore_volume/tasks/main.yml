@@ -9,12 +9,25 @@
     live_manager_gather: [nodes]
     live_manager_needs: [swarm, manager]
 
-- name: Check the variables
-  meshwork.swarm._decide:
-    what: restore_volume
-  register: restore_volume_request
+- name: Plan the restore
+  ansible.builtin.import_tasks: plan.yml
   run_once: true
 
-- name: Restore the data
-  ansible.builtin.import_tasks: restore.yml
-  run_once: true
+- name: Apply the plan
+  when: not ansible_check_mode
+  block:
+    - name: Note what answers
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: note
+      when: not restore_volume_test | bool
+
+    - name: Restore the snapshot
+      ansible.builtin.import_tasks: restore.yml
+      run_once: true
+
+    - name: Compare with the note
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: compare
+      when: not restore_volume_test | bool

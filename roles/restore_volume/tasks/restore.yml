@@ -2,111 +2,94 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find the node that gets the data
-  meshwork.swarm._data_service:
-    step: plan_restore
-    service: "{{ restore_volume_request.service }}"
-    node: "{{ restore_volume_request.node }}"
-    hosts: "{{ restore_volume_request.hosts }}"
-  register: restore_volume_plan
-  delegate_to: "{{ live_manager_host }}"
-
-- name: Find the snapshot
-  meshwork.swarm._data_node:
-    step: find
-    backup: "{{ restore_volume_backup }}"
-    snapshot: "{{ restore_volume_snapshot }}"
-    service: "{{ restore_volume_request.service }}"
-    stops: "{{ restore_volume_plan.stops }}"
-    needs: "{{ restore_volume_plan.needs }}"
-  register: restore_volume_found
-  delegate_to: "{{ restore_volume_plan.target }}"
-
-- name: Show the plan
-  ansible.builtin.debug:
-    msg: >-
-      Restore {{ __restore_volume_sources | join(', ') or 'the output of the command' }} on {{ restore_volume_plan.target }}
-      from snapshot {{ restore_volume_found.description }}.{% if restore_volume_found.missing %}
-      The snapshot lacks {{ restore_volume_found.missing | join(', ') }}.{% endif %}{% if __restore_volume_stops %}
-      Service {{ restore_volume_request.service }} stops, and starts pinned to
-      {{ restore_volume_plan.target }}.{% endif %}{% if restore_volume_plan.moves and __restore_volume_left %}
-      The files of {{ __restore_volume_left | join(', ') }} do not follow it.{% endif %}
+- name: Build the new data beside the old, and switch to it
   vars:
-    __restore_volume_stops: "{{ restore_volume_plan.moves or (restore_volume_plan.stops and __restore_volume_sources | length > 0) }}"
-    __restore_volume_sources: "{{ restore_volume_found.data | map(attribute='source') }}"
-    __restore_volume_left: "{{ restore_volume_plan.data | map(attribute='source') | reject('in', __restore_volume_sources) }}"
-  changed_when: ansible_check_mode
-
-- name: Restore the snapshot
-  when: not ansible_check_mode
+    __restore_volume_host: "{{ restore_volume_found.location.target.host }}"
   block:
-    - name: Download the snapshot
-      meshwork.swarm._data_node:
-        step: download
-        <<: &data
-          backup: "{{ restore_volume_backup }}"
-          snapshot: "{{ restore_volume_found.snapshot }}"
-          data: "{{ restore_volume_found.data }}"
-          copy_timeout: "{{ restore_volume_timeout }}"
-          wait_timeout: "{{ restore_volume_wait_timeout }}"
-      delegate_to: "{{ restore_volume_plan.target }}"
-
-    - name: Replace the files
+    - name: Build and prove the new data
       block:
-        - name: Stop the service
-          meshwork.swarm._data_service:
-            step: stop
-            <<: &service
-              service: "{{ restore_volume_request.service }}"
+        - name: Create the volumes of the service
+          meshwork.swarm._temporary_service:
+            state: volumes
+            <<: &temporary
+              _phase: temporary_service
+              plan: "{{ restore_volume_planned.plan }}"
               wait_timeout: "{{ restore_volume_wait_timeout }}"
           delegate_to: "{{ live_manager_host }}"
-          when: restore_volume_plan.moves or restore_volume_found.data | length > 0
+          when: restore_volume_planned.plan.creates_volumes
 
-        - name: Put the files in place
-          meshwork.swarm._data_node:
-            <<: *data
-            step: swap
-          register: restore_volume_swapped
-          delegate_to: "{{ restore_volume_plan.target }}"
-          when: restore_volume_found.data | length > 0
-      rescue:
-        - name: Start the service on its old data
-          meshwork.swarm._data_service:
-            <<: *service
-            step: start
+        - name: Download the snapshot
+          meshwork.swarm._restore_data:
+            step: prepare
+            <<: &data
+              request: "{{ restore_volume_request.restore }}"
+              plan: "{{ restore_volume_planned.plan }}"
+              seconds: "{{ restore_volume_timeout }}"
+              wait_timeout: "{{ restore_volume_wait_timeout }}"
+          register: restore_volume_downloaded
+          delegate_to: "{{ __restore_volume_host }}"
+
+        - name: Start a temporary task on the new storage
+          meshwork.swarm._temporary_service:
+            <<: *temporary
+            state: loading
+            prepared: "{{ restore_volume_downloaded.prepared }}"
           delegate_to: "{{ live_manager_host }}"
+          when: restore_volume_planned.plan.needs_task
 
+        - name: Load and check the new data
+          meshwork.swarm._restore_data:
+            <<: *data
+            step: prove
+            prepared: "{{ restore_volume_downloaded.prepared }}"
+            test_command: "{{ restore_volume_request.test_command }}"
+          register: restore_volume_proved
+          delegate_to: "{{ __restore_volume_host }}"
+      rescue:
         - name: Report the failure
           ansible.builtin.fail:
-            msg: "{{ ansible_failed_result.msg | default('') }} Nothing was restored."
+            msg: "{{ ansible_failed_result.msg | default('') }} {{ restore_volume_planned.plan.after_failure }}"
 
-    - name: Start the service
-      meshwork.swarm._data_service:
-        <<: *service
-        step: start
-        node: "{{ restore_volume_plan.node }}"
-      delegate_to: "{{ live_manager_host }}"
+    - name: Switch to the new data
+      ansible.builtin.import_role:
+        name: meshwork.swarm.move_volume
+        tasks_from: switch
+      vars:
+        __move_volume_switch: "{{ restore_volume_proved.switch | default(restore_volume_found.location) }}"
+        __move_volume_copies: false
+        __move_volume_seconds: "{{ restore_volume_timeout }}"
+        __move_volume_wait: "{{ restore_volume_wait_timeout }}"
+      when: restore_volume_proved.switch is defined
 
-    - name: Run the restore command
-      meshwork.swarm._data_node:
+    - name: Complete the restore
+      meshwork.swarm._restore_data:
         <<: *data
-        step: load
-      register: restore_volume_loaded
-      delegate_to: "{{ restore_volume_plan.target }}"
-      when: restore_volume_found.data | length == 0
+        step: finish
+      register: restore_volume_finished
+      delegate_to: "{{ __restore_volume_host }}"
+      when: restore_volume_proved.is_restored
 
     - name: Show the result
       ansible.builtin.debug:
-        msg: >-
-          Snapshot {{ restore_volume_found.description }} is restored on {{ restore_volume_plan.target }}.
-          {{- ' The data that it has replaced is in ' ~ __restore_volume_kept | join(', ') ~ '.' if __restore_volume_kept else '' }}
+        msg: "{{ __restore_volume_results | map(attribute='lines', default=[]) | flatten }}"
       vars:
-        __restore_volume_kept: "{{ restore_volume_swapped.kept | default(restore_volume_loaded.kept) }}"
+        __restore_volume_results:
+          - "{{ restore_volume_proved }}"
+          - "{{ restore_volume_finished }}"
+          - "{{ move_volume_replaced }}"
+          - "{{ restore_volume_downloaded }}"
   always:
+    - name: Remove the temporary task
+      meshwork.swarm._temporary_service:
+        <<: *temporary
+        state: absent
+      delegate_to: "{{ live_manager_host }}"
+      changed_when: false
+
     - name: Remove the download
-      meshwork.swarm._data_node:
+      meshwork.swarm._restore_data:
         <<: *data
         step: clean
-      delegate_to: "{{ restore_volume_plan.target }}"
+      delegate_to: "{{ __restore_volume_host }}"
       # these are only the temporary files of this role
       changed_when: false

@@ -12,7 +12,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.worklo
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import read_node
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import PINNED_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.pinning import node_label
-from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import home, problems, start_steps, stop_steps
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.location import locate, problems
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import LocationRequest
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import global_steps, home, start_steps, stop_steps
 
 
 def node(number, state="ready", availability="active"):
@@ -71,3 +73,16 @@ def test_a_restore_needs_no_old_node():
     assert not list(problems(lost, None, TWO, copies=False))
     stopped = service(stop_steps(lost, [TWO])[0].call.body)
     assert start_steps(stopped, [TWO], TWO)[0].call.body == spec("node.hostname == node2", pinned=True)
+
+
+def test_a_global_service_stops_on_one_node_and_gets_its_spec_back():
+    before = spec("node.role == worker") | {"Mode": {"Global": {}}}
+    stopped = service(global_steps(service(before), "node.id != n1")[0].call.body)
+    assert stopped.suitable(NODES) == ["n2"] and not global_steps(stopped, "node.id != n1")
+    assert global_steps(stopped, "")[0].call.body == before
+
+
+def test_a_restore_asks_the_lost_node_also_outside_of_the_run():
+    request = LocationRequest("restore", "db", "n2", {"n2": "two"}, {"n1": "one"})
+    services = [service(spec("node.hostname == node1", pinned=True))]
+    assert [locate(request, [old, TWO], services).lost_host for old in (node(1, "down"), ONE)] == ["one", ""]

@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_files, apply_state
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import Failed
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.snapshots import choose, read_snapshot
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_backups import read_backups
-from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups import apply_backup
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import saved_replicas
-from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.snapshots import choose
 
 SAMPLES = yaml.safe_load(Path(__file__).with_name("volume_backups.yml").read_text())
 EACH = pytest.mark.parametrize("stored", SAMPLES.values(), ids=SAMPLES)
@@ -25,16 +25,16 @@ DUE = 1798416000
 @pytest.fixture
 def settings(stored, tmp_path, monkeypatch):
     for name in ("SETTINGS", "STATE"):
-        monkeypatch.setattr(apply_backup, name, str(tmp_path))
-    apply_backup.save(str(tmp_path / "db.json"), stored["settings"])
-    apply_backup.save(str(tmp_path / "db" / "status.json"), stored["status"])
+        monkeypatch.setattr(apply_state, name, str(tmp_path))
+    apply_files.save(str(tmp_path / "db.json"), stored["settings"])
+    apply_files.save(str(tmp_path / "db" / "status.json"), stored["status"])
     return tmp_path / "db.json"
 
 
 @EACH
 def test_the_files_on_a_host(stored, settings):
-    backup = apply_backup.Backup(apply_backup.load(str(settings)))
-    assert (backup.service, backup.sources, stored["attribute"]) == ("db", ["/srv/db"], apply_backup.ORIGIN)
+    backup = apply_state.Backup.named("db").settings
+    assert (backup.service, backup.sources, stored["attribute"]) == ("db", ("/srv/db",), apply_files.ORIGIN)
     (in_time,), (late,) = (read_backups(DUE + seconds, ["db"]) for seconds in (3599, 3601))
     assert (in_time["snapshot"], round(in_time["age"]), in_time["overdue"], late["overdue"]) == ("e8e474ba", 87402, False, True)
     assert "sample" not in str(in_time)
@@ -44,11 +44,11 @@ def test_the_files_on_a_host(stored, settings):
 
 @EACH
 def test_a_snapshot(stored):
-    snapshot = choose(json.loads(stored["snapshots"]), "latest", "db", "node3")
+    snapshot = choose(list(map(read_snapshot, json.loads(stored["snapshots"]))), "latest", "node3")
     assert (str(snapshot), snapshot.origin) == ("e8e474ba of 2026-12-27 00:43:15 +0000 from node2", "a3423622c09b463b")
     assert snapshot.path_of("/srv/db", "/srv/db") == "/srv/db"
-    with pytest.raises(SwarmError, match="its format_version is 2"):
-        choose(json.loads(stored["snapshots"].replace("format_version=1", "format_version=2")), "latest", "db", "node3")
+    with pytest.raises(Failed, match="its format_version is 2"):
+        choose(list(map(read_snapshot, json.loads(stored["snapshots"].replace("format_version=1", "format_version=2")))), "latest", "node3")
 
 
 @EACH

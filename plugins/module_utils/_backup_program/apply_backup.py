@@ -1,0 +1,263 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Makes one snapshot with restic, and forgets old ones."""
+
+from __future__ import annotations
+
+import errno
+import json
+import os
+import re
+import threading
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from . import apply_files as files
+from .apply_programs import Container, Ended, last_lines, next_run, tail
+from .apply_state import Backup
+from .apply_storage import Storage, uses
+from .databases import DATABASES
+from .model import FORMAT_VERSION, Busy, Failed
+from .snapshots import DUMP_FILE, Lineage, combined_origin, earlier_data, hashed_origin, histories, may_forget, read_snapshot
+
+MACHINE_ID = "/etc/machine-id"
+LOOK_SECONDS = 20
+UNREAD_FILES = 3
+"""The status of restic if it has saved a snapshot without some files."""
+_TRANSIENT = ("/dev/", "/proc/", "/sys/", "/run/", "/var/run/", "/tmp/")
+WITHOUT_ORIGIN = (
+    "its file system has no extended attributes, so new data cannot be told from the old, and no snapshot is forgotten. "
+    "To apply `keep` anyway, set `forget_without_origin: true`"
+)
+
+
+class NothingHere(Failed):
+    """This host does not have the data of the backup."""
+
+
+def storage_of(backup: Backup) -> Storage:
+    """Return the storage through which a backup reads."""
+    return Storage(backup.programs, f"backup-{backup.name}")
+
+
+def make_backup(backup: Backup, manual: bool) -> str:
+    """Save the data of this host, and return the ID of the snapshot. Raises Failed."""
+    settings = backup.settings
+    tasks = backup.tasks()
+    if settings.service and not tasks:
+        raise NothingHere(f"no task of service {settings.service} runs on this host")
+    sources = _reach_sources(backup)
+    with backup.recording() as status:
+        status.running = True
+    folders = list(sources.values()) or data_folders(tasks[0])
+    origins = set(map(files.ensure_origin, folders))
+    lineage = lineage_of(backup, folders)
+    paths = sorted(set(sources.values()))
+    if not sources:
+        paths = [f"{backup.folder}/{DUMP_FILE}"]
+        dump(backup, tasks[0], paths[0])
+    if not any(map(files.has_content, paths)):
+        raise Failed(f"{' and '.join(sources) or 'the output of the command'} is empty, so no snapshot was made")
+    tags = _tags(backup, lineage, sources, manual)
+    snapshot = _saved_snapshot(backup, backup.programs.patiently(lambda: _save(backup, tasks, paths, tags)))
+    with backup.recording() as status:
+        status.last_success = time.time()
+        status.snapshot = snapshot
+        status.generation = lineage.generation
+        status.due = next_run(settings.schedule)
+    warnings = _unused_volumes(backup, sources)
+    if settings.keep and "" in origins and not settings.forget_without_origin:
+        warnings.append(WITHOUT_ORIGIN)
+    known = histories(backup.snapshots())
+    if settings.keep and WITHOUT_ORIGIN not in warnings:
+        _forget(backup, lineage)
+    with backup.recording() as status:
+        status.histories = known
+        status.warning = ". Also, ".join(warnings)
+    return snapshot
+
+
+def _reach_sources(backup: Backup) -> dict[str, str]:
+    """Find the path of each volume and folder. Raises Failed."""
+    storage = storage_of(backup)
+    sources = {source: storage.reach(source) for source in backup.settings.sources}
+    is_expected_here = backup.settings.service or backup.status().last_success
+    if not is_expected_here and not any(map(files.has_content, sources.values())):
+        raise NothingHere(f"this host has no data in {' and '.join(sources)}")
+    for source, path in sources.items():
+        if not os.path.exists(path):
+            message = f"{source} does not exist on this host"
+            if not backup.settings.service:
+                message += f". If all its data has left this host, delete {backup.folder}/status.json and run site"
+            raise Failed(message)
+    return sources
+
+
+def _unused_volumes(backup: Backup, sources: Mapping[str, str]) -> list[str]:
+    """Warn about each volume that the service does not mount: its snapshots would never change."""
+    tasks = backup.tasks()
+    warnings = []
+    for name in backup.settings.volumes:
+        if tasks and not any(uses(task, name, sources[name]) for task in tasks):
+            warnings.append(f"it saves volume {name}, which service {backup.settings.service} does not mount. Correct `volumes`")
+    return warnings
+
+
+def data_folders(task: Container) -> list[str]:
+    """List the folders in which a container keeps data that outlasts it."""
+    folders = []
+    for mount in task["Mounts"]:
+        source = mount.get("Source") or ""
+        is_anonymous = re.fullmatch("[0-9a-f]{64}", mount.get("Name") or "")
+        if mount.get("RW") and not is_anonymous and os.path.isdir(source) and not f"{source}/".startswith(_TRANSIENT):
+            folders.append(source)
+    return folders
+
+
+def _marks(folders: Sequence[str], name: str) -> set[str]:
+    return {files.read_mark(folder, name) or "" for folder in folders} - {""}
+
+
+def lineage_of(backup: Backup, folders: Sequence[str]) -> Lineage:
+    """Read the lineage of the data in these folders."""
+    origins = _marks(folders, files.ORIGIN)
+    generation = max(map(int, _marks(folders, files.GENERATION)), default=0)
+    if backup.settings.service:
+        return Lineage(combined_origin(origins), generation)
+    # without a service, nothing says which copy is in use, so each host has its own origin
+    host = f"host {Path(MACHINE_ID).read_text(encoding='ascii')}"
+    return Lineage(hashed_origin({*origins, host}))
+
+
+def folders_in_use(backup: Backup) -> list[str]:
+    """List the folders that have the data of the backup on this host, without a change."""
+    if backup.settings.sources:
+        return list(map(storage_of(backup).peek, backup.settings.sources))
+    tasks = backup.tasks()
+    return data_folders(tasks[0]) if tasks else []
+
+
+def unrestored_snapshot(backup: Backup) -> str:
+    """Describe the last snapshot of earlier data if the service runs here on new data, else ""."""
+    answers = []
+
+    def look() -> None:
+        with suppress(Failed, OSError):
+            answers.append(_unrestored_snapshot(backup))
+
+    # a share whose server is down would block doctor and the plan
+    thread = threading.Thread(target=look, daemon=True)
+    thread.start()
+    thread.join(LOOK_SECONDS)
+    return "".join(answers)
+
+
+def _unrestored_snapshot(backup: Backup) -> str:
+    status = backup.status()
+    if not status.histories or not backup.tasks():
+        return ""
+    # a file system without attributes does not show whose data it has
+    folders = [folder for folder in folders_in_use(backup) if files.read_mark(folder, files.ORIGIN) is not None]
+    if not folders or _marks(folders, files.GENERATION):
+        return ""
+    return earlier_data(status.histories, _marks(folders, files.ORIGIN), time.time())
+
+
+def dump(backup: Backup, task: Container, path: str) -> None:
+    """Write the dump to a file. From a pipe, restic would also save that of a command that fails."""
+    database = backup.settings.database
+    command = DATABASES[database].dump if database else backup.settings.command
+    with files.private_file(path) as file:
+        argv = ["docker", "exec", task["Id"], *command]
+        backup.programs.call(argv, stdout=file, watch=lambda: files.check_space([(path, 0)])).checked()
+    check_dump(database, path)
+
+
+def check_dump(database: str, path: str) -> None:
+    """Raises Failed if the dump of a `database` lacks its end."""
+    with open(path, "rb") as file:
+        if database and not DATABASES[database].is_complete(tail(file, 4096)):
+            raise Failed(f"the dump of {database} is incomplete: its last line is missing")
+
+
+def _tags(backup: Backup, lineage: Lineage, sources: Mapping[str, str], manual: bool) -> list[str]:
+    """Build the tags. `keep` counts each set of tags on its own, so a manual snapshot displaces no scheduled one."""
+    tags = [f"backup={backup.name}", f"origin={lineage.origin}", f"format_version={FORMAT_VERSION}"]
+    if lineage.generation:
+        tags.append(f"generation={lineage.generation}")
+    if backup.settings.database:
+        tags.append(f"database={backup.settings.database}")
+    if manual:
+        tags.append("manual=true")
+    storage = storage_of(backup)
+    paths = sorted(set(sources.values()))
+    for name, path in sources.items():
+        volume = storage.volume(name)
+        if volume and volume.driver != "local":
+            # a plugin has another path on each host
+            tags.append(f"volume.{name}={paths.index(path)}")
+    return tags
+
+
+def pattern_of(path: str) -> str:
+    """Escape a path for --include and --exclude."""
+    return re.sub(r"([\\*?\[])", r"\\\1", path)
+
+
+def _save(backup: Backup, tasks: Sequence[Container], paths: Sequence[str], tags: Sequence[str]) -> Ended:
+    excluded = [f"--exclude={pattern_of(path)}/{files.WORK_FOLDER}" for path in paths]
+    words = ["backup", "--quiet", "--json", "--tag", ",".join(tags), *excluded, "--", *paths]
+    if not backup.settings.pause:
+        return backup.call_restic(*words)
+    # the service does not wait for a repository that is down
+    backup.restic("cat", "config")
+    with backup.pausing(tasks):
+        return backup.call_restic(*words)
+
+
+def _saved_snapshot(backup: Backup, ended: Ended) -> str:
+    """Return the ID of the new snapshot. One that lacks files gets a tag, and raises Failed."""
+    if ended.status != UNREAD_FILES:
+        ended.checked()
+    snapshot = str(json.loads(ended.output.splitlines()[-1])["snapshot_id"][:8])
+    if ended.status == UNREAD_FILES and not only_vanished_files(ended.errors):
+        backup.programs.patiently(lambda: backup.restic("tag", "--add", "incomplete=true", snapshot))
+        raise Failed(f"its snapshot lacks files that restic could not read: {last_lines(ended.errors)}")
+    return snapshot
+
+
+def only_vanished_files(errors: str) -> bool:
+    """Whether all files that restic could not read were deleted meanwhile. Before 0.18, that is an error."""
+    vanished = []
+    for line in errors.splitlines():
+        if line.startswith('{"message_type":"error"'):
+            try:
+                report = json.loads(line)
+            except ValueError:
+                return False
+            vanished.append(report["error"].get("Err") == errno.ENOENT or not os.path.lexists(report["item"]))
+    return bool(vanished) and all(vanished)
+
+
+def _forget(backup: Backup, lineage: Lineage) -> None:
+    """Forget the snapshots of this data that `keep` does not cover."""
+    policy = [f"--keep-{unit}={count}" for unit, count in backup.settings.keep.items()]
+    selection = ["--tag", f"backup={backup.name},origin={lineage.origin}", "--group-by", "tags"]
+
+    def forget() -> None:
+        expired = []
+        for group in json.loads(backup.restic("forget", "--dry-run", "--json", *selection, *policy)):
+            for snapshot in map(read_snapshot, group["remove"] or ()):
+                if may_forget(snapshot, lineage, time.time()):
+                    expired.append(snapshot.id)
+        if expired:
+            backup.restic("forget", "--quiet", "--prune", *expired)
+
+    try:
+        backup.programs.patiently(forget)
+    except Busy:
+        print(f"backup {backup.name}: another backup uses the repository, so the next run forgets the old snapshots")

@@ -1,0 +1,192 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Builds the data of a snapshot beside the current data. A restore and a drill both do this."""
+
+from __future__ import annotations
+
+import json
+import os
+import tempfile
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from . import apply_files as files
+from .apply_backup import check_dump, pattern_of
+from .apply_programs import Programs
+from .apply_state import Backup, alone
+from .apply_storage import Staging, Storage, check_replaceable
+from .job import FILES, INTO_COPY, INTO_EMPTY, RESTORE, Job, Part, Prepared, temporary_name
+from .model import Failed
+from .mounts import TEMPORARY_LABEL, Mount, Replacement, outermost, volume_of, within
+from .snapshots import Snapshot
+
+
+class Builder:
+    """The new data of one backup, for one purpose."""
+
+    def __init__(self, backup: Backup, purpose: str) -> None:
+        self.backup = backup
+        self.purpose = purpose
+        self.label = f"{TEMPORARY_LABEL}={temporary_name(purpose, backup.name)}"
+        self.storage = Storage(backup.programs, f"{purpose}-{backup.lock}")
+        self.dump_path = f"{backup.folder}/{purpose}-input"
+
+    def job(self, snapshot: Snapshot, mounts: Sequence[Mount]) -> Job:
+        """Find what a snapshot has for this host. A dump goes into empty storage. Raises Failed."""
+        settings = self.backup.settings
+        sizes = self._sizes(snapshot)
+        parts = []
+        can_load = snapshot.database or settings.database or settings.restore_command
+        if snapshot.is_dump and can_load:
+            for source in self.data_sources(mounts):
+                is_copied = all(mount.is_for_settings for mount in mounts if mount.source == source)
+                parts.append(Part(source, is_copied=is_copied))
+            return Job(settings.name, self.purpose, INTO_EMPTY, snapshot, tuple(parts), tuple(mounts), sum(sizes.values()))
+        for source in outermost(settings.sources or self.data_sources(mounts)):
+            stored = snapshot.path_of(source, self.storage.peek(source))
+            if stored:
+                parts.append(Part(source, sizes[stored], stored))
+        if not parts:
+            raise Failed(f"snapshot {snapshot} has only {', '.join(snapshot.paths)}. Choose another one, or change swarm_backups")
+        return Job(settings.name, self.purpose, FILES, snapshot, tuple(parts), tuple(mounts))
+
+    def data_sources(self, mounts: Sequence[Mount]) -> tuple[str, ...]:
+        """List the volumes and folders to which a service can write its data."""
+        sources = []
+        for mount in mounts:
+            path = self.storage.peek(mount.source)
+            is_file = os.path.exists(path) and not os.path.isdir(path)
+            if mount.can_have_data and not is_file:
+                sources.append(mount.source)
+        return outermost(sources)
+
+    def _sizes(self, snapshot: Snapshot) -> dict[str, int]:
+        """Count the bytes below each path of a snapshot."""
+        if len(snapshot.paths) == 1:
+            statistics = json.loads(self.backup.restic("stats", "--no-lock", "--json", snapshot.id))
+            return {snapshot.paths[0]: statistics["total_size"]}
+        sizes = dict.fromkeys(snapshot.paths, 0)
+        # the list can have millions of lines
+        with tempfile.TemporaryFile(dir=self.backup.folder) as listing:
+            self.backup.call_restic("ls", "--no-lock", "--json", snapshot.id, stdout=listing).checked()
+            listing.seek(0)
+            for entry in map(json.loads, listing):
+                for path in snapshot.paths:
+                    if within(entry.get("path", ""), path):
+                        sizes[path] += entry.get("size", 0)
+        return sizes
+
+    def staging(self, source: str) -> Staging:
+        """Name the place for the new data of a source. A drill never writes inside of a volume."""
+        if self.purpose == RESTORE:
+            return Staging.of(self.storage.reach(source))
+        volume = self.storage.volume(source)
+        path = self.storage.peek(source)
+        name = temporary_name(self.purpose, self.backup.name)
+        is_plain = volume is None or (volume.folder and volume.name == source)
+        if is_plain and os.path.exists(path) and path not in files.mount_points():
+            return Staging(f"{path}.{name}")
+        return Staging(f"{self.backup.folder}/{temporary_name(self.purpose, source)}")
+
+    def check_room(self, job: Job) -> None:
+        """Raises Failed if the data does not fit. Volumes that are not mounted are checked later."""
+        needs = [(self.dump_path, job.dump_size)]
+        for part in job.parts:
+            path = self.staging(part.source).folder if job.is_drill else self.storage.peek(part.source)
+            if path:
+                check_replaceable(path)
+                needs.append((path, part.size))
+        files.check_space(needs)
+
+    def prepare(self, job: Job) -> Prepared:
+        """Download the snapshot, and create the storage into which a dump is loaded. Raises Failed."""
+        self.backup.programs.remove_containers(self.label)
+        Path(self.dump_path).unlink(missing_ok=True)
+        for part in job.parts:
+            if not job.is_drill:
+                self.storage.create(part.source)
+            self.staging(part.source).create()
+        self.check_room(job)
+        if job.method == FILES:
+            for part in job.parts:
+                self._download_files(job.snapshot, part)
+            return Prepared(replacements=self._replacements(job))
+        with files.private_file(self.dump_path) as file:
+            self.backup.call_restic("dump", "--no-lock", job.snapshot.id, job.snapshot.paths[0], stdout=file).checked()
+        check_dump(job.snapshot.database, self.dump_path)
+        if job.method == INTO_COPY:
+            with alone(self.backup.programs, self.backup.lock), self.backup.pausing(self.backup.tasks()):
+                self._create_storage(job)
+        else:
+            self._create_storage(job)
+        return Prepared(self.fingerprints(job), self._replacements(job))
+
+    def fingerprints(self, job: Job) -> tuple[str, ...]:
+        """Take the fingerprint of the new data of each part."""
+        return tuple(files.fingerprint(self.staging(source).ready) for source in job.sources)
+
+    def _download_files(self, snapshot: Snapshot, part: Part) -> None:
+        staging = self.staging(part.source)
+        options = ["--no-lock", "--verify", "--target", staging.work, "--include", pattern_of(part.stored)]
+        if self.backup.restic_version() >= (0, 15):
+            options.append("--sparse")
+        self.backup.restic("restore", snapshot.id, *options)
+        os.rename(staging.work + part.stored, staging.ready)
+
+    def _create_storage(self, job: Job) -> None:
+        for part in job.parts:
+            current = self.storage.peek(part.source)
+            new = self.staging(part.source).ready
+            os.mkdir(new)
+            os.chmod(new, 0o755)
+            if not os.path.isdir(current):
+                continue
+            if part.is_copied:
+                self._copy(current, new)
+            files.copy_attributes(current, new)
+
+    def _copy(self, current: str, new: str) -> None:
+        # a folder can have more entries than a command line
+        with tempfile.TemporaryFile() as names:
+            for name in files.data_names(current):
+                names.write(os.fsencode(f"{current}/{name}\0"))
+            names.seek(0)
+            copy = ["cp", "--archive", "--reflink=auto", "--target-directory", new]
+            self.backup.programs.call(["xargs", "--null", "--no-run-if-empty", *copy], stdin=names).checked()
+
+    def _replacements(self, job: Job) -> tuple[Replacement, ...]:
+        """Decide what the temporary task has in place of each mount. The others become read-only."""
+        replacements = []
+        for mount in job.mounts:
+            source = next((source for source in job.sources if within(mount.source, source)), "")
+            if source:
+                path = self.staging(source).ready + mount.source.removeprefix(source)
+                if job.method != FILES and not os.path.lexists(path) and not mount.read_only:
+                    os.makedirs(path)
+                if os.path.exists(path) and within(os.path.realpath(path), os.path.realpath(self.staging(source).ready)):
+                    replacements.append(Replacement(mount.target, path))
+            elif self._is_left_out(job, mount):
+                replacements.append(Replacement(mount.target))
+        return tuple(replacements)
+
+    def _is_left_out(self, job: Job, mount: Mount) -> bool:
+        """Whether a mount would lead to the running service, or is of no use if it is read-only."""
+        path = self.storage.peek(mount.source)
+        if path and Path(path).is_socket():
+            return not job.has_networks
+        is_folder = bool(volume_of(mount.source)) or os.path.isdir(path)
+        return files.has_socket(path) or (is_folder and mount.is_for_sockets)
+
+    def discard(self, sources: Sequence[str]) -> None:
+        """Remove the temporary container, the dump, and the new data that was not put in place."""
+        Programs(90).remove_containers(self.label)
+        Path(self.dump_path).unlink(missing_ok=True)
+        for source in sources:
+            if self.purpose == RESTORE and self.storage.lacks_volume(source):
+                continue
+            # a volume that cannot be mounted has no new data
+            with suppress(Failed):
+                self.staging(source).discard()

@@ -1,0 +1,107 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the systemd units of a backup run."""
+
+from __future__ import annotations
+
+import os
+import time
+from pathlib import Path
+
+from .apply_backup import NothingHere, make_backup, storage_of
+from .apply_drill import finish_drill, run_drill
+from .apply_load import health
+from .apply_programs import attempts, next_run
+from .apply_state import Backup, alone
+from .model import Failed
+from .snapshots import DUMP_FILE
+
+BOOT_SECONDS = 600
+"""A timer that was missed fires at boot. The tasks of the node get this long after the boot to start."""
+
+
+def main(action: str, name: str) -> str | None:
+    """Run an action for a backup. Returns the error."""
+    actions = {"make": _make, "finish": _finish, "drill": _drill, "finish-drill": _finish_drill}
+    try:
+        actions[action](Backup.named(name))
+    except (Failed, OSError) as error:
+        return f"backup {name}: {error}"
+    return None
+
+
+def _make(backup: Backup) -> None:
+    with backup.recording() as status:
+        manual = time.time() < status.next_run
+        missed = 0 < status.next_run < time.time() - uptime()
+        status.next_run = next_run(backup.settings.schedule)
+    try:
+        if missed:
+            _await_task(backup)
+        with alone(backup.programs, backup.lock):
+            snapshot = make_backup(backup, manual)
+    except NothingHere as reason:
+        # the timer fires on all nodes, but a person expects a snapshot
+        if manual:
+            raise Failed(f"nothing was saved, because {reason}") from None
+        print(f"backup {backup.name}: nothing was saved, because {reason}")
+    except (Failed, OSError) as error:
+        _record_end(backup, str(error))
+        raise
+    else:
+        _record_end(backup, "")
+        print(f"backup {backup.name}: snapshot {snapshot} is saved")
+        if backup.status().warning:
+            print(f"backup {backup.name}: warning: {backup.status().warning}")
+
+
+def uptime() -> float:
+    """Read the seconds since the boot."""
+    return time.clock_gettime(time.CLOCK_BOOTTIME)
+
+
+def _await_task(backup: Backup) -> None:
+    """Wait until a task of the service has started after the boot, and has passed its health check."""
+    if not backup.settings.service:
+        return
+    for _attempt in attempts(min(BOOT_SECONDS - uptime(), backup.settings.timeout / 2)):
+        if any(health(task) != "starting" for task in backup.tasks()):
+            return
+
+
+def _record_end(backup: Backup, error: str) -> None:
+    with backup.recording() as status:
+        status.running = False
+        status.last_attempt = time.time()
+        status.error = error
+
+
+def _result() -> str:
+    return os.environ.get("SERVICE_RESULT", "unknown")
+
+
+def _finish(backup: Backup) -> None:
+    """Clean up after a backup, also after a kill or a timeout."""
+    try:
+        backup.resume()
+    finally:
+        Path(backup.folder, DUMP_FILE).unlink(missing_ok=True)
+        if backup.status().running:
+            _record_end(backup, f"it was interrupted ({_result()})")
+    if backup.settings.volumes:
+        storage_of(backup).release()
+
+
+def _drill(backup: Backup) -> None:
+    if backup.status().test_due < time.time() - uptime():
+        _await_task(backup)
+    try:
+        print(f"backup {backup.name}: the drill has restored snapshot {run_drill(backup)}")
+    except NothingHere as reason:
+        print(f"backup {backup.name}: no drill was made, because {reason}")
+
+
+def _finish_drill(backup: Backup) -> None:
+    finish_drill(backup, _result())

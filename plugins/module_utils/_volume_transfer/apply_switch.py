@@ -1,0 +1,186 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `_switch_data`: puts new data in place of the current data, or takes that back.
+
+A journal is written first. So a later task can take the switch back, and so can the next run after
+a power failure in the middle of it.
+"""
+
+from __future__ import annotations
+
+import os
+import time
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any
+
+from .._backup_program import apply_files as files
+from .._backup_program import apply_state as state
+from .._backup_program.apply_programs import Programs, attempts
+from .._backup_program.apply_storage import Staging, Storage, beside
+from .._backup_program.job import RESTORE
+from .._backup_program.model import Failed
+from .._backup_program.records import read_record
+from .._core.table import Json
+from .apply_node import run_step, step_options
+from .model import Switch
+
+PARTIAL = ".partial"
+STOP_SECONDS = 120
+
+
+@dataclass(frozen=True)
+class Journal:
+    """A switch that has begun. `stamp` ends the names of the replaced data."""
+
+    sources: tuple[str, ...]
+    stamp: str
+    is_complete: bool = False
+
+
+class Switcher:
+    """The switch of one service on this host."""
+
+    def __init__(self, switch: Switch, seconds: float) -> None:
+        self._switch = switch
+        self.programs = Programs(seconds)
+        self.storage = Storage(self.programs, f"{RESTORE}-{switch.name}")
+        self._journal_path = f"{state.STATE}/{switch.name}.switch.json"
+
+    def _journal(self) -> Journal | None:
+        document = state.load(self._journal_path)
+        return read_record(Journal, document) if document else None
+
+    def await_stop(self) -> None:
+        """Wait for the end of the service's containers. The manager forgets a task before that."""
+        for _attempt in attempts(STOP_SECONDS if self._switch.stops else 0):
+            if not self.programs.tasks(self._switch.service):
+                return
+
+    def forward(self) -> list[str]:
+        """Put the new data in place. Returns where the replaced data is. Raises Failed."""
+        journal = Journal(self._switch.sources, time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()))
+        paths = [self.storage.reach(source) for source in journal.sources]
+        for path in paths:
+            if not os.path.lexists(Staging.of(path).ready):
+                raise Failed(f"the new data of {path} is gone. Run this again")
+        self.await_stop()
+        kept = []
+        with state.alone(self.programs, self._switch.name):
+            self.storage.check_unused(journal.sources)
+            state.store(self._journal_path, journal)
+            for path in paths:
+                replaced = beside(path, f"replaced-{journal.stamp}")
+                self.programs.run("sync", "--file-system", Staging.of(path).folder)
+                _take_out(path, replaced)
+                _put_in(Staging.of(path).ready, path)
+                self.programs.run("sync", "--file-system", path)
+                if files.has_content(replaced):
+                    kept.append(replaced)
+            state.store(self._journal_path, replace(journal, is_complete=True))
+        return kept
+
+    def back(self) -> list[str]:
+        """Bring the replaced data back. Returns where the new data is, to which clients can have written."""
+        journal = self._journal()
+        if journal is None:
+            return []
+        self.await_stop()
+        kept = []
+        with state.alone(self.programs, self._switch.name):
+            self.storage.check_unused(journal.sources)
+            state.store(self._journal_path, replace(journal, is_complete=False))
+            for path in filter(None, map(self.storage.reach, journal.sources)):
+                replaced = beside(path, f"replaced-{journal.stamp}")
+                failed = beside(path, f"failed-{journal.stamp}")
+                if os.path.lexists(replaced):
+                    _take_out(path, failed)
+                    os.rename(replaced, replaced + PARTIAL)
+                if os.path.lexists(replaced + PARTIAL):
+                    _put_in(replaced + PARTIAL, path)
+                self.programs.run("sync", "--file-system", os.path.dirname(replaced))
+                if files.has_content(failed):
+                    kept.append(failed)
+            os.unlink(self._journal_path)
+        return kept
+
+    def settle(self) -> None:
+        """End an earlier switch: a complete one stays, and half of one is taken back."""
+        journal = self._journal()
+        if journal is None:
+            return
+        if not journal.is_complete:
+            self.back()
+            return
+        for path in filter(None, map(self.storage.reach, journal.sources)):
+            # this fails unless the replaced folder is empty
+            with suppress(OSError):
+                os.rmdir(beside(path, f"replaced-{journal.stamp}"))
+        os.unlink(self._journal_path)
+
+
+def _take_out(path: str, aside: str) -> None:
+    """Move the data of a path away. `aside` exists only when it has all of it."""
+    if os.path.lexists(aside) or not os.path.lexists(path):
+        return
+    if path not in files.mount_points():
+        os.rename(path, aside)
+        return
+    Path(aside + PARTIAL).mkdir(exist_ok=True)
+    _move_entries(path, aside + PARTIAL)
+    os.rename(aside + PARTIAL, aside)
+
+
+def _put_in(data: str, path: str) -> None:
+    """Move data to a path whose own data was taken out."""
+    if path not in files.mount_points():
+        os.rename(data, path)
+        return
+    _move_entries(data, path)
+    # it can still have the lost+found of another disk
+    with suppress(OSError):
+        os.rmdir(data)
+
+
+def _move_entries(source: str, target: str) -> None:
+    status = os.stat(source)
+    files.copy_attributes(source, target)
+    for name in files.data_names(source):
+        os.rename(f"{source}/{name}", f"{target}/{name}")
+    os.utime(target, ns=(status.st_atime_ns, status.st_mtime_ns))
+
+
+def replace_data(module: Any) -> Json:
+    """The step that puts the new data in place."""
+    switch = read_record(Switch, module.params["switch"])
+    kept = Switcher(switch, module.params["seconds"]).forward()
+    return {"lines": [f"What {switch.target.host} had before is in {path}." for path in kept]}
+
+
+def revert_data(module: Any) -> Json:
+    """The step that brings the replaced data back."""
+    switch = read_record(Switch, module.params["switch"])
+    try:
+        kept = Switcher(switch, module.params["seconds"]).back()
+    except (Failed, OSError) as error:
+        raise Failed(
+            f"the replaced data of {', '.join(switch.sources)} cannot be brought back: {error}. "
+            "It is in a folder replaced-TIME beside the new data. Remove the cause, and run this again"
+        ) from None
+    return {"whereabouts": " ".join(f"The new data is in {path} on {switch.target.host}." for path in kept)}
+
+
+STEPS = {"replace": replace_data, "revert": revert_data}
+
+
+def run_module(module: Any) -> None:
+    """Run the requested step."""
+    run_step(module, STEPS[module.params["step"]], reads=False)
+
+
+def options() -> Json:
+    """Return the argument spec of the module."""
+    return {**step_options(list(STEPS)), "switch": {"type": "dict", "required": True}}

@@ -1,0 +1,141 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The records that pass from task to task of move_volume and restore_volume."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from .._backup_program.job import Job
+from .._backup_program.mounts import Mount
+
+MOVE = "move"
+"""A purpose, like those in _backup_program/job.py."""
+AWAITS_LABEL = "meshwork.swarm.awaits-restore"
+"""See first_start.py."""
+UNCHANGED = "Nothing was changed"
+
+
+@dataclass(frozen=True)
+class Member:
+    """A node, with its name in the inventory, or else its hostname. All is empty if it is not known."""
+
+    id: str = ""
+    host: str = ""
+    is_ready: bool = False
+
+
+@dataclass(frozen=True)
+class Use:
+    """A volume or a folder that another service has mounted on a node."""
+
+    source: str
+    service: str
+    host: str
+
+
+@dataclass(frozen=True)
+class LocationRequest:
+    """A service and the ID of its new node, which can be "". `hosts` are those of the run, by node ID.
+
+    `other_hosts` are the other hosts of the inventory that SSH can reach, by node ID or by name.
+    """
+
+    purpose: str
+    service: str
+    node: str
+    hosts: Mapping[str, str]
+    other_hosts: Mapping[str, str]
+
+
+@dataclass(frozen=True)
+class Location:
+    """What a manager knows about a service and its data. `source` has the data, and `target` gets it."""
+
+    service: str
+    target: Member
+    source: Member = Member()
+    exists: bool = False
+    is_global: bool = False
+    is_pinned: bool = False
+    is_movable: bool = False
+    """It is replicated on one node, so it can be stopped and pinned."""
+    moves: bool = False
+    is_stopped: bool = False
+    awaits_restore: bool = False
+    """The playbook site has created it without replicas."""
+    lost_host: str = ""
+    """The host of a source that is down for the swarm. SSH can still reach it."""
+    mounts: tuple[Mount, ...] = ()
+    local: tuple[str, ...] = ()
+    shared: tuple[str, ...] = ()
+    """The volumes and folders that its spec shows to be local or shared. Only a node knows more."""
+    bind_sources: tuple[str, ...] = ()
+    hosts: tuple[str, ...] = ()
+    """All members of the swarm that are in the run."""
+    other_uses: tuple[Use, ...] = ()
+
+
+@dataclass(frozen=True)
+class Switch:
+    """How new data takes the place of the current data. `name` is the service, or the backup without one."""
+
+    name: str
+    service: str
+    target: Member
+    source: Member = Member()
+    sources: tuple[str, ...] = ()
+    stops: bool = False
+    pins: bool = False
+    moves: bool = False
+    is_shared: bool = False
+
+
+@dataclass(frozen=True)
+class Cargo:
+    """A volume or a folder that a move copies. `arguments` create the volume on the new node."""
+
+    source: str
+    size: int = 0
+    is_empty: bool = False
+    arguments: tuple[str, ...] = ()
+    digest: str = ""
+
+
+@dataclass(frozen=True)
+class MovePlan:
+    """What a move copies."""
+
+    switch: Switch
+    cargo: tuple[Cargo, ...] = ()
+    bind_sources: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class RestoreRequest:
+    """The variables of restore_volume. With `keeps_data`, only empty storage is filled."""
+
+    backup: str
+    purpose: str
+    snapshot: str
+    empty: bool = False
+    leave_data: bool = False
+    keeps_data: bool = False
+
+
+@dataclass(frozen=True)
+class RestorePlan:
+    """What a restore or a drill does. `lines` and `warnings` say it to the user."""
+
+    job: Job
+    switch: Switch
+    keeps_data: bool = False
+    creates_volumes: bool = False
+    needs_task: bool = False
+    lines: tuple[str, ...] = ()
+    warnings: tuple[str, ...] = ()
+    after_failure: str = ""
+    """The state after an error before the switch."""

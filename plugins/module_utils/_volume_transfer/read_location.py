@@ -1,0 +1,32 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The work of the module `_service_location`, on a manager."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from typing import Any
+
+from .._backup_program.records import read_record
+from .._core.table import Json
+from .._engine import client
+from .._maintenance.workload import read_services
+from .._nodes.read import list_nodes
+from .location import locate
+from .model import LocationRequest
+
+
+def read_location(module: Any) -> Json:
+    """Find the service of the request, and its nodes. Raises SwarmError."""
+    engine = client.connect(module.params)
+    tasks = engine.get("/tasks", {"filters": {"desired-state": ["ready", "running"]}}) or ()
+    services = read_services(engine.get("/services") or (), tasks)
+    request = read_record(LocationRequest, module.params["request"])
+    return {"location": asdict(locate(request, list_nodes(engine), services))}
+
+
+def options() -> Json:
+    """Return the argument spec of the module."""
+    return {**client.argument_spec(), "request": {"type": "dict", "required": True}}

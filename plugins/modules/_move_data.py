@@ -1,0 +1,72 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `_move_data`. Its code is in module_utils/_volume_transfer/apply_move.py."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _move_data
+short_description: "Internal: Copy the data of a service to another node"
+version_added: 1.4.0
+description:
+  - Internal, for the role P(meshwork.swarm.move_volume#role).
+author:
+  - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine.locking
+options:
+  step:
+    description: What to do.
+    type: str
+    required: true
+    choices: [plan, check, prepare, pack, receive, unpack, clean]
+  seconds:
+    description: How long the programs of the step can take.
+    type: int
+    default: 3600
+  location:
+    description: The record C(Location), as an earlier task has returned it.
+    type: dict
+  plan:
+    description: The record C(MovePlan), as an earlier task has returned it.
+    type: dict
+  owner:
+    description: The ID of the user who copies the archives.
+    type: int
+    default: 0
+"""
+
+EXAMPLES = r"""
+- name: Copy the data of a service to another node
+  meshwork.swarm._move_data:
+    step: pack
+    plan: "{{ move_volume_planned.plan }}"
+"""
+
+RETURN = r"""
+lines:
+  description: The text for the user.
+  returned: if there is any
+  type: list
+  elements: str
+steps:
+  description: The applied steps in their order.
+  returned: for a change
+  type: list
+  elements: dict
+"""
+
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.apply_move import options, run_module
+
+
+def main() -> None:
+    """Run the module."""
+    run_module(AnsibleModule(argument_spec=options(), supports_check_mode=True))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The option restore_on_create. The playbook site includes this before it creates the services.
+- name: Install the backups
+  ansible.builtin.import_tasks: main.yml
+
+- name: Create the services that have a snapshot, without replicas
+  run_once: true
+  delegate_to: "{{ live_manager_host }}"
+  block:
+    - name: Find the backups of new services
+      meshwork.swarm._first_start:
+        _phase: first_start
+      check_mode: true
+      changed_when: false
+      register: volume_backups_new
+
+    - name: Look for their snapshots
+      meshwork.swarm._snapshots:
+        backups: "{{ volume_backups_new.due | default([]) }}"
+      register: volume_backups_snapshots
+
+    - name: Create the networks of their stacks
+      meshwork.swarm.networks:
+        _phase: awaiting_networks
+
+    - name: Create the secrets of their stacks
+      meshwork.swarm.secrets:
+        _phase: awaiting_secrets
+
+    - name: Create the configs of their stacks
+      meshwork.swarm.configs:
+        _phase: awaiting_configs
+
+    - name: Create the services without replicas
+      meshwork.swarm.services:
+        _phase: awaiting_services
+
+- name: Restore the backups
+  ansible.builtin.include_role:
+    name: meshwork.swarm.restore_volume
+    tasks_from: first_start
+  loop: "{{ volume_backups_snapshots.saved }}"
+  loop_control:
+    loop_var: volume_backups_restored
+
+- name: Start the restored services
+  meshwork.swarm._first_start:
+    _phase: first_start
+  run_once: true
+  delegate_to: "{{ live_manager_host }}"

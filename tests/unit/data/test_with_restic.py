@@ -1,0 +1,244 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Backups, restores and drills on one node, with each restic that this machine has."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import time
+import tracemalloc
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_files, apply_programs, apply_timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import Failed
+from fakes.backup_node import BackupNode, restic_programs
+
+DUMP = {"folders": [], "command": ["cat", "rows"], "restore_command": ["sh", "-c", "cat >rows"]}
+
+
+@pytest.fixture(params=restic_programs())
+def node(request, tmp_path, tmp_path_factory, monkeypatch):
+    return BackupNode(tmp_path, monkeypatch, request.param, tmp_path_factory.getbasetemp() / "empty-repository")
+
+
+def contents(folder):
+    return {path.name: path.read_text() for path in folder.iterdir()}
+
+
+def beside(node):
+    """The folders that a run has left beside the data."""
+    return [path for path in node.folder.iterdir() if path.name.startswith(f"{node.data.name}.")]
+
+
+def test_new_data_never_displaces_the_snapshots_of_the_old(node):
+    node.install(pause=True)
+    node.save("first")
+    good = node.save("good")
+    assert (node.folder / "calls").read_text().split() == ["pause", "unpause"] * 2
+    assert node.snapshots() == [good] and not node.state().unrestored
+    node.renew()
+    assert "is empty, so no snapshot was made" in node.make() and node.state().error
+    node.save("none")
+    assert good in node.snapshots() and good in node.state().unrestored
+    with pytest.raises(Failed, match=f"of different data.*{good}"):
+        node.restore()
+    node.restore(good)
+    assert [contents(folder) for folder in (node.data, *beside(node))] == [{"rows": "good"}, {"rows": "none"}]
+    assert not node.state().unrestored
+
+
+def test_manual_backups_after_an_accident_displace_nothing(node):
+    node.install(keep={"daily": 7})
+    node.save("first")
+    made = [node.save("night"), node.save("noon", manual=True), node.save("evening", manual=True), node.save("x", manual=True)]
+    assert node.snapshots()[-4:] == made
+
+
+def test_an_old_node_that_still_runs_displaces_nothing_and_is_not_the_latest(node):
+    node.install()
+    node.save("before")
+    node.restore()
+    restored = node.save("after the restore")
+    os.removexattr(node.data, apply_files.GENERATION)
+    node.save("of the old node")
+    assert restored in node.snapshots()
+    with pytest.raises(Failed, match=f"not of the restored data.*{restored}"):
+        node.restore()
+
+
+def test_without_attributes_snapshots_are_forgotten_only_with_consent(node, monkeypatch):
+    def unsupported(*_arguments):
+        raise OSError(errno.ENOTSUP, "not supported")
+
+    monkeypatch.setattr(os, "setxattr", unsupported)
+    monkeypatch.setattr(os, "getxattr", unsupported)
+    node.install()
+    assert [node.save("good"), node.save("new")] == node.snapshots()
+    assert "forget_without_origin" in node.state().warning and not node.state().unrestored
+    node.install(forget_without_origin=True)
+    assert [node.save("newer")] == node.snapshots() and not node.state().warning
+
+
+def test_a_backup_says_that_it_has_saved_nothing(node, capsys):
+    node.install()
+    node.stop()
+    assert "nothing was saved, because no task of service db" in node.make(manual=True)
+    assert node.make() is None and "nothing was saved" in capsys.readouterr().out
+    assert not node.state().error
+
+
+def test_a_timer_that_fires_at_boot_waits_for_the_task(node, monkeypatch):
+    node.install()
+    (node.data / "rows").write_text("rows")
+    node.stop()
+    with node.backup.recording() as status:
+        status.next_run = time.time() - 3600
+    monkeypatch.setattr(apply_timer, "uptime", lambda: 10)
+    monkeypatch.setattr(apply_programs, "time", SimpleNamespace(**vars(time) | {"sleep": lambda _seconds: node.start()}))
+    assert apply_timer.main("make", "db") is None and len(node.snapshots()) == 1
+
+
+def test_a_killed_backup_ends_its_pause(node, monkeypatch):
+    node.install()
+    (node.folder / "paused").write_text("task")
+    with node.backup.recording() as status:
+        status.running, status.paused = True, ("task",)
+    monkeypatch.setenv("SERVICE_RESULT", "signal")
+    apply_timer.main("finish", "db")
+    assert not (node.folder / "paused").exists() and node.state().error == "it was interrupted (signal)"
+
+
+def test_a_wrong_password_is_not_shown(node):
+    with pytest.raises(Failed, match="wrong password") as error:
+        node.install(password="mistyped")
+    assert "mistyped" not in str(error.value)
+
+
+def test_a_volume_that_the_service_does_not_mount_is_reported(node):
+    node.add_volume("uploads", Mountpoint=str(node.folder / "volumes"))
+    node.install(folders=[], volumes=["uploads"])
+    assert node.make() is None and "volume uploads, which service db does not mount" in node.state().warning
+
+
+def test_an_empty_mountpoint_of_a_plugin_is_not_the_current_folder(node):
+    node.add_volume("uploads", Driver="rexray", Mountpoint="")
+    node.install(folders=[], volumes=["uploads"])
+    assert "rexray does not show the files of volume uploads" in node.make() and not node.snapshots()
+
+
+def test_a_command_that_fails_and_a_cut_dump_leave_no_snapshot(node):
+    node.install(**DUMP)
+    assert "No such file" in node.make()
+    (node.folder / "pg_dumpall").write_text("#!/bin/sh\necho 'COPY notes FROM stdin;'")
+    (node.folder / "pg_dumpall").chmod(0o755)
+    node.install(folders=[], database="postgres")
+    assert "the dump of postgres is incomplete" in node.make() and not node.snapshots()
+
+
+def test_the_command_of_a_user_keeps_what_its_dump_does_not_have(node):
+    node.install(**DUMP)
+    node.save("old")
+    origin = os.getxattr(node.data, apply_files.ORIGIN)
+    (node.data / "rows").write_text("newer")
+    (node.data / "other").write_text("database")
+    node.restore()
+    assert contents(node.data) == {"rows": "old", "other": "database"}
+    assert os.getxattr(node.data, apply_files.ORIGIN) == origin
+    assert [path.read_text() for path in node.folder.glob("STATE/db/output.replaced-*")] == ["newer"]
+
+
+def test_a_crashed_database_is_restored_in_place(node):
+    node.install(**DUMP)
+    node.save("old")
+    origin = os.getxattr(node.data, apply_files.ORIGIN)
+    node.renew()
+    (node.data / "checkpoint").write_text("damaged")
+    node.stop()
+    node.restore()
+    assert [contents(folder) for folder in (node.data, *beside(node))] == [{"rows": "old"}, {"checkpoint": "damaged"}]
+    assert os.getxattr(node.data, apply_files.ORIGIN) == origin
+
+
+def test_a_load_that_fails_changes_nothing(node):
+    node.install(**DUMP | {"restore_command": ["sh", "-c", "echo half >rows; echo no such role >&2; exit 3"]})
+    node.save("good")
+    with pytest.raises(Failed, match=r"does not load \(status 3\): no such role"):
+        node.restore()
+    assert contents(node.data) == {"rows": "good"} and not beside(node)
+
+
+def test_a_drill_judges_the_restored_data_and_changes_nothing(node):
+    node.install(**DUMP, test_command=["grep", "-q", "saved", "rows"])
+    node.save("saved")
+    (node.data / "rows").write_text("live")
+    with pytest.raises(Failed, match="the test command has failed with status 1"):
+        node.restore(purpose="drill", params={"test_command": ["grep", "-q", "live", "rows"]})
+    assert node.state().test_error and not node.state().last_proof
+    node.restore(purpose="drill")
+    assert node.state().last_proof and not node.state().test_error
+    assert contents(node.data) == {"rows": "live"} and not beside(node)
+
+
+def test_the_scheduled_drill_finds_a_damaged_repository(node):
+    node.install(test_schedule="weekly", test_read_percent=100)
+    node.save(os.urandom(50000).hex())
+    assert apply_timer.main("drill", "db") is apply_timer.main("finish-drill", "db") is None
+    assert node.state().last_proof and not beside(node)
+    pack = max(node.repository.glob("data/*/*"), key=lambda path: path.stat().st_size)
+    pack.write_bytes(bytes(pack.stat().st_size))
+    assert "`restic check` failed" in apply_timer.main("drill", "db") and node.state().repository_error
+
+
+def test_site_restores_only_onto_a_node_without_data(node):
+    node.install()
+    node.save("saved")
+    (node.data / "rows").write_text("newer")
+    assert "is not restored over it" in node.restore(keeps_data=True)[0] and contents(node.data) == {"rows": "newer"}
+    node.renew()
+    node.restore(keeps_data=True)
+    assert contents(node.data) == {"rows": "saved"} and not beside(node)
+
+
+def test_a_restore_needs_room_for_the_files_of_all_folders(node, monkeypatch):
+    second = node.folder / "second"
+    second.mkdir()
+    (second / "blob").write_bytes(bytes(10**6))
+    node.install(folders=[str(node.data), str(second)])
+    node.save("x" * 10**6)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(total=0, free=1500000))
+    with pytest.raises(Failed, match=r"needs at least 2.0 MB in .* 1.5 MB are free"):
+        node.restore()
+
+
+@pytest.mark.parametrize("is_dump", [False, True], ids=["files", "dump"])
+def test_a_snapshot_as_release_1_3_0_has_made_it_is_restored(node, is_dump):
+    node.install(**(DUMP if is_dump else {}))
+    saved = node.folder / "STATE/db/output" if is_dump else node.data / "rows"
+    saved.write_text("of 1.3.0")
+    tags = "backup=db,origin=a3423622c09b463b,format_version=1"
+    node.backup.restic("backup", "--quiet", "--json", "--tag", tags, "--", str(saved if is_dump else node.data))
+    (node.data / "rows").write_text("later")
+    node.restore()
+    assert contents(node.data) == {"rows": "of 1.3.0"}
+
+
+@pytest.mark.parametrize("entry", [{}, DUMP], ids=["files", "dump"])
+def test_a_restore_holds_no_data_in_memory(node, entry):
+    """RESTORE_MEGABYTES=2000 and -s give the figures of the manual."""
+    size = int(os.environ.get("RESTORE_MEGABYTES", "20")) * 10**6
+    node.install(**entry)
+    with (node.data / "rows").open("wb") as file:
+        file.truncate(size)
+    assert node.make() is None
+    node.renew()
+    tracemalloc.start()
+    node.restore()
+    peak = tracemalloc.get_traced_memory()[1]
+    tracemalloc.stop()
+    print(f"{size} bytes restored with a peak of {peak} bytes")
+    assert (node.data / "rows").stat().st_size == size and peak < 4 * 10**6
