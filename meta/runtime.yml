@@ -4,15 +4,17 @@ requires_ansible: ">=2.19.0"
 action_groups:
   swarm:
     - _answers
-    - _data_node
-    - _data_service
     - _drain_impact
     - _engine_documents
+    - _first_start
     - _ingress_bypass
     - _maintenance_host
     - _maintenance_swarm
     - _node_addresses
     - _rebalance
+    - _service_location
+    - _switch_service
+    - _temporary_service
     - _wait_for_tasks
     - attachments
     - backup
@@ -92,7 +94,13 @@ plugin_routing:
       action_plugin: meshwork.swarm.read
     _node_addresses:
       action_plugin: meshwork.swarm.run
-    _data_service:
+    _restore_data:
+      action_plugin: meshwork.swarm._switch_data
+    _first_start:
+      action_plugin: meshwork.swarm.run
+    _temporary_service:
+      action_plugin: meshwork.swarm.run
+    _switch_service:
       action_plugin: meshwork.swarm.run
     _volume_backups:
       action_plugin: meshwork.swarm.run

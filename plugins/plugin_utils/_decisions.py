@@ -46,6 +46,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "readdress": readdress.decide_moves,
     "move_volume": data.move_volume,
     "restore_volume": data.restore_volume,
+    "list_snapshots": data.list_snapshots,
     "reboot": lambda run: batches.plan_batches(run, "reboot"),
     "upgrade": lambda run: batches.plan_batches(run, "upgrade"),
     "reset_confirmation": commands.confirm_reset,

@@ -211,7 +211,7 @@ OTHERS_THAN_RECONCILE = [path for path in ALL_PLUGINS if path != MODULE_UTILS / 
         (no_assert, ALL_PLUGINS),
         (no_blind_except, ALL_PLUGINS),
         # a timer runs a copy of this file alone, so it cannot wait with reconcile.py
-        (no_wait_without_deadline, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_volume_backups.apply_backup"]]),
+        (no_wait_without_deadline, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_backup_program.apply_programs"]]),
         (licence_header, code_files()),
     ],
     ids=lambda value: value.__name__ if callable(value) else "files",

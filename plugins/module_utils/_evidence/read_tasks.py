@@ -13,11 +13,11 @@ from contextlib import suppress
 from pathlib import PurePosixPath
 from typing import Any
 
+from .._backup_program.apply_files import ORIGIN
 from .._core.errors import EngineError, SwarmError
 from .._core.table import Document
 from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
-from .._volume_backups.apply_backup import ORIGIN
 from .errors import shortened, without_credentials
 from .read_mounts import FileSystems, covering, is_empty, read_mounts, unseen_below
 from .read_namespaces import program_ports

@@ -52,6 +52,10 @@ def _workload_module(name: str) -> Module:
         from .._containers import apply as containers
 
         return containers.options(), containers.ContainersWork
+    if name == "_first_start":
+        from .._volume_transfer import apply_first_start as first_start
+
+        return first_start.options(), first_start.FirstStartWork
     if name == "_volume_backups":
         from .._volume_backups import apply as backups
 

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._checks.answers import PASSED, UNSENT, Answer
 from ...module_utils._evidence.cluster import Cluster
-from .._doctor.checks_backups import backup_states
+from ...module_utils._volume_backups.report import backup_states
 from .._doctor.model import NOT_CHECKED, Finding, Note
 from .health import root_validity
 
@@ -37,6 +37,9 @@ HELP: Mapping[str, str] = {
     "backup_age_seconds": "The age of the last successful backup when the doctor ran.",
     "backup_failed": "Whether the last attempt of a backup failed.",
     "backup_overdue": "Whether a backup is overdue.",
+    "backup_last_proof_timestamp_seconds": "When a drill or a restore of a backup last succeeded, or 0 if none did.",
+    "backup_drill_failed": "Whether the last drill of a backup failed.",
+    "backup_repository_damaged": "Whether the last check of the repository of a backup found errors.",
 }
 Sample = tuple[str, Mapping[str, str], float]
 """The name of a gauge without its prefix, the labels and the value."""
@@ -100,9 +103,12 @@ def _certificates(cluster: Cluster) -> Iterator[Sample]:
 
 def _backups(cluster: Cluster) -> Iterator[Sample]:
     for backup in backup_states({host.name: host.evidence for host in cluster.hosts}):
-        labels = {"backup": backup["name"], "host": backup["host"]}
-        yield "backup_last_success_timestamp_seconds", labels, backup["last_success"] or 0
-        if backup["age"] is not None:
-            yield "backup_age_seconds", labels, backup["age"]
-        yield "backup_failed", labels, backup["failed"]
-        yield "backup_overdue", labels, backup["overdue"]
+        labels = {"backup": backup.name, "host": backup.host}
+        yield "backup_last_success_timestamp_seconds", labels, backup.last_success or 0
+        if backup.age is not None:
+            yield "backup_age_seconds", labels, backup.age
+        yield "backup_failed", labels, bool(backup.error)
+        yield "backup_overdue", labels, backup.overdue
+        yield "backup_last_proof_timestamp_seconds", labels, backup.last_proof
+        yield "backup_drill_failed", labels, bool(backup.test_error)
+        yield "backup_repository_damaged", labels, bool(backup.repository_error)
