@@ -16,6 +16,8 @@ description:
   - Validates the merged settings with C(dockerd --validate) before it writes them. For an Engine before 23.0, it only checks the names of
     the keys.
   - Refuses settings that do not work in a swarm, such as C(live-restore). Docker accepts them, and then does not start again.
+  - On a node of a swarm, refuses a change of C(data-root) or C(userns-remap) with which it would lose its identity or its volumes, and
+    another image store while standalone containers run.
   - Reloads the Engine if that is enough to apply the settings. Otherwise, RV(pending_restart) lists the keys that need a restart.
     The role C(meshwork.swarm.engine) restarts one node at a time.
 author:
@@ -40,7 +42,7 @@ options:
     choices: [done, up_to_date]
   _needs:
     description:
-      - Private. The bind C(sources) and the C(addresses) of this host, whose mounts and interfaces Docker waits for at boot.
+      - Private. The bind C(sources) and the C(addresses) of this host, whose mounts and interfaces are awaited at boot.
     type: dict
   _role:
     description:
@@ -87,6 +89,7 @@ options:
       - This stops the containers of the host. Drain a node of a swarm first, as the role C(meshwork.swarm.engine) does.
       - If the Engine does not start with new settings, the module restores the previous ones, starts the Engine with them, and fails with
         the reason from the journal. RV(rolled_back) is true then.
+      - It does the same if a node of a swarm returns without its identity or its named volumes.
     type: bool
     default: false
   wait_timeout:
@@ -144,7 +147,8 @@ saved_node_id:
   type: str
 rolled_back:
   description:
-    - Whether the Engine did not start with the new settings, and runs again with the previous ones. The module has failed then.
+    - Whether the Engine did not start with the new settings, or without its state, and runs again with the previous ones.
+      The module has failed then.
   returned: always
   type: bool
 missing_packages:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import os
 import re
-import shlex
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
@@ -34,13 +33,13 @@ from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, missing, plan_d
 from .plan_role import plan_role, role_results
 from .read_data_folder import configured_folder, open_folder, process_arguments, read_containers, read_folder, same_folder, stranded_folder
 from .read_saved_availability import read_saved_availability
+from .read_service import read_service
 from .read_start_order import read_start_order, read_unit_files
 from .read_system import read_repositories, read_system
 from .role import parse_role
 
 MARKER = "/run/meshwork-swarm/daemon.json"
 """In /run, since the Engine reads the whole file after a boot."""
-PROPERTIES = ("MainPID", "ActiveState", "UnitFileState", "ExecStart")
 VALIDATES = (23, 0)
 """The first Engine with `dockerd --validate`."""
 
@@ -78,7 +77,7 @@ class DaemonWork(Reconciliation[Daemon]):
 
     def _read_daemon(self) -> Daemon:
         settings = read_settings(self._host.read(self.requested.path), self.requested.path)
-        unit = self._read_unit()
+        unit = read_service(self._host)
         running = unit["ActiveState"] in ("active", "reloading")
         arguments = self._arguments(unit["ExecStart"], unit["MainPID"] if running else "")
         self._marker = self._read_marker().of(self._process(unit["MainPID"]) if running else "")
@@ -109,10 +108,6 @@ class DaemonWork(Reconciliation[Daemon]):
             restarted=self._restarted,
         )
         return self._with_folders(daemon, after, unit["MainPID"])
-
-    def _read_unit(self) -> dict[str, Any]:
-        command = Command(("systemctl", "show", "docker.service", f"--property={','.join(PROPERTIES)}"))
-        return read_unit(self._host.output(command))
 
     def _with_folders(self, daemon: Daemon, after: Mapping[str, Any], pid: str) -> Daemon:
         """Add the data folder that the Engine uses, and the one that it gets with the settings `after`."""
@@ -204,7 +199,7 @@ class DaemonWork(Reconciliation[Daemon]):
     def _lost(self) -> str:
         """Name what the node had before the restart, and lacks now."""
         before = self._planned.before
-        path = open_folder(self._read_unit()["MainPID"]) or before.next_folder.path
+        path = open_folder(read_service(self._host)["MainPID"]) or before.next_folder.path
         lost = losses(before.folder, read_folder(self._host, path))
         return lost and f"in the data folder {path}, this node has lost {lost}"
 
@@ -229,17 +224,6 @@ class DaemonWork(Reconciliation[Daemon]):
             "saved_node_id": state.saved_node_id,
             **(role_results(self._role, state) if self._role else {}),
         }
-
-
-def read_unit(output: str) -> dict[str, Any]:
-    """The properties from `systemctl show`, with ExecStart as a list of words."""
-    found: dict[str, Any] = dict.fromkeys(PROPERTIES, "")
-    for line in output.splitlines():
-        name, _equals, value = line.partition("=")
-        found[name] = value
-    command = re.search(r"argv\[\]=(.*?) ; ignore_errors=", found["ExecStart"])
-    found["ExecStart"] = shlex.split(command[1]) if command else []
-    return found
 
 
 def read_version(output: str) -> tuple[int, ...]:

@@ -12,7 +12,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from .._core.plan import Problem
 from .._core.reconcile import ELECTION, look_until
 from .._core.table import Document
 from .._engine.client import Engine
@@ -76,19 +75,6 @@ def left_state(engine: Engine, membership: Membership) -> str:
         return ""
     folder = state_folder(engine)
     return folder if os.path.exists(f"{folder}/{DETACHED}") and os.path.isdir(f"{folder}/raft") else ""
-
-
-def stranded_state(engine: Engine, membership: Membership) -> Problem | None:
-    """Return a problem if this host is in no swarm only because its Engine uses another data folder."""
-    if membership.state != "inactive" or not engine.on_this_host:
-        return None
-    from .._daemon.data_folder import stranded_problem
-    from .._daemon.read_data_folder import stranded_folder
-    from .._system.host import Host
-
-    used = str(engine.get("/info").get("DockerRootDir") or "")
-    stranded = stranded_folder(Host(), used)
-    return stranded_problem("swarm", used, stranded) if stranded else None
 
 
 def read_held(engine: Engine, membership: Membership) -> Document | None:

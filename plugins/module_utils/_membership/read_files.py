@@ -8,13 +8,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from .._core.commands import Command
 from .._core.errors import SwarmError
-from .._daemon.apply import read_unit
 from .._daemon.data_folder import STATE
 from .._daemon.model import read_settings
 from .._daemon.plan import DEFAULT_FILE
 from .._daemon.read_data_folder import configured_folder
+from .._daemon.read_service import read_service
 from .._system.host import Host
 from .certificate import FILE, read_certificate, show_certificate
 from .model import UNKNOWN, Membership, show_membership
@@ -62,7 +61,7 @@ def _read(path: str, reason: SwarmError) -> str | None:
 
 def data_root(host: Host) -> str:
     """The data folder of the Engine: from its systemd unit, otherwise from daemon.json, otherwise Docker's default."""
-    unit = read_unit(host.output(Command(("systemctl", "show", "docker.service", "--property=ExecStart"))))
+    unit = read_service(host)
     try:
         settings = read_settings(host.read(DEFAULT_FILE), DEFAULT_FILE) or {}
     except SwarmError:

@@ -11,10 +11,12 @@ from dataclasses import replace
 from typing import Any
 
 from .._core.lock_holder import Holder, Lock
-from .._core.plan import Plan, Step
+from .._core.plan import Plan, Problem, Step
 from .._core.table import argument_spec, parse, show
 from .._core.work import Reconciliation
 from .._daemon.apply_service import control
+from .._daemon.data_folder import stranded_problem
+from .._daemon.read_data_folder import stranded_folder
 from .._engine import client
 from .._engine.lock import SwarmLock
 from .._kernel.ports import tcp_port_free
@@ -22,11 +24,12 @@ from .._membership import apply_manager as manager
 from .._membership.leftovers import RESTART
 from .._membership.model import read_addresses, show_membership
 from .._membership.ports import GOSSIP_PORT
-from .._membership.read import left_state, own_membership, read_held, state_folder, stranded_state
+from .._membership.read import left_state, own_membership, read_held, state_folder
 from .._membership.read_interfaces import interfaces
 from .._nodes.read import list_nodes
 from .._swarm_archives.apply import state_on_disk
 from .._swarm_archives.model import OnDisk
+from .._system.host import Host
 from . import apply_detach, root_ca
 from .model import SWARM, check_swarm, read_swarm
 from .plan import ROTATIONS, Cluster, RequestedCluster, plan_cluster
@@ -70,8 +73,14 @@ class ClusterWork(Reconciliation[Cluster]):
         gossip_port_free = membership.state != "inactive" or tcp_port_free(GOSSIP_PORT)
         held = read_held(self.engine, membership) if membership.state == "inactive" else None
         left = left_state(self.engine, membership)
-        stranded = stranded_state(self.engine, membership)
+        stranded = self._stranded() if membership.state == "inactive" and self.engine.on_this_host else None
         return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded)
+
+    def _stranded(self) -> Problem | None:
+        """Return a problem if this host is in no swarm only because its Engine uses another data folder."""
+        used = str(self.engine.get("/info").get("DockerRootDir") or "")
+        stranded = stranded_folder(Host(), used)
+        return stranded_problem("swarm", used, stranded) if stranded else None
 
     def plan(self, found: Cluster) -> Plan[Cluster]:
         plan = plan_cluster(self.requested, found)

@@ -98,8 +98,9 @@ argument_specs:
         default: {}
       engine_wait_for:
         description:
-          - What Docker waits for at boot. A change does not restart Docker.
-          - V(mounts) are the shares and other late mounts that bind sources of the inventory are on. Docker does not start without them.
+          - What Docker and its containers wait for at boot. A change does not restart Docker.
+          - V(mounts) are the shares and other late mounts that bind sources of the inventory are on.
+            Only the containers that use one wait for it. Docker requires only the mount of its data folder.
           - V(interfaces) are tunnels and other virtual interfaces with an address of the node. Docker waits until 180 s after the boot.
         type: list
         elements: str

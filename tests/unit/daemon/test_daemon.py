@@ -12,8 +12,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import Finished
-from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply import read_objection, read_unit, read_version, write_settings
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply import read_objection, read_version, write_settings
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.read_saved_availability import read_saved_availability
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.read_service import read_unit
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 
 # Debian 12, docker.io 20.10.24
