@@ -8,6 +8,7 @@ Each test can run alone, on the swarm that an earlier run has left. The last one
 
 from __future__ import annotations
 
+import shutil
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,7 +20,19 @@ from stories.production import ADDRESS, NAME, SERVICES, Production, new_row
 
 pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS to a folder with the program traefik")
 STRANGER = "10.97.0.200"
-BACKUP = "systemctl start meshwork-backup-db.service"
+SECOND_DATABASE = r"""
+DROP DATABASE IF EXISTS billing;
+DROP ROLE IF EXISTS clerk;
+CREATE ROLE clerk LOGIN PASSWORD 'password-of-the-clerk';
+CREATE DATABASE billing;
+\connect billing
+CREATE TABLE invoices AS SELECT generate_series(1, 1000) AS number;
+GRANT SELECT ON invoices TO clerk;
+"""
+AS_CLERK = r"""
+\connect 'host=db dbname=billing user=clerk password=password-of-the-clerk'
+SELECT current_user, count(*), sum(number) FROM invoices;
+"""
 
 
 def renew(machines: Machines, *nodes: str) -> None:
@@ -32,6 +45,8 @@ def bare(machines: Machines) -> None:
     """New machines, unless they already run this inventory: it changes daemon.json and docker_gwbridge."""
     if not any(machines.everywhere("ls /var/lib/traefik", check=False).values()):
         renew(machines, *machines.nodes)
+        # site would restore the snapshots of an earlier run
+        shutil.rmtree(machines.folder / "production/restic", ignore_errors=True)
 
 
 @pytest.fixture(scope="module")
@@ -87,7 +102,7 @@ def test_prometheus_reads_all_nodes_and_strangers_read_none(swarm: Production) -
 
 def test_promtool_accepts_the_metrics_of_the_doctor_and_the_rules(swarm: Production, tmp_path: Path) -> None:
     machines, promtool, metrics = swarm.machines, outside.program("promtool"), tmp_path / "swarm.prom"
-    machines.shell(swarm.database(), BACKUP, timeout=600)
+    swarm.back_up()
     swarm.play("doctor", "-e", f"doctor_metrics_path={metrics}").succeeded()
     run([promtool, "check", "metrics"], stdin=metrics.read_text())
     (container,) = machines.containers("prometheus", machines.manager)
@@ -132,7 +147,7 @@ def test_a_destroyed_node_raises_an_alert_and_its_rows_return_from_the_backup(sw
     machines, lost = swarm.machines, swarm.database()
     other = next(node for node in machines.nodes if node != lost)
     row, identity = stored(swarm), machines.inspect("node", lost)["ID"]
-    machines.shell(lost, BACKUP, timeout=600)
+    swarm.back_up()
     saved, late = swarm.rows(lost), stored(swarm)
     assert row in saved and late not in saved
     machines.fault("destroy", lost)
@@ -174,6 +189,34 @@ def test_a_killed_move_loses_no_row(swarm: Production, figures: list[str]) -> No
     assert swarm.database() == target and confirmed | {last} <= swarm.rows(target)
     figures.append(f"move_volume after kill -9: {again.seconds:.0f} s, all {len(confirmed)} confirmed rows are there")
     assert swarm.play("site", "--check").succeeded().plan["changes"] == []
+
+
+def test_one_site_brings_back_everything_after_the_loss_of_all_nodes(swarm: Production, figures: list[str]) -> None:
+    machines = swarm.machines
+    acknowledged = {stored(swarm) for _row in range(3)}
+    for name in ("a", "b"):
+        eventually(lambda file=name: swarm.upload(file, f"content of {file}"), bool, 120, "the application stores a file")
+    swarm.sql(swarm.database(), SECOND_DATABASE)
+    rows = swarm.rows(swarm.database())
+    files = swarm.files()
+    assert acknowledged <= rows
+    swarm.back_up()
+
+    renew(machines, *machines.nodes)
+    assert not any(machines.everywhere("docker volume ls --quiet").values())
+    swarm.prepare(*machines.nodes)
+    rebuilt = swarm.play("site").succeeded()
+
+    assert swarm.rows(swarm.database()) == rows
+    assert swarm.sql(swarm.database(), AS_CLERK) == ["clerk|1000|500500"]
+    assert swarm.files() == files
+    assert swarm.services() == SERVICES
+    for service in ("db", "files"):
+        tasks = machines.shell(machines.manager, f"docker service ps --quiet {service}").split()
+        assert len(tasks) == 1, f"no earlier task of {service} has run without the data"
+    eventually(lambda: swarm.download("a"), "content of a".__eq__, 120, "the floating address serves an upload")
+    assert rows | {stored(swarm)} == swarm.rows(swarm.database())
+    figures.append(f"after the loss of all nodes, one site brings back the rows, roles and files in {rebuilt.seconds:.0f} s")
 
 
 def test_reset_removes_the_address(swarm: Production) -> None:

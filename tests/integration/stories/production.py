@@ -30,6 +30,7 @@ SETTINGS = {
     "public_address": ADDRESS,
     "admin_subnet": f"{outside.ADDRESS}/32",
     "app_image": "meshwork/notes:1",
+    "swarm_registries": [],
     "acme_server": outside.ACME,
     # the lab has no public DNS in which Traefik could look for its record
     "acme_dns_challenge": {"provider": "httpreq", "propagation": {"disableChecks": True}},
@@ -51,7 +52,7 @@ VAULT = {
     "vault_restic_password": "password-of-the-repository",
     "vault_alert_url": f"{outside.HOOKS}/alerts",
 }
-SERVICES = ["alertmanager 1/1", "app 2/2", "db 1/1", "node-exporter 3/3", "prometheus 3/3", "traefik 3/3"]
+SERVICES = ["alertmanager 1/1", "app 2/2", "db 1/1", "files 1/1", "node-exporter 3/3", "prometheus 3/3", "traefik 3/3"]
 
 
 def write_inventory(target: Path, hosts: dict[str, dict[str, str]]) -> None:
@@ -121,9 +122,32 @@ class Production:
         (node,) = (node for node, text in self.machines.everywhere("docker ps -q --filter name=^db[.]").items() if text)
         return node
 
-    def rows(self, node: str) -> set[int]:
+    def sql(self, node: str, script: str) -> list[str]:
+        """The lines that psql prints for a script, in the database on this node."""
         (container,) = self.machines.containers("db", node)
-        return set(map(int, self.machines.shell(node, f"docker exec {container} psql -U postgres -Atc 'TABLE notes'").split()))
+        psql = f"docker exec -i {container} psql -U postgres -qAt -v ON_ERROR_STOP=1"
+        return self.machines.shell(node, psql, stdin=script, timeout=300).splitlines()
+
+    def rows(self, node: str) -> set[int]:
+        return set(map(int, self.sql(node, "TABLE notes")))
+
+    def upload(self, name: str, text: str) -> bool:
+        return self.outside.curl(*self.verifying(), "--request", "PUT", "--data", text, f"https://{NAME}/files/{name}").returncode == 0
+
+    def download(self, name: str) -> str:
+        return self.outside.curl(*self.verifying(), f"https://{NAME}/files/{name}").stdout
+
+    def files(self) -> list[str]:
+        """The owner, mode and checksum of each upload, as its service sees them."""
+        node, container = self.machines.container("files")
+        script = "stat -c %n,%u,%g,%a /uploads /uploads/* && sha256sum /uploads/*"
+        return self.machines.shell(node, f"docker exec {container} sh -c '{script}'").splitlines()
+
+    def back_up(self) -> None:
+        """Run both backups now, each on the node of its service."""
+        for backup, service in (("db", "db"), ("uploads", "files")):
+            node, _container = self.machines.container(service)
+            self.machines.shell(node, f"systemctl start meshwork-backup-{backup}.service", timeout=600)
 
     def verifying(self, address: str = ADDRESS) -> tuple[str, ...]:
         """The options with which curl reaches the application at an address, and verifies its certificate."""

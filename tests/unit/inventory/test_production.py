@@ -23,7 +23,11 @@ VAULT = set(re.findall(r"vault_\w+", "".join(file.read_text() for file in FILES)
 
 @pytest.fixture(scope="module")
 def example() -> dict[str, Any]:
-    variables = {"groups": {"swarm": ["a"]}, "hostvars": {"a": {"ansible_host": "192.0.2.11"}}, **{name: name for name in VAULT}}
+    variables = {
+        "groups": {"swarm": ["a"], "swarm_managers": ["a"]},
+        "hostvars": {"a": {"ansible_host": "192.0.2.11"}},
+        **{name: name for name in VAULT},
+    }
     for file in FILES:
         variables |= DataLoader().load_from_file(str(file), unsafe=True, trusted_as_template=True)
     return {name.removeprefix("swarm_"): clean(parse(variables, name)) for name in variables if name.startswith("swarm_")}
@@ -47,3 +51,8 @@ def test_a_second_run_changes_nothing(example: dict[str, Any], monkeypatch: pyte
             result = run(name, engine, options)
             assert not result["failed"], result["msg"]
             assert result["changed"] is changed, name
+
+
+def test_each_service_with_data_is_restored_on_new_hosts(example: dict[str, Any]) -> None:
+    pinned = {service["name"] for service in example["services"] if service.get("pinned")}
+    assert pinned == {backup["service"] for backup in example["backups"] if backup["restore_on_create"]} == {"db", "files"}

@@ -46,13 +46,27 @@ swarm_configs:
   - {name: alerts, content: "{{ prometheus_alerts | to_nice_yaml }}"}
   - {name: alertmanager, content: "{{ alertmanager_config | to_nice_yaml }}"}
 
+# On new hosts, site restores the last snapshots before it starts these services.
 swarm_backups:
   - name: db
     service: db
-    command: [pg_dump, --username, postgres, --clean, --if-exists, postgres]
-    restore_command: [psql, --username, postgres, --set, ON_ERROR_STOP=1, --single-transaction, postgres]
+    database: postgres
+    restore_on_create: true
     repository: "{{ restic_repository }}"
     password: "{{ vault_restic_password }}"
     env: "{{ restic_env }}"
     schedule: "03:00"
-    keep: {daily: 7, weekly: 4, monthly: 6}
+    test_schedule: Sun 05:00
+    keep: &keep {last: 3, daily: 7, weekly: 4, monthly: 6}
+
+  # After the database, so that the backup has each file that a row names.
+  - name: uploads
+    service: files
+    volumes: [uploads]
+    restore_on_create: true
+    repository: "{{ restic_repository }}"
+    password: "{{ vault_restic_password }}"
+    env: "{{ restic_env }}"
+    schedule: "04:00"
+    test_schedule: Sun 06:00
+    keep: *keep

@@ -51,7 +51,11 @@ prometheus_alerts:
         - alert: CertificateMissingOrExpiring
           expr: up{job="traefik"} == 1 unless on (instance) (traefik_tls_certs_not_after - time() > 7 * 86400)
           for: 15m
-          annotations: {summary: This Traefik has no certificate that is valid for another week. Read its log.}
+          annotations: {summary: This Traefik has no certificate that is valid for another week. Read its log and restart its task.}
+        - alert: TraefikMissing
+          expr: (count(up{job="traefik"} == 1) or vector(0)) < {{ groups.swarm_managers | length }}
+          for: 15m
+          annotations: {summary: A manager has no healthy Traefik. Its log shows whether it has got no certificate.}
     # These need the metrics of the playbook doctor. Each node has a copy of them.
     - name: doctor
       rules:

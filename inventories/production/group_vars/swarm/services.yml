@@ -5,10 +5,20 @@
 # start_interval needs Engine 25.0.
 check_timing: &timing {interval: 30s, timeout: 20s, start_period: 5m, start_interval: 3s}
 
+# Without digests, a node pulls the tag again for each task, and a reboot can change a version.
+swarm_images: {digests: true}
+
+# A new Traefik waits for its certificate.
+services_wait_timeout: 600
+
+# The health check of app needs no database, or Docker would restart app whenever db is down. This check does need it.
+swarm_checks:
+  - {service: app, port: "{{ app_port }}", path: "{{ app_check_path }}", timeout: 20}
+
 swarm_services:
   # The routing mesh would hide the addresses of the clients. So each manager runs Traefik, with ports in host mode.
   - name: traefik
-    image: traefik:3
+    image: traefik:3.7
     mode: global
     placement: {constraints: [node.role == manager]}
     publish:
@@ -21,9 +31,12 @@ swarm_services:
     mounts: ["/var/run/docker.sock:/var/run/docker.sock:ro", "/var/lib/traefik:/acme"]
     # A new node gets its own certificate.
     labels: {meshwork.swarm.disposable: /var/lib/traefik}
+    # Traefik does not repeat a failed order. Without a certificate, its node does not take the floating address,
+    # and Docker replaces the task after start_period.
     healthcheck:
       <<: *timing
-      test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:8080/ping"]
+      start_period: 15m
+      test: [CMD-SHELL, "grep -qF '\"{{ public_name }}\"' /acme/acme.json && wget -q -O /dev/null http://127.0.0.1:8080/ping"]
     on_failure: rollback
 
   - name: app
@@ -46,14 +59,42 @@ swarm_services:
     update_config: {order: start-first}
     on_failure: rollback
 
-  - name: db
-    image: postgres:17
+  # A volume is on one node, so one more task of the application serves the uploads.
+  # If yours stores no files, remove this service and the backup uploads.
+  - name: files
+    image: "{{ app_image }}"
     pinned: true
+    networks: [front, back]
+    env: {PGHOST: db, PGUSER: postgres}
+    secrets: [db_password, token]
+    mounts: ["uploads:/uploads"]
+    labels:
+      meshwork.swarm.concurrent: uploads
+      traefik.enable: "true"
+      traefik.swarm.lbswarm: "true"
+      traefik.http.routers.files.rule: Host(`{{ public_name }}`) && PathPrefix(`/files/`)
+      traefik.http.routers.files.entrypoints: websecure
+      traefik.http.routers.files.tls: "true"
+      traefik.http.services.files.loadbalancer.server.port: "{{ app_port }}"
+    healthcheck:
+      <<: *timing
+      test: "{{ app_healthcheck }}"
+    update_config: {order: start-first}
+    on_failure: rollback
+
+  - name: db
+    # Another release of Debian can sort text differently, which damages indexes.
+    image: postgres:17-trixie
+    pinned: true
+    # A virtual IP resets connections that were idle for 15 minutes.
+    endpoint_mode: dnsrr
     networks: [back]
     env: {POSTGRES_PASSWORD_FILE: /run/secrets/db_password}
     secrets: [db_password]
     mounts:
       - db:/var/lib/postgresql/data
+      # Docker's 64 MiB are too few for parallel queries.
+      - {type: tmpfs, target: /dev/shm, tmpfs_options: {size: 256M}}
     # While the image creates a new database, a temporary server answers on the socket, but not over TCP.
     healthcheck:
       <<: *timing

@@ -12,9 +12,16 @@ public_name: app.example.org
 admin_subnet: 198.51.100.0/24
 
 # Your application. It serves HTTP on this port, and reads the files db_password and token in /run/secrets.
+# It stores uploads in /uploads, and serves them below /files/.
 app_image: registry.example.org/app:1
 app_port: 8080
 app_healthcheck: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:{{ app_port }}/"]
+# A path that answers with 200 only if the application can log in to the database.
+app_check_path: /health
+
+# The login for app_image. For a public image, set this to [].
+swarm_registries:
+  - {server: registry.example.org, username: deploy, password: "{{ vault_registry_password }}"}
 
 # Try it with https://acme-staging-v02.api.letsencrypt.org/directory first.
 acme_server: https://acme-v02.api.letsencrypt.org/directory
