@@ -37,7 +37,7 @@ OPERATIONS = {
     "drain": Operation(("web",), events=4),
     "dump": Operation(("db",)),
     "restart": Operation(NODES, events=6),
-    "secret": Operation(events=3),
+    "secret": Operation(events=2),
     "move": Operation(("web",), events=3),
     "ingress": Operation(events=10),
     "rebalance": Operation(),

@@ -203,7 +203,8 @@ def _more_databases(change: Change, data: LocalData) -> Iterator[_Risk]:
         yield _Risk(
             f"with {change.tasks_after} tasks, several database servers write to {data} at once. That can destroy the data",
             f"Run one task, or give each its own volume. {_allow_writers(data)}",
-            certain=True,
+            # if they already run, the storage is not what it seems, such as a plugin for local disks
+            certain=change.tasks_after > change.tasks_before,
         )
     elif change.tasks_before == 1 < change.tasks_after and not _for_each_slot(data):
         # the members of a cluster are kept on different nodes

@@ -99,6 +99,11 @@ CASES = {
     "second replica elsewhere": (FREE_DB, {"replicas": 2}, ("refused", "other data under the same name")),
     "a volume for each slot": (DB | mount("db{{.Task.Slot}}"), {"replicas": 2}, SILENT),
     "second writer of uploads": (WEB, {"replicas": 2}, ("warned", "several write")),
+    "cluster on a plugin": (
+        FREE_DB | mount("db", driver="zfs") | {"replicas": 3, "labels": {CONCURRENT: "db"}},
+        NEW_ENV | {"labels": {}},
+        ("warned", "several database servers"),
+    ),
     "no replica": (DB, {"replicas": 0}, SILENT),
     "other mode": (DB, {"mode": "global", "recreate": True}, ("refused", "still writes")),
     "copy of the service": (DB, {"name": "postgres"}, ("refused", "service db still writes")),
