@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from stories import outside, registry
+from stories import emergencies, outside, registry
 from stories.machines import Machines, eventually, run
 from stories.production import ADDRESS, NAME, SERVICES, Production, new_row
 
@@ -154,8 +154,8 @@ def test_a_destroyed_node_raises_an_alert_and_its_rows_return_from_the_backup(sw
     died = time.time()
     eventually(swarm.answers, bool, 120, "the floating address answers")
 
-    living = ("--limit", f"!{lost}")
-    restored = swarm.play("restore_volume", *living, "-e", "restore_volume_backup=db", "-e", f"restore_volume_node={other}").succeeded()
+    restore, remove, add = emergencies.commands("A lost node", worker1=lost, worker2=other, NODE_ID=identity)
+    restored = swarm.play(*restore).succeeded()
     assert swarm.rows(other) == saved
 
     def down() -> set[str]:
@@ -163,10 +163,10 @@ def test_a_destroyed_node_raises_an_alert_and_its_rows_return_from_the_backup(sw
         return {labels["instance"] for labels in firing if labels["alertname"] == "NodeDown"}
 
     eventually(down, lambda found: f"{machines.addresses[lost]}:9100" in found, died + 600 - time.time(), "Alertmanager sends NodeDown")
-    swarm.play("remove_node", *living, "-e", f"removal_node={identity}", "-e", "removal_force=true").succeeded()
+    swarm.play(*remove).succeeded()
     machines.fault("start", lost)
     swarm.prepare(lost)
-    added = swarm.play("site").succeeded()
+    added = swarm.play(*add).succeeded()
     figures.append(f"after the loss of {lost}: {len(saved)} rows restored in {restored.seconds:.0f} s, new node in {added.seconds:.0f} s")
     assert machines.inspect("node", lost)["ID"] != identity and swarm.services() == SERVICES
     eventually(lambda: swarm.answers(machines.addresses[lost]), bool, 300, "the new node has its certificate")
@@ -205,7 +205,8 @@ def test_one_site_brings_back_everything_after_the_loss_of_all_nodes(swarm: Prod
     renew(machines, *machines.nodes)
     assert not any(machines.everywhere("docker volume ls --quiet").values())
     swarm.prepare(*machines.nodes)
-    rebuilt = swarm.play("site").succeeded()
+    (site,) = emergencies.commands("Everything is lost")
+    rebuilt = swarm.play(*site).succeeded()
 
     assert swarm.rows(swarm.database()) == rows
     assert swarm.sql(swarm.database(), AS_CLERK) == ["clerk|1000|500500"]
