@@ -69,3 +69,6 @@ prometheus_alerts:
         - alert: BackupFailedOrOverdue
           expr: min by (backup, host) (meshwork_swarm_backup_failed + meshwork_swarm_backup_overdue) > 0
           annotations: {summary: Read the journal of the unit meshwork-backup-NAME on the host.}
+        - alert: BackupCannotBeRestored
+          expr: min by (backup, host) (meshwork_swarm_backup_drill_failed + meshwork_swarm_backup_repository_damaged) > 0
+          annotations: {summary: A drill has failed. Read the journal of the unit meshwork-drill-NAME on the host.}
