@@ -95,7 +95,8 @@ def shop(cluster, ansible, tmp_path_factory):
         cluster.manager, f"docker stack rm shop; docker node update --label-rm io.meshwork.swarm.pinned.shop_db {DATA_NODE}", check=False
     )
     cluster.everywhere(
-        "docker ps -aq --filter name=shop_ | xargs -r docker rm -f; docker volume rm shop_rows; systemctl disable --now meshwork-backup-db.timer;"
+        "docker ps -aq --filter name=shop_ | xargs -r docker rm -f; docker volume rm shop_rows;"
+        "systemctl disable --now meshwork-backup-db.timer;"
         f"rm -rf /etc/systemd/system/meshwork-*-db.* /etc/meshwork-swarm/backups/db.* /var/lib/meshwork-swarm/backups/db {REPOSITORY}",
         check=False,
     )
