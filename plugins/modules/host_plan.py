@@ -20,6 +20,7 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine.reading
+  - meshwork.swarm.engine.locking
 options:
   plans:
     description:
@@ -75,17 +76,17 @@ local_networks:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import plan_options, serve_plans
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
 
 
 def main() -> None:
     """Run the module."""
     # The options of other modules can contain secrets, which must not be in the journal.
-    spec = {"plans": {"type": "list", "elements": "dict", "default": []}, "_unlisted": {"type": "list", "elements": "str", "default": []}}
-    module = AnsibleModule(argument_spec=spec, supports_check_mode=True, no_log=True)
-    entries, kinds, module.params = module.params["plans"], module.params["_unlisted"], {}
-    run_reading(module, lambda _module: with_unlisted(plan_modules(entries), entries, kinds))
+    module = AnsibleModule(argument_spec=plan_options(), supports_check_mode=True, no_log=True)
+    params = module.params
+    module.params = {}
+    run_reading(module, lambda _module: serve_plans(params, plan_modules))
 
 
 if __name__ == "__main__":

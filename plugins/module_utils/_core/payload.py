@@ -10,6 +10,7 @@ import atexit
 import gc
 import os
 import sys
+from typing import Any
 from zipimport import zipimporter
 
 OBJECTS_BETWEEN_COLLECTIONS = 200_000
@@ -32,7 +33,7 @@ def compile_once(loader: object) -> None:
         return
     archive = loader.archive
 
-    def importer_of(path: str) -> PayloadImporter:
+    def importer_of(path: str) -> Any:
         if not path.startswith(archive):
             raise ImportError(f"{path} is not in {archive}")
         return PayloadImporter(path)

@@ -12,12 +12,10 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from .._core.lock_holder import OPTION, run_option
+from .._core.lock_holder import OPTION
 from .._core.table import Json
-from .._engine.client import SOCKET
 from .._engine.plain import reading_engine
-
-LOCAL_ENGINE = {"docker_host": SOCKET, "timeout": 60}
+from .apply_plans import LOCAL_ENGINE, plan_options, serve_plans
 
 
 def deploy_options() -> Json:
@@ -25,9 +23,7 @@ def deploy_options() -> Json:
     return {
         "read": {"type": "dict"},
         "unlock": {"type": "bool"},
-        "plans": {"type": "list", "elements": "dict", "default": []},
-        "_unlisted": {"type": "list", "elements": "str", "default": []},
-        **run_option(),
+        **plan_options(),
     }
 
 
@@ -43,20 +39,6 @@ def serve_deploy(params: Mapping[str, Any]) -> Mapping[str, Any]:
 
         unlock(reading_engine(LOCAL_ENGINE), params[OPTION])
         return {}
-    return _plan(params)
-
-
-def _plan(params: Mapping[str, Any]) -> Json:
-    """Return the plans of this host. With the option `_run`, the deploy takes its locks for them."""
-    from .apply_queue import plan_in_turn
     from .read_plans import deploy_module, plan_entries
-    from .read_unlisted import with_unlisted
 
-    entries = params["plans"]
-    plan = partial(plan_entries, entries, deploy_module)
-    if not params[OPTION]:
-        return with_unlisted(plan(), entries, params["_unlisted"])
-    result = plan_in_turn(reading_engine(LOCAL_ENGINE), params[OPTION], plan)
-    if "plans" in result:
-        result.update(with_unlisted(result["plans"], entries, params["_unlisted"]))
-    return result
+    return serve_plans(params, partial(plan_entries, module_of=deploy_module))

@@ -39,7 +39,7 @@ def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plan
         plans = plan()
         if not any(part["steps"] for part in plans.values()):
             return {"plans": plans}
-    locks = (HostLock(ticket), swarm_lock)
+    locks: Sequence[Lock] = (HostLock(ticket), swarm_lock)
     reserve = False
     try:
         if timeout is None:

@@ -39,9 +39,9 @@ class Deploy:
         self.run = {"id": f"ci/{stack}{tag}", "user": f"job{tag}@ci", "command": f"stack {stack}", "playbook": True, "deploy": self.ticket}
         self.options = {"services": [{"name": stack, "image": f"web:{tag}"}]}
 
-    def plan(self, **wait: Any) -> dict[str, Any]:
+    def plan(self, module: str = "_deploy", **wait: Any) -> dict[str, Any]:
         plans = [{"name": "services", "module": "services", "options": self.options}]
-        return self._run_module("_deploy", self._engine, {"plans": plans, "_run": {**self.run, **wait}})
+        return self._run_module(module, self._engine, {"plans": plans, "_run": {**self.run, **wait}})
 
     def apply(self) -> dict[str, Any]:
         return self._run_module("services", self._engine, {**self.options, "_run": self.run})
@@ -231,3 +231,8 @@ def test_a_deploy_renews_its_ticket_while_an_older_release_has_the_host(deploy: 
     assert shop.apply()["msg"].startswith("this host: another run is in progress")
     assert engine.done[0].path.startswith("/configs/")
     older.release(reserve=False)
+
+
+def test_a_deploy_that_needs_the_planners_of_a_host_queues_too(deploy: Start) -> None:
+    assert deploy("shop", 1).plan("host_plan")["locked"]
+    assert "waits_for" in deploy("shop", 2).plan("host_plan")

@@ -20,7 +20,7 @@ import pytest
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
-LIMITS = {"_deploy": (215, 1_170_000), "services": (145, 810_000), "_answers": (58, 285_000)}
+LIMITS = {"_deploy": (208, 1_150_000), "services": (136, 780_000), "_answers": (58, 285_000)}
 """The most files and bytes for each module that the deploy of a new image runs."""
 
 

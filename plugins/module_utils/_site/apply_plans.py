@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options and the result that the modules `host_plan` and `_deploy` share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from .._core.lock_holder import OPTION, run_option
+from .._core.table import Json
+from .._engine.client import SOCKET
+from .._engine.plain import reading_engine
+from .read_unlisted import with_unlisted
+
+LOCAL_ENGINE = {"docker_host": SOCKET, "timeout": 60}
+
+
+def plan_options() -> Json:
+    """Return the argument spec for the plans."""
+    return {
+        "plans": {"type": "list", "elements": "dict", "default": []},
+        "_unlisted": {"type": "list", "elements": "str", "default": []},
+        **run_option(),
+    }
+
+
+def serve_plans(params: Mapping[str, Any], plan: Callable[[Sequence[Json]], Mapping[str, Json]]) -> Json:
+    """Return the plans of this host. With the option `_run`, a deploy takes its locks for them."""
+    entries = params["plans"]
+    if not params[OPTION]:
+        return with_unlisted(plan(entries), entries, params["_unlisted"])
+    from .apply_queue import plan_in_turn
+
+    result = plan_in_turn(reading_engine(LOCAL_ENGINE), params[OPTION], lambda: plan(entries))
+    if "plans" in result:
+        result.update(with_unlisted(result["plans"], entries, params["_unlisted"]))
+    return result
