@@ -79,6 +79,12 @@ ERRORS: Mapping[str, Cause] = {
     r"encryption keys not present|modules to install IPSEC": Cause(
         "F72", "the host cannot encrypt the network", "Run the playbook site with `--tags host`"
     ),
+    r'(?:"bind": stat |error mounting ")(/[^":]+).*: no such device(?:: unknown)?$': Cause(
+        "F120",
+        "the share with {0} is not mounted, and systemd cannot mount it",
+        "Read `journalctl -u '*.mount'` on the node, and repair the share. The next task mounts it",
+        True,
+    ),
     r"bind source path does not exist: (.+)": Cause(
         "F120", "the source {0} of its bind mount does not exist on the node", "Create {0} there, or add a placement constraint", True
     ),
