@@ -280,8 +280,10 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     current = without_old_platforms(item, current)
     after = replace(current, values=merged(SERVICE, values, current.values), document=with_forced(current.document, forced))
     draft.after[item.name] = after
-    # a rollback to a removed secret or config never ends
-    if updating(current) and not requested.supersede and current.name not in found.broken:
+    if current.name in found.broken:
+        # its rollback never ends, so the update does not wait for it
+        draft.warnings.append(f"{item.where}: it uses a removed secret or config. Do not roll back this update: that would stop it again.")
+    elif updating(current) and not requested.supersede:
         draft.waits.append(_wait(current))
     current = replace(current, document=after.document)
     # a new spec can differ in empty sections, for which Docker would replace the tasks

@@ -148,9 +148,9 @@ def with_deployed_digest(spec: Json, digest: str) -> Json:
     return {**spec, "Labels": labels}
 
 
-def moved_tag_warning(service: str, image: str) -> str:
-    """Return the warning for a service whose tag has another build now."""
+def moved_tag_warning(image: str, services: list[str]) -> str:
+    """Return the warning for services whose tag has another build now."""
     return (
-        f"service {service}: the tag {image} has moved to another build, and this run does not deploy it. "
+        f"The tag {image} has moved to another build, which this run does not deploy to {', '.join(services)}. "
         "Set `swarm_images: {digests: true}`, so that all tasks run the newest build of the tag."
     )

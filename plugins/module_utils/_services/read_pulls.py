@@ -68,21 +68,26 @@ class PullTests:
             tag = entry.values.get("image") or ""
             if compare_tags and keeps_build and tag and "@" not in tag:
                 unchanged_tags[entry.name] = tag
+        problems, warnings = self._judge(pulls, after)
+        if not problems:
+            warnings += self._moved_tags(unchanged_tags, before)
+        return replace(plan, problems=(*plan.problems, *problems), warnings=(*plan.warnings, *warnings))
+
+    def _judge(self, pulls: Sequence[Pull], services: dict[str, Item]) -> tuple[list[Problem], list[str]]:
+        """Return at most one problem and one warning for each image, since services often share one."""
         self._ask(pull.image for pull in pulls)
-        problems = list(plan.problems)
-        warnings = list(plan.warnings)
+        problems: dict[str, Problem] = {}
+        warnings: dict[str, str] = {}
         for pull in pulls:
             answer = self._answers[pull.image]
             if answer.reply is Reply.FOUND:
                 continue
-            verdict = judge_pull(pull, answer, self._copies(pull, after[pull.service]))
+            verdict = judge_pull(pull, answer, self._copies(pull, services[pull.service]))
             if isinstance(verdict, Problem):
-                problems.append(verdict)
-            elif verdict and verdict not in warnings:
-                warnings.append(verdict)
-        if not problems:
-            warnings += self._moved_tags(unchanged_tags, before)
-        return replace(plan, problems=tuple(problems), warnings=tuple(warnings))
+                problems.setdefault(pull.image, verdict)
+            elif verdict:
+                warnings.setdefault(pull.image, verdict)
+        return list(problems.values()), list(warnings.values())
 
     def labeled(self, step: Step, old_spec: Document) -> Step:
         """Return a step that creates or updates a service, with the digest that its new tasks pull."""
@@ -98,17 +103,20 @@ class PullTests:
         asked = {name: tag for name, tag in tags.items() if deployed[name] or familiar(tag).endswith(":latest")}
         self._ask(asked.values())
         warnings = []
+        moved: dict[str, list[str]] = {}
         for name, tag in asked.items():
             answer = self._answers[tag]
-            unknown = f"service {name}: it is not known whether the tag {tag} has moved"
+            unknown = f"image {tag}: it is not known whether the tag has moved"
             if answer.reply is not Reply.FOUND:
                 if deployed_digest(services[name].document["Spec"]):
                     warnings.append(f"{unknown}, since the request to its registry has failed ({answer.error}).")
             elif not deployed[name]:
                 warnings.append(f"{unknown}. Set `swarm_images: {{digests: true}}` to deploy each new build.")
             elif answer.digest not in deployed[name]:
-                warnings.append(moved_tag_warning(name, tag))
-        return warnings
+                moved.setdefault(tag, []).append(name)
+        for tag, names in moved.items():
+            warnings.append(moved_tag_warning(tag, names))
+        return list(dict.fromkeys(warnings))
 
     def _deployed_digests(self, service: Document) -> Collection[str]:
         """Return the digests of the build that a service runs, from its spec or from a task on this node."""
