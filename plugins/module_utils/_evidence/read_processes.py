@@ -18,8 +18,8 @@ from dataclasses import dataclass
 from .activity import KERNEL, LOCK, OUTPUT, Blocked
 from .read_host import text_of
 
-WRITE_CALLS = {"x86_64": ("1", "20"), "aarch64": ("64", "66"), "armv7l": ("4", "146")}
-"""The numbers of write(2) and writev(2)."""
+WRITE_CALLS = {"x86_64": ("1", "20", "40"), "aarch64": ("64", "66", "71"), "armv7l": ("4", "146", "239")}
+"""The numbers of write(2), writev(2) and sendfile(2)."""
 CAP_DAC_OVERRIDE = 0x2
 _LOCK = re.compile(r"^(\d+): +(-> +)?\w+ +\w+ +\w+ +(-?\d+) ", re.M)
 

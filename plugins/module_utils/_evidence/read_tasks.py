@@ -14,7 +14,7 @@ from pathlib import PurePosixPath
 from typing import Any
 
 from .._backup_program.apply_files import ORIGIN
-from .._core.errors import EngineError, SwarmError
+from .._core.errors import EngineError, EngineUnreachable, SwarmError
 from .._core.table import Document
 from .._kernel.namespaces import in_namespace
 from .._membership.model import instant
@@ -126,16 +126,24 @@ def _origin(folder: str) -> str:
 def read_troubled(engine: Any, clock: float) -> dict[str, Shown]:
     """The standalone containers that do not run, or are unhealthy, by their name."""
     found: dict[str, Shown] = {}
+    hangs = False
     for query in ({"status": ["created", "restarting", "exited", "dead"]}, {"health": ["unhealthy"]}):
         for each in engine.get("/containers/json", {"all": True, "filters": {**query, "is-task": ["false"]}}) or ():
             name = str((each.get("Names") or [""])[0]).lstrip("/")
             found.setdefault(name, {"state": str(each["State"])})
-            if len(found) <= MAX_ENDED:
-                with suppress(EngineError):
-                    container = engine.get(f"/containers/{each['Id']}/json")
-                    error = shortened(without_credentials(str(container["State"].get("Error") or "")))
-                    restart = str((container["HostConfig"].get("RestartPolicy") or {}).get("Name") or "no")
-                    found[name].update(ending(container, clock), error=error, restart=restart)
+            if hangs or len(found) > MAX_ENDED:
+                continue
+            try:
+                container = engine.get(f"/containers/{each['Id']}/json")
+            except EngineUnreachable:
+                # a container that starts on a share that hangs is locked, although the Engine works
+                hangs = True
+                continue
+            except EngineError:
+                continue
+            error = shortened(without_credentials(str(container["State"].get("Error") or "")))
+            restart = str((container["HostConfig"].get("RestartPolicy") or {}).get("Name") or "no")
+            found[name].update(ending(container, clock), error=error, restart=restart)
     return found
 
 

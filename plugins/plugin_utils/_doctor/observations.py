@@ -120,7 +120,7 @@ def with_observations(case: Case, groups: Sequence[Group]) -> Case:
         finding = replace(finding, cause=f"{UNKNOWN} for certain. {suspect.line}", fix=suspect.first.fix)
     if case.kind == CHECK:
         # a request can pass a proxy, and need a database
-        related += [group for group in others if group.first.weight != Weight.DETAIL]
+        related += [group for group in others if group.first.weight in (Weight.SUSPECT, Weight.LIKELY)]
     evidence = (*finding.evidence, *(group.line for group in related))
     return replace(case, finding=replace(finding, evidence=evidence))
 

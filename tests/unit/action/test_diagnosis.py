@@ -33,3 +33,13 @@ def test_a_problem_that_has_changed_its_name_gets_a_third_diagnosis(monkeypatch:
         ("not_checked", "swarm_networks is not a list"),
         ("hint", "only the last diagnosis found: 0"),
     ]
+
+
+def test_a_cause_that_only_the_longer_watch_finds_confirms_the_failed_check(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(diagnosis, "all_evidence", lambda _variables: recorded("running-tasks"))
+    monkeypatch.setattr(diagnosis, "current_run", MagicMock(side_effect=SwarmError("no inventory")))
+    answer = {"name": "check proxy:8080/", "service": "proxy", "state": "failed"}
+    options = {"confirm": [{"id": "F146", "host": "swarm", "subject": "service proxy"}], "fail": False}
+    action = diagnosis.ActionModule(MagicMock(args=options, async_val=0), *(MagicMock() for _argument in range(4)))
+    result = action.run(task_vars={"__doctor_checks": {"send": True}, "checks_found": {"results": [answer]}})
+    assert [(finding["id"], finding["subject"]) for finding in result["findings"]] == [("F144", "service proxy")]

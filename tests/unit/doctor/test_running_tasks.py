@@ -1,0 +1,187 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Faults in which the task runs. The evidence is of two busy nodes with Engine 29.7.2."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import BLOCKED, FAILED, PASSED, Answer
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose, find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
+from fakes.evidence import Hosts, recorded
+
+
+@pytest.fixture
+def hosts() -> Hosts:
+    return recorded("running-tasks")
+
+
+def task(hosts: Hosts, service: str) -> Any:
+    return next(task for evidence in hosts.values() for task in evidence["activities"] if task["service"] == service)
+
+
+def definition(hosts: Hosts, name: str) -> Any:
+    return next(service for service in hosts["node11"]["swarm"]["services"] if service["name"] == name)
+
+
+def findings(hosts: Hosts, service: str, *answers: Answer) -> list[Finding]:
+    cases = find_causes(read_cluster(hosts), answers)
+    return [case.finding for case in cases if case.finding.subject.endswith(f" {service}")]
+
+
+def notes(hosts: Hosts, *answers: Answer) -> str:
+    cluster = read_cluster(hosts)
+    return "\n".join(note.text for note in find_notes(cluster, find_causes(cluster, answers), answers))
+
+
+def answer(service: str, state: str = FAILED) -> Answer:
+    return Answer(f"check {service}:8080/", service, "node11", state, "status 502")
+
+
+CAUSES = {
+    "running-tasks": [
+        ("F140", "service forks", "pids limit of 4"),
+        ("F140", "service slow", "CPU limit of 0.05"),
+        ("F141", "service frozen", "/data (ext4 at /srv/frozen on the host)"),
+        ("F142", "file system /srv/data", "recorded an error, and is read-only"),
+        ("F143", "service shop", "no digest"),
+        ("F144", "service members", "DNS lists only healthy tasks"),
+        ("F144", "service proxy", "api is only on network back, and proxy is only on network front"),
+        ("F145", "service byaddress", "this is api on network back"),
+        ("F145", "service wrongport", "server listens on 8080/tcp, not on 8086/tcp"),
+        ("F148", "port 5514/udp of syslog", "conntrack"),
+    ],
+    "mounts-and-subnets": [
+        ("F140", "service files", "32 open files"),
+        ("F142", "file system /srv/a", "has become read-only"),
+        ("F142", "service mounts", "/cache has no free space"),
+        ("F142", "service mounts", "/gone was deleted"),
+        ("F147", "network two", "several subnets"),
+        ("F17", "network six", "fd00:21::/64"),
+    ],
+    "damaged-tasks-db": [("F102", "node", "tasks.db")],
+    "unusual-but-healthy": [],
+}
+
+
+@pytest.mark.parametrize("folder", CAUSES)
+def test_each_fault_of_the_lab_has_one_finding_with_its_cause(folder: str) -> None:
+    named = sorted((finding.id, finding.subject, finding.cause) for finding in diagnose(recorded(folder)))
+    assert [entry[:2] for entry in named] == [entry[:2] for entry in CAUSES[folder]]
+    for entry, expected in zip(named, CAUSES[folder], strict=True):
+        assert expected[2] in entry[2]
+
+
+def test_a_cause_explains_the_failed_check_of_its_own_service_only(hosts: Hosts) -> None:
+    answers = (answer("proxy"), answer("web"))
+    (proxy,) = findings(hosts, "proxy", *answers)
+    assert (proxy.id, proxy.evidence) == ("F144", ("check proxy:8080/ fails on node11 (status 502)",))
+    (web,) = findings(hosts, "web", *answers)
+    assert (web.id, web.cause) == ("F146", "not known")
+
+
+def test_a_check_that_a_firewall_blocks_is_not_checked(hosts: Hosts) -> None:
+    assert findings(hosts, "web", answer("web", BLOCKED)) == []
+    assert "check web:8080/" in notes(hosts, answer("web", BLOCKED))
+
+
+def test_the_last_line_counts_the_tasks_and_the_checks(hosts: Hosts) -> None:
+    assert summary([], hosts, answers=[answer("web", PASSED)] * 2).endswith("16 tasks and 1 check.")
+
+
+def test_a_lock_is_a_hint_until_a_check_fails() -> None:
+    hosts = recorded("mounts-and-subnets")
+    assert "waits for a lock on /www/l" in notes(hosts)
+    (finding,) = findings(hosts, "locked", answer("locked"))
+    assert "waits for a lock on /www/l" in finding.cause
+    assert "lock" not in notes(hosts, answer("locked"))
+
+
+@pytest.mark.parametrize(
+    "usage",
+    [
+        {"cpu_seconds": 11.0, "throttled_seconds": 11.0},
+        {"throttled_periods": 0, "throttled_seconds": 0, "pressure": {"cpu": 0.99, "memory": 0.5, "io": 0.9}},
+        {"periods": 4, "throttled_periods": 4},
+        {"throttled_seconds": 0, "memory_limit": 1 << 26, "memory_limit_hits": 900, "pressure": {"memory": 0.5}},
+    ],
+    ids=["busy at its limit", "busy node", "short burst", "page cache at the limit"],
+)
+def test_load_is_no_fault(hosts: Hosts, usage: dict[str, Any]) -> None:
+    task(hosts, "slow")["usage"].update(usage)
+    assert findings(hosts, "slow") == []
+
+
+def test_throttling_is_no_fault_if_the_checks_pass(hosts: Hosts) -> None:
+    assert findings(hosts, "slow", answer("slow", PASSED)) == []
+
+
+def test_a_long_wait_for_a_busy_disk_is_no_fault(hosts: Hosts) -> None:
+    task(hosts, "frozen")["blocked"][0]["disk_is_busy"] = True
+    assert findings(hosts, "frozen") == []
+
+
+def test_a_share_that_hangs_is_the_one_cause_of_its_blocked_processes(hosts: Hosts) -> None:
+    task(hosts, "frozen")["mounts"][-1].update(kind="nfs4", failure="no answer in 5 s")
+    assert findings(hosts, "frozen") == []
+    assert findings(hosts, "/srv/frozen")[0].cause == "the file system (nfs4) fails: no answer in 5 s"
+
+
+@pytest.mark.parametrize("image", [{"platform": "arm64/"}, {"reference": "shop:2"}, {"content": ""}])
+def test_images_differ_by_platform_and_during_an_update(hosts: Hosts, image: dict[str, str]) -> None:
+    task(hosts, "shop")["image"].update(image)
+    assert findings(hosts, "shop") == []
+
+
+def test_the_router_is_blamed_only_for_names_outside_of_the_swarm(hosts: Hosts) -> None:
+    assert "router" not in notes(hosts)
+    hosts["node12"]["failed_lookups"]["example.org"] = hosts["node12"]["clock"]
+    assert "router" in notes(hosts)
+
+
+def test_a_reference_needs_a_failed_lookup_to_be_a_finding(hosts: Hosts) -> None:
+    hosts["node12"]["failed_lookups"] = {}
+    assert findings(hosts, "proxy") == []
+    assert "its definition refers to api: api is only on network back" in notes(hosts)
+    definition(hosts, "proxy")["refers_to"] = {}
+    task(hosts, "proxy")["failed_names"] = ["tasks.api.back"]
+    assert [finding.id for finding in findings(hosts, "proxy")] == ["F144"]
+
+
+def test_a_lookup_from_before_the_repair_is_no_finding(hosts: Hosts) -> None:
+    definition(hosts, "api")["networks"].append("front")
+    assert findings(hosts, "proxy") == []
+
+
+def test_an_alias_exists_on_one_network_only(hosts: Hosts) -> None:
+    task(hosts, "api")["failed_names"] = ["www", "webb"]
+    (finding,) = findings(hosts, "api")
+    assert finding.fix == "Use the name web, or add the alias on their common network"
+    assert "no service has the name webb, but there is web" in finding.evidence[0]
+
+
+@pytest.mark.parametrize(
+    ("connection", "identities"),
+    [
+        ({"address": "10.20.1.200"}, ["F145"]),
+        ({"address": "10.20.1.200", "duration": 10}, []),
+        ({"address": "192.0.2.1"}, []),
+        ({"count": 1}, []),
+    ],
+    ids=["cached address", "during an update", "outside", "one test"],
+)
+def test_connections_without_an_answer(hosts: Hosts, connection: dict[str, Any], identities: list[str]) -> None:
+    task(hosts, "byaddress")["failed_connections"][0].update(connection)
+    assert [finding.id for finding in findings(hosts, "byaddress")] == identities
+
+
+@pytest.mark.parametrize(("receiver", "count"), [("172.18.0.2", 0), ("172.18.0.99", 1)], ids=["routing mesh", "removed task"])
+def test_a_translated_udp_flow_must_lead_to_a_container(hosts: Hosts, receiver: str, count: int) -> None:
+    hosts["node12"]["udp_flows"][0]["receiver"] = receiver
+    assert len(findings(hosts, "syslog")) == count
