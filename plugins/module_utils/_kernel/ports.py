@@ -46,7 +46,7 @@ def unaccepted() -> dict[str, int]:
 
 def listens(program: str, port: int) -> bool:
     """Whether a process with this name listens on a TCP port."""
-    own = set()
+    own: set[str] = set()
     for name in ("tcp", "tcp6"):
         own.update(f"socket:[{columns[INODE]}]" for _address, number, columns in _sockets(name, LISTENING["tcp"]) if number == port)
     return bool(own) and not own.isdisjoint(_open_files(program))
