@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
+from ...module_utils._repair.model import JOIN_GOSSIP
 from .model import FAILED_CHECK, Finding, Repair, listed
 from .repairs import text
 
@@ -99,7 +100,8 @@ def _with(case: Case, explained: Sequence[Case]) -> Case:
     lines = (line for each in explained for line in (each.summary, *each.finding.explains))
     texts = dict.fromkeys([*case.finding.explains, *lines])
     repair = case.finding.repair
-    if repair and not repair.restarts_docker:
+    # the other repairs follow from what the Engine knows, and a join of the gossip changes that
+    if repair and not repair.restarts_docker and repair.commands[0][0] != JOIN_GOSSIP:
         others = [each.finding.repair for each in explained if each.finding.repair and each.finding.host == case.finding.host]
         repairs = [each for each in others if not each.restarts_docker]
         repair = Repair(
