@@ -13,6 +13,9 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._repair import apply_gossip
 from ansible_collections.meshwork.swarm.plugins.module_utils._repair.apply import RepairWork, parse_repairs
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import CONNECT, PATH, Case, fold
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.repairs import gossip_join, link_up
 
 
 class ReloadingHost(Host):
@@ -59,3 +62,12 @@ def test_the_engine_calls_the_nodes_and_nothing_remains(tmp_path, monkeypatch, o
     work.apply(work.plan(work.read()).steps[0])
     assert paths == ["/join?members=192.0.2.2%2C192.0.2.3"] and work.apply_results() == {"failures": failures}
     assert host.read(str(file)) == original and host.server is None
+
+
+def test_no_repair_from_before_the_join_follows_it():
+    def case(kind, repair):
+        return Case(Finding("F46", "m1", kind, "", "", "", "", "", repair), kind, frozenset({"m1"}), causes=frozenset({PATH}))
+
+    join = gossip_join(["192.0.2.2"])
+    (cause,) = fold([case(CONNECT, join), case(PATH, link_up("vxlan0"))])
+    assert cause.finding.repair == join
