@@ -14,9 +14,9 @@ from .._kernel.ipvs import Endpoint
 from .._kernel.namespaces import Namespace
 from .model import Result
 from .plan import DnsProbe, PingProbe, PortProbe, VipProbe
-from .results import dns_result, ping_result, port_result, vip_result
 from .send_loop import Request
 from .send_requests import DnsQuery, Ping, TcpConnection
+from .verdicts import dns_result, ping_result, port_result, vip_result
 
 
 @dataclass(frozen=True)

@@ -14,7 +14,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.send_requests import request_ports
-from ansible_collections.meshwork.swarm.plugins.module_utils._probe.results import RESET, ConnectAnswer, port_result
+from ansible_collections.meshwork.swarm.plugins.module_utils._probe.results import RESET, ConnectAnswer
+from ansible_collections.meshwork.swarm.plugins.module_utils._probe.verdicts import port_result
 
 
 def serve(listener: socket.socket, reads: bool, resets: bool) -> None:

@@ -17,8 +17,15 @@ from .conftest import CHECKOUT, Node, Play, listed
 DIES = {"m1": Node("manager", answers=("passed", "failed")), "w1": Node()}
 WORSE = "worse than before this run, also after 120 s: port 80/tcp of service web fails on m1"
 WEB = {"swarm_services": [{"name": "web", "image": "nginx:1.27"}]}
-ONLY_READ = {"adopt", "doctor", "preflight", "report", "trace", "verify"}
+ONLY_READ = {"adopt", "doctor", "list_snapshots", "preflight", "report", "trace", "verify"}
+BACKUP = {"name": "db", "service": "db", "volumes": ["db"], "repository": "/backups", "password": "x"}
+SWITCH = {"service": "db", "source": {"host": "m1"}, "target": {"host": "w1", "id": "id-w1"}, "moves": True, "stops": True, "lost_host": ""}
+PLANNED = {"plan": {"switch": SWITCH, "creates_volumes": False, "needs_task": False}, "lines": []}
 WORK = {
+    "_service_location": {"location": SWITCH},
+    "_move_data": {**PLANNED, "archives": [], "hosts": ["m1"], "result": []},
+    "_restore_data": {**PLANNED, "prepared": {}, "switch": SWITCH, "is_restored": True},
+    "_switch_data": {"lines": []},
     "_upgrade": {"work": "reboot", "action": "", "engine_version": "", "restart_containerd": False},
     "backup": {"manifest": {"cluster_id": "swarm1", "created": "2026-01-01T00:00:00Z", "hostname": "m1", "autolock": False}},
     "slurp": {"encoding": "base64", "content": "", "source": "archive"},
@@ -41,6 +48,8 @@ def successful_work(monkeypatch: pytest.MonkeyPatch) -> None:
         ("stack", {"stack": "shop", "swarm_stacks": [{"name": "shop", "state": "absent"}]}),
         ("scale", {"scale_services": {"web": 2}}),
         ("rebalance", {}),
+        ("move_volume", {"move_volume_service": "db", "move_volume_node": "w1"}),
+        ("restore_volume", {"restore_volume_backup": "db", "swarm_backups": [BACKUP]}),
         ("remove_node", {"removal_node": "w1"}),
     ],
 )

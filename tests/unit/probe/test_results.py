@@ -21,11 +21,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._probe.results impo
     TIMED_OUT,
     ConnectAnswer,
     PingAnswer,
-    dns_result,
-    ping_result,
-    port_result,
-    vip_result,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._probe.verdicts import dns_result, ping_result, port_result, vip_result
 
 HERE = Source("api.1 on node1", container_id="0123")
 DNS = DnsProbe(HERE, "backend", "tasks.web", (frozenset({"10.0.1.9", "10.0.1.10"}), frozenset({"10.0.2.3"})))
