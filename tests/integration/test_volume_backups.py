@@ -63,7 +63,8 @@ def lab(cluster: Machines) -> Iterator[Machines]:
     store = cluster.shell(cluster.manager, "docker info --format '{{.Swarm.NodeAddr}}'").strip()
     config = f"Host saved-store\n HostName {store}\n User admin\n IdentityFile /root/saved-key\n StrictHostKeyChecking accept-new\n"
     keys = cluster.everywhere(
-        f"apt-get install -qq attr e2fsprogs >/dev/null; mkdir -p {FOLDER} {FOLDER}-flags; echo '{config}' >/etc/ssh/ssh_config.d/saved.conf;"
+        f"apt-get install -qq attr e2fsprogs >/dev/null; mkdir -p {FOLDER} {FOLDER}-flags;"
+        f"echo '{config}' >/etc/ssh/ssh_config.d/saved.conf;"
         "test -e /root/saved-key || ssh-keygen -q -t ed25519 -N '' -C saved-key -f /root/saved-key; cat /root/saved-key.pub"
     )
     cluster.shell(cluster.manager, "mkdir -p ~admin/.ssh; cat >>~admin/.ssh/authorized_keys", stdin="".join(keys.values()))

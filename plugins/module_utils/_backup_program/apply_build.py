@@ -41,9 +41,10 @@ class Builder:
         parts = []
         can_load = snapshot.database or settings.database or settings.restore_command
         if snapshot.is_dump and can_load:
+            # some images keep all their data in a folder such as /config
+            data = self.data_sources([mount for mount in mounts if not mount.is_for_settings])
             for source in self.data_sources(mounts):
-                is_copied = all(mount.is_for_settings for mount in mounts if mount.source == source)
-                parts.append(Part(source, is_copied=is_copied))
+                parts.append(Part(source, is_copied=bool(data) and source not in data))
             return Job(settings.name, self.purpose, INTO_EMPTY, snapshot, tuple(parts), tuple(mounts), sum(sizes.values()))
         for source in outermost(settings.sources or self.data_sources(mounts)):
             stored = snapshot.path_of(source, self.storage.peek(source))

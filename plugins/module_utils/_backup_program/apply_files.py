@@ -69,7 +69,10 @@ def size(root: str) -> int:
 
 def size_text(count: int) -> str:
     """Format a number of bytes."""
-    return f"{count / 10**9:.1f} GB" if count >= 10**9 else f"{count / 10**6:.1f} MB"
+    for unit, factor in (("GB", 10**9), ("MB", 10**6)):
+        if count >= factor:
+            return f"{count / factor:.1f} {unit}"
+    return f"{count / 1000:.0f} kB"
 
 
 def fingerprint(root: str) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 import time
+from contextlib import suppress
 from pathlib import Path
 
 from .apply_backup import NothingHere, make_backup, storage_of
@@ -36,7 +37,9 @@ def _make(backup: Backup) -> None:
     with backup.recording() as status:
         manual = time.time() < status.next_run
         missed = 0 < status.next_run < time.time() - uptime()
-        status.next_run = next_run(backup.settings.schedule)
+        # a schedule can have a last time
+        with suppress(Failed):
+            status.next_run = next_run(backup.settings.schedule)
     try:
         if missed:
             _await_task(backup)

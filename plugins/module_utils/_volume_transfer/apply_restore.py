@@ -32,6 +32,8 @@ from .apply_switch import Switcher
 from .model import UNCHANGED, Location, RestorePlan, RestoreRequest, Switch
 from .plan_restore import Target, plan_restore
 
+STARTING_SECONDS = 60
+
 
 def check_lost_node(module: Any) -> Json:
     """Refuse the restore if the service still runs on this host, which the swarm has lost."""
@@ -57,9 +59,9 @@ def make_plan(module: Any) -> Json:
     builder = Builder(backup, request.purpose)
     # restic 0.18 would try a repository that is down for a quarter of an hour
     snapshots = Backup(backup.settings, REPOSITORY_SECONDS).snapshots()
-    sources = backup.settings.sources or builder.data_sources([mount for mount in location.mounts if not mount.is_for_settings])
-    if request.keeps_data and sources and all(files.has_content(builder.storage.peek(source)) for source in sources):
-        return {"lines": [_kept_line(location.target.host, sources, backup.name)]}
+    occupied = _occupied_sources(builder, location) if request.keeps_data else []
+    if occupied:
+        return {"lines": [_kept_line(location.target.host, occupied, backup.name)]}
     try:
         snapshot = choose(snapshots, request.snapshot, os.uname().nodename, backup.status().restored)
     except Failed as error:
@@ -79,6 +81,33 @@ def make_plan(module: Any) -> Json:
     return {"plan": asdict(plan), "lines": plan.lines}
 
 
+def _occupied_sources(builder: Builder, location: Location) -> list[str]:
+    """List the sources with data, if they leave nothing to restore. `prove` decides the other cases."""
+    sources = builder.backup.settings.sources
+    if not sources:
+        sources = builder.data_sources([mount for mount in location.mounts if not mount.is_for_settings])
+    try:
+        paths = {source: builder.storage.reach(source) for source in sources}
+        occupied = [source for source in sources if files.has_content(paths[source])]
+        restored = builder.backup.status().restored
+        has_restored_data = restored and lineage_of(builder.backup, list(paths.values())).generation >= restored
+    finally:
+        builder.storage.release()
+    return occupied if has_restored_data or len(occupied) == len(sources) else []
+
+
+def _has_started(backup: Backup) -> bool:
+    """Whether a task has passed its health check. One that is starting gets some time.
+
+    Docker shows a task as unhealthy after a pause, and ends one that really is.
+    """
+    for _attempt in attempts(STARTING_SECONDS):
+        states = {health(task) for task in backup.tasks()}
+        if states != {"starting"}:
+            return bool(states)
+    return False
+
+
 def _kept_line(host: str, sources: Sequence[str], backup: str) -> str:
     return f"{host} already has data in {', '.join(sources)}, so backup {backup} is not restored over it."
 
@@ -88,7 +117,8 @@ def _read_target(builder: Builder, job: Job, location: Location, has_test: bool)
     tasks = builder.backup.tasks()
     paths = {source: storage.peek(source) for source in job.sources}
     sizes = {}
-    if job.method != FILES:
+    can_be_copied = job.method != FILES and not job.snapshot.database and not job.is_drill
+    if can_be_copied:
         sizes = {source: files.size(path) for source, path in paths.items() if files.has_content(path)}
     no_room = ""
     try:
@@ -99,7 +129,7 @@ def _read_target(builder: Builder, job: Job, location: Location, has_test: bool)
     lacking = [source for source in builder.backup.settings.sources if not any(within(source, stored) for stored in job.sources)]
     return Target(
         has_task=bool(tasks),
-        is_healthy=any(health(task) in ("", "healthy") or task["State"]["Paused"] for task in tasks),
+        is_healthy=can_be_copied and _has_started(builder.backup),
         sizes=sizes,
         shared=frozenset(shared.union(location.shared)),
         missing_volumes=frozenset(filter(storage.lacks_volume, job.sources)),

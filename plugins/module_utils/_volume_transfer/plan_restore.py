@@ -54,6 +54,8 @@ def plan_restore(request: RestoreRequest, location: Location, job: Job, target: 
         reason = _obstacle(job, location, target)
         warnings.append(f"Service {location.service} loads the dump while clients can reach it: {reason}.")
         job = replace(job, parts=())
+    if job.method == INTO_EMPTY and target.sizes and not (job.snapshot.database or location.moves or location.is_stopped or request.empty):
+        warnings.append(f"Service {location.service} does not run, so its data is set aside. It will have only what the dump has.")
     switch = _switch(job, location, target)
     _check_users(job, location, target, switch)
     if switch.moves and location.source.host and not location.source.is_ready:
@@ -185,7 +187,8 @@ def _after_failure(job: Job, location: Location) -> str:
         return f"Service {location.service} has not started. Run restore_volume with another snapshot, and then site."
     text = "Nothing was restored."
     if location.source.host:
-        text += f" Service {location.service} is as it was, with its data on {location.source.host}."
+        state = "still stopped" if location.is_stopped else "as it was"
+        text += f" Service {location.service} is {state}, with its data on {location.source.host}."
     if job.method == INTO_COPY:
         text += " To load the dump into empty storage in place of a copy, add -e restore_volume_empty=true."
     return text
