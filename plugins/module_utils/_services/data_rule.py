@@ -18,7 +18,7 @@ from .._core.plan import Problem
 from .._core.table import Document, dig
 from .._nodes.model import hostname, takes_tasks
 from .data_change import Change, is_global, one_task_per_node, requested_tasks, suitable_nodes
-from .database_mounts import database_mounts, database_place, opens_same_files, place_of, runs_server
+from .database_mounts import data_folder, database_mounts, database_place, lacks_volume, opens_same_files, place_of, runs_server
 from .local_data import (
     ABANDON_LABEL,
     CONCURRENT_LABEL,
@@ -66,9 +66,9 @@ def with_order(spec: Document, order: str) -> Document:
     return {**spec, "UpdateConfig": {"Parallelism": 1, **(spec.get("UpdateConfig") or {}), "Order": order}}
 
 
-def must_stop_first(spec: Document, dumped: bool = False) -> bool:
+def must_stop_first(spec: Document) -> bool:
     """Whether the rule refuses start-first for a service. This is for steps that can choose the order."""
-    return bool(judge(Change(spec, with_order(spec, "start-first"), dumped=dumped)).problems)
+    return bool(judge(Change(spec, with_order(spec, "start-first"))).problems)
 
 
 def _risks(change: Change) -> Iterator[_Risk]:
@@ -76,6 +76,7 @@ def _risks(change: Change) -> Iterator[_Risk]:
         return
     if change.before:
         yield from _other_mounts(change, change.before)
+        yield from _anonymous_volume(change, change.before)
         yield from _other_nodes(change, change.before)
     databases = database_mounts(change.after, change.dumped)
     for data in written_data(change.after):
@@ -121,6 +122,16 @@ def _still_mounted(data: LocalData, before: Document, after: Document) -> bool:
     targets = [str(mount.get("Target")) for mount in mounts_of(after)]
     paths = [data.target] if data.target in targets else [data.target, *targets]
     return any(place_of(after, path) == place_of(before, data.target) for path in paths)
+
+
+def _anonymous_volume(change: Change, before: Document) -> Iterator[_Risk]:
+    """A database without a volume is often one for tests, so its loss can be intended."""
+    folder = data_folder(before)
+    if lacks_volume(before) and change.replaces_tasks and folder not in label_entries(change.after, ABANDON_LABEL):
+        yield _Risk(
+            f"its database in {folder} is on no named volume, so the new task starts without it",
+            f"Save a dump first, and mount a volume there. If the loss is intended, add the service label {ABANDON_LABEL}={folder}",
+        )
 
 
 def _other_nodes(change: Change, before: Document) -> Iterator[_Risk]:

@@ -15,6 +15,7 @@ from .._core.table import Document, dig
 from .._secrets.use import CAN_ROLL_BACK
 from .data_change import Change
 from .data_rule import Verdict, judge, must_stop_first, with_order
+from .database_mounts import runs_server
 from .local_data import PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
 from .logins import Logins, registry_for
 
@@ -53,7 +54,7 @@ def judge_steps(
         service = current.get(entry.name)
         backups = [backup for backup in facts.backups if backup.service == entry.name]
         warnings += _unmounted_volumes(after, backups)
-        if not mounts_of(after) and not mounts_of(before.get(entry.name, {})):
+        if not (mounts_of(after) or mounts_of(before.get(entry.name, {})) or runs_server(after)):
             continue
         # the old tasks of a recreated service stop while its new ones start
         recreated = service is not None and entry.name in created

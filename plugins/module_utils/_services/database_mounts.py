@@ -57,7 +57,7 @@ _OTHER_FILES = re.compile(r"^/(etc|run|tmp|var/run|var/log)\b|initdb|backup|dump
 def database_mounts(spec: Document, dumped: bool = False) -> list[LocalData]:
     """The mounts with the files of a database. `dumped` says that a backup dumps one in this service."""
     written = written_data(spec)
-    holder = _mount_at(spec, _data_folder(spec))
+    holder = _mount_at(spec, data_folder(spec))
     in_data_folder = []
     for data in written:
         usual = any(is_within(data.target, path) for path in _DATABASE_PATHS)
@@ -77,13 +77,25 @@ def runs_server(spec: Document) -> bool:
     return not words or words[0].startswith("-") or posixpath.basename(words[0]) in _SERVERS
 
 
+def lacks_volume(spec: Document) -> bool:
+    """Whether a server keeps its files in an anonymous volume, which each new task gets empty."""
+    if not runs_server(spec):
+        return False
+    if _mount_at(spec, data_folder(spec)).get("Type") == "tmpfs":
+        return False
+    for mount in mounts_of(spec):
+        if mount.get("Source") and not mount.get("ReadOnly") and not _OTHER_FILES.search(mount["Target"]):
+            return False
+    return not database_place(spec)
+
+
 def opens_same_files(data: LocalData, before: Document, after: Document) -> bool:
     """Whether a database finds the files of one of its mounts after a change of its spec."""
-    folder = _data_folder(before)
+    folder = data_folder(before)
     if _mount_at(before, folder).get("Target") != data.target:
         return place_of(before, data.target) == place_of(after, data.target)
     old_place = place_of(before, folder)
-    if old_place == place_of(after, _data_folder(after)):
+    if old_place == place_of(after, data_folder(after)):
         return True
     # the default of another image can be unknown
     same_setting = _configured_folder(before) == _configured_folder(after)
@@ -92,7 +104,7 @@ def opens_same_files(data: LocalData, before: Document, after: Document) -> bool
 
 def database_place(spec: Document) -> str:
     """Where the data folder of a database is stored. Empty if that is unknown."""
-    return place_of(spec, _data_folder(spec))
+    return place_of(spec, data_folder(spec))
 
 
 def place_of(spec: Document, path: str) -> str:
@@ -115,7 +127,7 @@ def _mount_at(spec: Document, path: str) -> Document:
     return max(containing, key=lambda mount: len(mount["Target"]), default={})
 
 
-def _data_folder(spec: Document) -> str:
+def data_folder(spec: Document) -> str:
     """The folder in which the server keeps its files. Empty if that is unknown."""
     return _configured_folder(spec) or _default_folder(spec)
 

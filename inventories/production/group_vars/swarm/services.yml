@@ -11,9 +11,10 @@ swarm_images: {digests: true}
 # A new Traefik waits for its certificate.
 services_wait_timeout: 600
 
-# The health check of app needs no database, or Docker would restart app whenever db is down. This check does need it.
+# The health check of app needs no database, or Docker would restart app whenever db is down. These checks do need it.
 swarm_checks:
   - {service: app, port: "{{ app_port }}", path: "{{ app_check_path }}", timeout: 20}
+  - {service: files, port: "{{ app_port }}", path: "{{ app_check_path }}", timeout: 20}
 
 swarm_services:
   # The routing mesh would hide the addresses of the clients. So each manager runs Traefik, with ports in host mode.
