@@ -44,6 +44,7 @@ def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
 
 
 @pytest.mark.parametrize("number", [signal.SIGKILL, signal.SIGHUP, signal.SIGTERM])
+@pytest.mark.playbook
 def test_a_module_ends_with_ansible(number: signal.Signals, tmp_path: Path) -> None:
     engine = FakeEngine(delays=Delays(allocation=10**9))
     engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))

@@ -57,6 +57,7 @@ def test_an_error_leaves_no_half_inventory(tmp_path: Path) -> None:
     assert files(tmp_path) == ["stacks"]
 
 
+@pytest.mark.playbook
 def test_the_playbook_encrypts_the_values_of_env_and_shows_none(tmp_path: Path) -> None:
     play = yaml.safe_load((CHECKOUT / "playbooks/adopt.yml").read_text())[-1]
     (tmp_path / "password").write_text("test")

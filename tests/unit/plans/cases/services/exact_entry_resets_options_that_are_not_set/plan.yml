@@ -29,6 +29,9 @@ steps:
       Mode:
         Replicated: {}
     impact: replaces 2 tasks
+warnings:
+  - 'service shop_web: the new tasks do not see the files that it has in volume data at /data. The files stay where they are. If that
+    is intended, add the service label meshwork.swarm.abandon=data.'
 gone: []
 after:
   shop_web:
