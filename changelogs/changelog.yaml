@@ -399,7 +399,7 @@ releases:
           as tasks that end again and again.
         - membership, reset, remove_node - if Docker keeps port 7946 after a leave,
           the module restarts Docker as it does for old networks, and does not fail.
-        - preflight - C(PortReachable) fails if the routes of a host do not send container
+        - preflight - ``PortReachable`` fails if the routes of a host do not send container
           traffic from its data-path address.
         - preflight, site - a new host at the address of a failed node waits for the
           test packets of slow members, and ``PortReachable`` does not stop the run.
