@@ -19,9 +19,11 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import Check, check_labels, collect_checks
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.commands import RemoveFile
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.deploy_queue import read_queue
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import read_words
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import read_json, read_words
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import Holder
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.apply import MARKER, DaemonWork
@@ -31,6 +33,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._floating import re
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance import apply_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.hold import released_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.move import original_spec
+from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.note import HostNote, ServiceNote
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import SUCCESSOR_LABEL, saved_successor
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.service import SETTINGS_LABEL, ServiceMove, moved_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.digest import same_content
@@ -40,6 +43,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.apply import checksum, read_archive, write_archive
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import Manifest, Member
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import parse_variable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.readdress import RECORD, Record, read_record
 
 FOLDER = Path(__file__).parent / "stored"
@@ -222,3 +226,26 @@ def test_a_newer_format_is_refused(where: str, read: Callable[[Path], Any], tmp_
         f"{where}: its format_version is 2, and this release of meshwork.swarm reads versions up to 1. "
         "Upgrade the collection to the release that wrote it."
     )
+
+
+@pytest.mark.parametrize("text", [sample["note"] for sample in SAMPLES.values() if "note" in sample])
+def test_a_note_opens_whole(text: str) -> None:
+    note = HostNote.read(read_json("note", text, ""))
+    assert note.services == {"s1": ServiceNote(tasks=1, held=1, waiting={"n1": 1}, data={"n1": "node1"})}
+    assert (note.ports, note.containers[0]["name"], note.peers) == ([8080], "etcd", '"peers": true' in text)
+
+
+@pytest.mark.parametrize("labels", [sample["deploy_queue"] for sample in SAMPLES.values() if "deploy_queue" in sample])
+def test_the_queue_of_deploys(labels: dict[str, str]) -> None:
+    (ticket,) = read_queue(labels) or ()
+    assert (ticket.run, ticket.claims, ticket.renewed) == ("laptop/1", ["stack shop"], 12.5)
+    assert Holder.read(labels).user == "alice@laptop"
+
+
+@pytest.mark.parametrize("stored", [sample for sample in SAMPLES.values() if "swarm_checks" in sample])
+def test_the_keys_of_checks_in_the_inventory_and_in_a_label(stored: Stored) -> None:
+    entries = parse_variable("swarm_checks", stored["swarm_checks"], lambda value: value).value
+    labels = check_labels([{"Spec": {"Name": "web", "Labels": stored["check_label"]}}])
+    of_service, of_url, of_label = collect_checks(entries, labels).by_name.values()
+    assert of_service == of_label == Check("web", "", 8443, "/health", "https", (200, 401), "ok", 2, True, {"Host": "shop"})
+    assert (of_url.host, of_url.port) == ("shop.example.org", 443)

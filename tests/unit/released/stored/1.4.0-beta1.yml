@@ -331,8 +331,34 @@ changed_services:
         Constraints:
           - node.id!=n3
         MaxReplicas: 1
-note: '{"containers": [{"healthy": true, "name": "etcd", "overlays": ["back"], "policy": "always"}], "format_version": 1, "node_id":
-  "n1", "ports": [8080], "services": {"s1": {"data": {"n1": "node1"}, "held": 1, "tasks": 1, "waiting": {"n1": 1}}}}'
+note: '{"containers": [{"healthy": true, "name": "etcd", "overlays": ["back"], "policy": "always"}], "format_version": 1, "node_id": "n1", "peers": true, "ports": [8080], "services": {"s1": {"data": {"n1": "node1"}, "held": 1, "tasks": 1, "waiting": {"n1": 1}}}}'
+deploy_queue:
+  format_version: '1'
+  run: deploys
+  user: alice@laptop
+  command: ''
+  module: ''
+  host: ''
+  process: ''
+  since: ''
+  boot: ''
+  queue: '[{"run": "laptop/1", "user": "alice@laptop", "command": "", "module": "", "host": "", "process": "", "since": "", "boot": "", "claims": ["stack shop"], "seconds": 30.0, "renewed": 12.5, "controller": "laptop", "controller_process": 4711}]'
+check_label:
+  meshwork.swarm.check: '{"port": 8443, "path": "/health", "scheme": "https", "status": [200, 401], "contains": "ok", "headers": {"Host": "shop"}, "timeout": 2, "validate_certs": true}'
+swarm_checks:
+  - service: web
+    port: 8443
+    path: /health
+    scheme: https
+    status:
+      - 200
+      - 401
+    contains: ok
+    headers:
+      Host: shop
+    timeout: 2
+    validate_certs: true
+  - url: https://shop.example.org/
 pinned:
   service_label: io.meshwork.swarm.pinned
   node_label: io.meshwork.swarm.pinned.db
