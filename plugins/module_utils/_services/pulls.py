@@ -44,7 +44,7 @@ class Answer:
 
 @dataclass(frozen=True)
 class Pull:
-    """The image of a service after the run. `old_image` is empty for a new service.
+    """The image of a service after the run. `old_image` and its digest are empty for a new service.
 
     With `has_login`, the run has credentials for the registry. With `replaces_login`, these can
     overwrite others in the service.
@@ -54,6 +54,7 @@ class Pull:
     where: str
     image: str
     old_image: str
+    old_digest: str
     has_login: bool
     replaces_login: bool
     starts_tasks: bool
@@ -73,12 +74,12 @@ class Copies:
     """What a manager knows about an image that its registry does not return.
 
     `on_a_node`: this node has the image, or a task has run with it. `only_here`: no other node can
-    run the service. `old_image_found`: the registry returns the image that the service has now.
+    run the service. `from_registry`: its current image came from the same repository of the registry.
     """
 
     on_a_node: bool
     only_here: bool
-    old_image_found: bool
+    from_registry: bool
 
 
 def image_of(spec: Document) -> str:
@@ -121,10 +122,9 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
         fix = "Add the registry to swarm_registries, or correct the name of the image"
     if copies.on_a_node and not logs_in:
         return ""
-    # a manager cannot see the images that were built or loaded on other nodes
-    certain = logs_in or copies.old_image_found
-    if not pull.inherits_login:
-        certain = certain or copies.only_here or answer.reply is Reply.MISSING
+    # A manager cannot see the images that were built or loaded on other nodes. So it must be the
+    # only node of the service, or the service must be one that gets its releases from the registry.
+    certain = copies.from_registry or (copies.only_here and not pull.inherits_login)
     if certain and pull.starts_tasks and not copies.on_a_node:
         return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
     return f"{pull.where}: {reason}. Tasks can fail on nodes that do not have the image. {fix}."

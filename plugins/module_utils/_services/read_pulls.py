@@ -22,7 +22,7 @@ from .._nodes.read import list_nodes
 from .logins import Logins
 from .plan import Services
 from .pulls import Answer, Copies, Pull, Reply, deployed_digest, image_of, judge_pull, moved_tag_warning, read_refusal, with_deployed_digest
-from .registry import familiar, registry_of
+from .registry import familiar, registry_of, repository
 from .scheduling import Candidates
 from .tasks import is_running, same_template
 
@@ -57,6 +57,7 @@ class PullTests:
                 entry.where,
                 image_of(spec),
                 image_of(old_spec),
+                deployed_digest(old_spec),
                 has_login=registry in self._logins.headers,
                 replaces_login=bool(old_spec) and spec is not old_spec and self._logins.may_differ(registry, before[entry.name]),
                 starts_tasks=replaces_tasks and after[entry.name].values.get("replicas") != 0,
@@ -152,13 +153,19 @@ class PullTests:
     def _copies(self, pull: Pull, service: Item) -> Copies:
         on_a_node = self._read_local_digests(pull.image) is not None or pull.image in self._started_images
         if on_a_node or self._answers[pull.image].reply is Reply.SILENT:
-            return Copies(on_a_node, only_here=False, old_image_found=False)
-        old_image_found = False
-        if pull.inherits_login:
-            self._ask([pull.old_image])
-            old_image_found = self._answers[pull.old_image].reply is Reply.FOUND
+            return Copies(on_a_node, only_here=False, from_registry=False)
         nodes = [node.id for node in self._candidates.suitable(service.values)]
-        return Copies(on_a_node, nodes == [self._here], old_image_found)
+        return Copies(on_a_node, nodes == [self._here], self._came_from_registry(pull))
+
+    def _came_from_registry(self, pull: Pull) -> bool:
+        """Return whether the current image of a service came from the repository of its next one."""
+        if repository(pull.old_image.partition("@")[0]) != repository(pull.image.partition("@")[0]):
+            return False
+        # with an expired token, the registry also refuses the current image
+        if pull.has_login and pull.old_digest:
+            return True
+        self._ask([pull.old_image])
+        return self._answers[pull.old_image].reply is Reply.FOUND
 
     def _read_local_digests(self, image: str) -> list[str] | None:
         """Return the digests of an image of this node, or None if the node does not have it."""

@@ -255,6 +255,7 @@ def test_refused_token_is_a_problem(shop: Shop, tag: str, digest: str) -> None:
 
 
 def test_unchanged_token_that_has_expired_stops_only_an_image_that_the_nodes_lack(shop: Shop) -> None:
+    shop.add_worker()
     shop.deploy("1")
     shop.deploy("2")
     shop.registry.passwords = {"second"}
@@ -272,6 +273,15 @@ def test_tag_that_was_not_pushed_is_a_problem(shop: Shop, public: bool) -> None:
     shop.deploy()
     shop.registry.missing.add(f"{REGISTRY}/web:2")
     assert f"does not have the image {REGISTRY}/web:2" in shop.plan("2").problems[0]
+
+
+@pytest.mark.parametrize("refusal", [Refusal(404, "manifest unknown"), Refusal(403, "denied: no access")])
+def test_images_that_only_workers_have_are_deployed_with_a_warning(shop: Shop, refusal: Refusal) -> None:
+    shop.add_worker()
+    shop.registry.error = refusal
+    for tag in ("1", "2"):
+        assert "Tasks can fail on nodes that do not have the image" in shop.plan(tag).warnings[0]
+        assert shop.deploy(tag)
 
 
 def test_service_can_have_credentials_that_the_run_does_not_know(shop: Shop) -> None:
