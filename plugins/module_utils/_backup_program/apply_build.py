@@ -183,7 +183,11 @@ class Builder:
 
     def discard(self, sources: Sequence[str]) -> None:
         """Remove the temporary container, the dump, and the new data that was not put in place."""
-        Programs(90).remove_containers(self.label)
+        programs = Programs(90)
+        programs.remove_containers(self.label)
+        # the swarm can remove a task without its anonymous volumes
+        for volume in programs.run("docker", "volume", "ls", "-q", "--filter", f"label={self.label}").split():
+            programs.call(["docker", "volume", "rm", volume])
         Path(self.dump_path).unlink(missing_ok=True)
         for source in sources:
             if self.purpose == RESTORE and self.storage.lacks_volume(source):

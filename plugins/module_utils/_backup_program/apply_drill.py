@@ -88,7 +88,7 @@ def _last_snapshot(backup: Backup, snapshots: list[Snapshot]) -> Snapshot:
 
 def _copy_of(task: Container, job: Job, prepared: Prepared, service: str) -> dict[str, Any]:
     """Define a container that is like a task, with the new data and without a network."""
-    mounts = temporary_mounts(task["HostConfig"].get("Mounts") or (), prepared.replacements)
+    mounts = temporary_mounts(task["HostConfig"].get("Mounts") or (), prepared.replacements, job.temporary_name)
     host_config = {
         **task["HostConfig"],
         "Mounts": [*mounts, *_secret_mounts(task)],

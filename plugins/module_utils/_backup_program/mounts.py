@@ -85,7 +85,7 @@ def read_mounts(documents: Iterable[Mapping[str, Any]]) -> tuple[Mount, ...]:
     return tuple(mounts)
 
 
-def temporary_mounts(documents: Iterable[Mapping[str, Any]], replacements: Sequence[Replacement]) -> list[Mapping[str, Any]]:
+def temporary_mounts(documents: Iterable[Mapping[str, Any]], replacements: Sequence[Replacement], name: str) -> list[Mapping[str, Any]]:
     """Build the `Mounts` of a temporary task. It can write to nothing that the service has."""
     paths = {replacement.target: replacement.path for replacement in replacements}
     mounts: list[Mapping[str, Any]] = []
@@ -101,6 +101,6 @@ def temporary_mounts(documents: Iterable[Mapping[str, Any]], replacements: Seque
             # Docker gives an empty volume the files and the owner of the image, and a bind mount not
             driver = {"Name": "local", "Options": {"type": "none", "o": "bind", "device": paths[target]}}
             no_copy = bool((document.get("VolumeOptions") or {}).get("NoCopy"))
-            options = {"DriverConfig": driver, "NoCopy": no_copy}
+            options = {"DriverConfig": driver, "NoCopy": no_copy, "Labels": {TEMPORARY_LABEL: name}}
             mounts.append({"Type": "volume", "Target": target, "VolumeOptions": options})
     return mounts

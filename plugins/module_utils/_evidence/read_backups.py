@@ -43,6 +43,7 @@ def _report(backup: Backup, clock: float, services: Collection[str]) -> BackupRe
         error=status.error,
         overdue=clock > status.due + settings.timeout,
         snapshot=status.snapshot,
+        in_repository=status.histories[-1].latest if status.histories else "",
         warning=status.warning,
         restored=status.restored,
         generation=status.generation,

@@ -33,7 +33,7 @@ def read_snapshots(module: Any) -> Json:
 def table(backup: str, snapshots: Sequence[Snapshot]) -> list[str]:
     """Write one line for each snapshot."""
     if not snapshots:
-        return [f"Backup {backup} has no snapshot."]
+        return [f"Backup {backup} has no snapshot in the repository that this host sees."]
     lines = [f"Backup {backup}:"]
     width = max(len(snapshot.host) for snapshot in snapshots)
     for snapshot in snapshots:

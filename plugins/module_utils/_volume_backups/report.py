@@ -30,6 +30,8 @@ class BackupReport:
     error: str = ""
     overdue: bool = False
     snapshot: str = ""
+    in_repository: str = ""
+    """A snapshot that site has seen, also if no node of this swarm has made one."""
     warning: str = ""
     restored: float = 0
     generation: float = 0

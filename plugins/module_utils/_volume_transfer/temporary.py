@@ -22,7 +22,7 @@ def loading_spec(spec: Document, plan: RestorePlan, prepared: Prepared, host_net
     """Build a service like that of `spec` on the new data, without its ports, its names and its labels."""
     template = spec["TaskTemplate"]
     container = dict(template["ContainerSpec"])
-    container["Mounts"] = temporary_mounts(container.get("Mounts") or (), prepared.replacements)
+    container["Mounts"] = temporary_mounts(container.get("Mounts") or (), prepared.replacements, plan.job.temporary_name)
     container["Healthcheck"] = {**(container.get("Healthcheck") or {}), "Retries": NEVER_UNHEALTHY}
     names = [spec["Name"], f"tasks.{spec['Name']}"]
     networks = []

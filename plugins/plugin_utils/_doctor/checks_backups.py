@@ -28,6 +28,8 @@ def _is_unknown(cluster: Cluster, state: BackupReport) -> bool:
 
 
 def _last_snapshot(state: BackupReport) -> str:
+    if state.age is None and state.in_repository:
+        return f"its repository has the earlier snapshot {state.in_repository}"
     if state.age is None:
         return "no snapshot is known yet"
     return f"its last snapshot {state.snapshot} is {duration(state.age)} old"

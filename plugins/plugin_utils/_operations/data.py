@@ -57,20 +57,23 @@ def _restore(run: Run, request: RestoreRequest, host: str, test_command: list[st
 
 
 def list_snapshots(run: Run) -> Json:
-    """Choose the host that lists the snapshots of each backup. Raises SwarmError."""
-    hosts: dict[str, str] = {}
-    for host in run.active:
-        for name in _backups(run, host):
-            hosts.setdefault(name, host)
+    """Choose the backups whose snapshots each host lists. Raises SwarmError."""
     wanted = run.own.value("restore_volume_backup")
-    if wanted:
-        _check_name(wanted, list(hosts))
-        hosts = {wanted: hosts[wanted]}
-    if not hosts:
-        raise SwarmError("swarm_backups: no host of this run has a backup. Add one, and run the playbook site.")
+    seen: set[tuple[str, str]] = set()
     backups: dict[str, list[str]] = {}
-    for name, host in hosts.items():
-        backups.setdefault(host, []).append(name)
+    for host in run.active:
+        for entry in present(run.site[host].volume_backups_list):
+            name = entry["name"]
+            repository = entry.get("repository") or ""
+            # a path can be another repository on each host
+            is_unread = repository.startswith(("/", "local:")) or (name, repository) not in seen
+            seen.add((name, repository))
+            if is_unread and wanted in ("", name):
+                backups.setdefault(host, []).append(name)
+    if wanted:
+        _check_name(wanted, sorted({name for name, _repository in seen}))
+    if not backups:
+        raise SwarmError("swarm_backups: no host of this run has a backup. Add one, and run the playbook site.")
     return {"backups": backups}
 
 

@@ -28,6 +28,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.mod
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.plan import Timers, plan_backups
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.report import backup_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_backups import backup_notes, check_backups
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.data import list_snapshots
 from fakes.backup_node import parsed
 
 
@@ -177,6 +178,7 @@ def test_the_snapshot_of_an_abandoned_copy_is_not_that_of_the_service():
     ("values", "ids", "text"),
     [
         ({}, [], "no drill has proved it yet"),
+        ({"age": None, "in_repository": "e8e474ba"}, [], "has the earlier snapshot e8e474ba"),
         ({"proof_age": 7200}, [], "it was last proved 2 h ago"),
         ({"test_error": "no such role"}, ["F180"], "no such role"),
         ({"test_overdue": True}, ["F180"], "its drill is overdue"),
@@ -189,3 +191,10 @@ def test_what_doctor_says(values, ids, text):
     cluster = SimpleNamespace(hosts=[SimpleNamespace(name="node1", evidence=report(**values))], live=True, services=[{"name": "db"}])
     findings = [case.finding for case in check_backups(cluster)]
     assert [finding.id for finding in findings] == ids and text in str([*findings, *backup_notes(cluster)])
+
+
+def test_each_host_lists_a_repository_that_is_a_path():
+    entries = [{"name": "near", "repository": "/srv/restic"}, {"name": "far", "repository": "sftp:store:/restic"}]
+    variables = SimpleNamespace(volume_backups_list=entries, value=lambda _name: "")
+    run = SimpleNamespace(own=variables, active=["node1", "node2"], site={"node1": variables, "node2": variables})
+    assert list_snapshots(run) == {"backups": {"node1": ["near", "far"], "node2": ["near"]}}
