@@ -13,12 +13,18 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_files, apply_state
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import Failed
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.records import read_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.snapshots import choose, read_snapshot
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_backups import read_backups
-from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import saved_replicas
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.model import OPTIONS
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.apply_switch import Journal
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import AWAITS_LABEL
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import read_stopped, saved_replicas
 
 SAMPLES = yaml.safe_load(Path(__file__).with_name("volume_backups.yml").read_text())
-EACH = pytest.mark.parametrize("stored", SAMPLES.values(), ids=SAMPLES)
+FIRST = pytest.mark.parametrize("stored", [SAMPLES["1.3.0"]], ids=["1.3.0"])
+LATER = {release: sample for release, sample in SAMPLES.items() if release != "1.3.0"}
+WITH_DRILLS = pytest.mark.parametrize("stored", LATER.values(), ids=LATER)
 DUE = 1798416000
 
 
@@ -31,7 +37,7 @@ def settings(stored, tmp_path, monkeypatch):
     return tmp_path / "db.json"
 
 
-@EACH
+@FIRST
 def test_the_files_on_a_host(stored, settings):
     backup = apply_state.Backup.named("db").settings
     assert (backup.service, backup.sources, stored["attribute"]) == ("db", ("/srv/db",), apply_files.ORIGIN)
@@ -42,7 +48,7 @@ def test_the_files_on_a_host(stored, settings):
     assert "a newer release" in read_backups(DUE, [])[0]["error"]
 
 
-@EACH
+@FIRST
 def test_a_snapshot(stored):
     snapshot = choose(list(map(read_snapshot, json.loads(stored["snapshots"]))), "latest", "node3")
     assert (str(snapshot), snapshot.origin) == ("e8e474ba of 2026-12-27 00:43:15 +0000 from node2", "a3423622c09b463b")
@@ -51,6 +57,25 @@ def test_a_snapshot(stored):
         choose(list(map(read_snapshot, json.loads(stored["snapshots"].replace("format_version=1", "format_version=2")))), "latest", "node3")
 
 
-@EACH
+@FIRST
 def test_the_label_of_a_stopped_service(stored):
     assert saved_replicas({"Name": "db", "Labels": stored["stopped"], "Mode": {"Replicated": {"Replicas": 0}}}) == 2
+
+
+@WITH_DRILLS
+def test_a_database_with_a_drill(stored, settings):
+    backup = apply_state.Backup.named("db")
+    for name, record in (("settings", backup.settings), ("status", backup.status())):
+        apply_state.store(str(settings), record)
+        rewritten = json.loads(settings.read_text())
+        assert json.loads(stored[name]).items() <= rewritten.items()
+    snapshot = choose(list(map(read_snapshot, json.loads(stored["snapshots"]))), "latest", "node3")
+    assert (snapshot.database, snapshot.is_dump, snapshot.is_manual) == ("postgres", True, True)
+    assert stored["attributes"] == [apply_files.ORIGIN, apply_files.GENERATION] and set(stored["options"]) <= set(OPTIONS)
+
+
+@WITH_DRILLS
+def test_what_an_interrupted_restore_has_left(stored):
+    spec = {"Name": "db", "Labels": stored["labels"]}
+    assert (read_stopped(spec).constraint, read_stopped(spec, AWAITS_LABEL).replicas) == ("node.id != n1", 2)
+    assert read_record(Journal, json.loads(stored["journal"])) == Journal(("db",), "20261228T164653Z", True)

@@ -11,3 +11,13 @@
   attribute: trusted.meshwork.swarm.origin
   stopped:
     io.meshwork.swarm.stopped: '{"format_version": 1, "replicas": 2}'
+1.4.0-beta1:
+  options: [name, state, service, volumes, folders, pause, database, command, restore_command, restore_on_create, repository, password, env, schedule, keep, forget_without_origin, timeout, test_schedule, test_command, test_read_percent]
+  settings: '{"command": [], "database": "postgres", "env": {"RESTIC_PASSWORD": "password-of-the-repository"}, "folders": [], "forget_without_origin": false, "format_version": 1, "keep": {"daily": 7, "last": 3, "monthly": 6, "weekly": 4}, "name": "db", "pause": false, "repository": "/mnt/restic", "restore_command": [], "schedule": "daily", "service": "db", "test_command": ["psql", "-U", "postgres", "-c", "select 1/count(*) from notes"], "test_read_percent": 10, "test_schedule": "weekly", "timeout": 3600, "volumes": []}'
+  status: '{"due": 1798502400, "error": "", "format_version": 1, "generation": 0, "histories": [{"began": 1798474939.0, "latest": "cd8bc9c3 of 2026-12-28 16:22:19 +0000 from node2", "origin": "16e6ade920da474c"}], "last_attempt": 0, "last_check": 0, "last_proof": 1798476744.2847276, "last_success": 1798474939.0, "last_test": 0, "next_run": 1798502400, "paused": [], "repository_error": "", "restored": 1798476699, "running": false, "snapshot": "cd8bc9c3", "test_due": 1799020800, "test_error": "", "testing": false, "warning": ""}'
+  snapshots: '[{"time":"2026-12-28T16:22:19.363854693Z","tree":"b8d0bc0f3be00e15af03e682742fa2db3b9f333faca0955cd5318ce219a777bf","paths":["/var/lib/meshwork-swarm/backups/db/output"],"hostname":"node2","username":"root","excludes":["/var/lib/meshwork-swarm/backups/db/output/.meshwork-swarm"],"tags":["backup=db","origin=16e6ade920da474c","format_version=1","database=postgres","manual=true"],"id":"cd8bc9c370985947f16fb45c3fa632e870f35317bc67e95f4621c82d0c00ecfe","short_id":"cd8bc9c3"}]'
+  journal: '{"format_version": 1, "is_complete": true, "sources": ["db"], "stamp": "20261228T164653Z"}'
+  attributes: [trusted.meshwork.swarm.origin, trusted.meshwork.swarm.generation]
+  labels:
+    io.meshwork.swarm.stopped: '{"constraint": "node.id != n1", "format_version": 1, "replicas": 0}'
+    meshwork.swarm.awaits-restore: '{"format_version": 1, "replicas": 2}'
