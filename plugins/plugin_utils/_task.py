@@ -46,7 +46,7 @@ WITH_FREE = ("edge", "firewall", "host")
 """These roles need no other host, until they look for a live manager."""
 NOTHING_TO_DO = {"changed": False, "nothing_to_do": True}
 """The result of a task whose module did not need to run."""
-OF_FAILURE = ("failed", "unreachable", "changed", "msg", "exception", "warnings", "module_stderr", "module_stdout")
+OF_FAILURE = ("failed", "unreachable", "changed", "msg", "exception", "warnings", "module_stderr", "module_stdout", "_unchecked")
 ActionRun = Callable[..., Json]
 
 # Ansible imports this file before it forks, so no task reads the files again

@@ -48,7 +48,7 @@ class CheckTests:
         worse = [answer for answer in answers if before.is_worse(answer)]
         if worse:
             waited = now - self._failing_since.setdefault(progress.name, now)
-            return replace(progress, closed="; ".join(describe(worse)), ended=0 < timeout <= waited)
+            return replace(progress, closed="; ".join(describe(worse)), fails_check=True, ended=0 < timeout <= waited)
         self._passed.append(progress.name)
         self.warnings += still_failing(answers)
         return progress

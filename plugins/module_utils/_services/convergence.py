@@ -99,6 +99,8 @@ class Progress:
     active: frozenset[str] = frozenset()
     repeats: int = 0
     closed: str = ""
+    fails_check: bool = False
+    """Whether `closed` is about a check of the user."""
     stalled: bool = False
     retries: bool = False
 

@@ -104,6 +104,8 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool) -> list[st
     steps = [f"docker service ps --no-trunc {found.name}"]
     if found.failure == DELETED or (found.exited and not found.failures and not rolled_back):
         steps = [f"docker service logs --follow {found.name}   (shows the next attempt)"]
+    elif found.fails_check:
+        steps = [f"docker service logs --tail 20 {found.name}"]
     elif found.closed:
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
     elif found.exited:
