@@ -34,7 +34,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import end_with_failed_checks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import end_with_failed_checks, unchecked_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
 
@@ -91,7 +91,9 @@ class ActionModule(ActionBase):
         if self._step != COMPARE:
             return rules.first_request(self._run, ports=self._step == NOTE)
         note = Survey.read(self._notes[self._scope])
-        return rules.comparing_request(self._run, note, bool(self._task.args.get("removes_nodes")))
+        request = rules.comparing_request(self._run, note, bool(self._task.args.get("removes_nodes")))
+        unchecked = unchecked_services(self._run)
+        return replace(request, only_services=unchecked, ports=not unchecked)
 
     def _survey(self, request: Request) -> Json:
         """Ask from the manager and from the controller."""
@@ -179,6 +181,8 @@ class ActionModule(ActionBase):
         return Survey.read(result["survey"])
 
     def _ask_urls(self, request: Request, seconds: float) -> list[Answer]:
+        if request.only_services:
+            return []
         checks = collect_checks(rules.url_checks(self._run), {}).by_name
         before = Baseline(request.before.answers if request.before else ())
         return await_answers(Sender(checks), lambda: url_targets(checks), before, seconds)

@@ -86,7 +86,8 @@ def test_a_release_that_answers_500_is_rolled_back(swarm: Machines, ansible: Ans
 
 def test_a_password_that_the_database_refuses_is_rolled_back(swarm: Machines, ansible: Ansible) -> None:
     assert "status 503" in deploy(ansible, ",".join(SERVICES), 200, "second").refused()
-    assert_works(swarm, "checked-web")
+    for name in SERVICES:
+        assert_works(swarm, name)
 
 
 def test_a_node_that_returns_with_a_dead_port_stops_the_reboot(swarm: Machines, ansible: Ansible) -> None:

@@ -18,7 +18,7 @@ BLOCKED = "blocked"
 DOWN = "down"
 """The node is down."""
 STOPPED = "stopped"
-"""The service does not exist, or is not meant to run."""
+"""The service does not exist, is not meant to run, or offers no way to the port."""
 UNSENT = "unsent"
 """The request cannot be sent from here."""
 

@@ -137,6 +137,9 @@ def _checked(swarm: Swarm, service: Document, number: int, subject: Answer) -> l
         for port in _tcp_ports(service):
             if port.get(key) == number:
                 return _published(swarm, service, port, subject)
+    for port in dig(service, ("PreviousSpec", "EndpointSpec", "Ports")) or ():
+        if port.get("PublishedPort") == number and port["TargetPort"] != number:
+            return [_known(subject, UNSENT, "the service no longer publishes this port")]
     return _unpublished(swarm, service, number, subject)
 
 
@@ -194,7 +197,7 @@ def _unpublished(swarm: Swarm, service: Document, number: int, subject: Answer) 
         elif _uses_host_network(task):
             targets.append(Target(answer, node.address, number))
         else:
-            return [_known(subject, FAILED, "the service neither publishes this port nor has an overlay network")]
+            return [_known(subject, STOPPED, "the service neither publishes this port nor has an overlay network")]
     return targets
 
 

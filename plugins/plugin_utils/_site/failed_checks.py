@@ -13,8 +13,26 @@ from ...module_utils._core.table import Document, Json
 from ...module_utils._services.on_failure import ROLLBACK_ALL
 from ...module_utils._services.release import Release
 from .._release import RunServices, end_failed_release, read_release
-from .answers import settings
+from .answers import compares, settings
 from .run import Run
+
+
+def with_unchecked(run: Run, result: Json) -> Json:
+    """Add the updated services that stay after a failed task. The run does not reach its comparison, which would check them."""
+    if not result.get("failed") or not run.in_site or not compares(run):
+        return result
+    release = Release()
+    release.add(read_release(result))
+    if run.result("site_phase")["role"] == "stacks":
+        release.add(_release_of_services(run))
+    staying = set(release.updated).difference(release.returned, release.failed)
+    return {**result, "_unchecked": sorted(staying)} if staying else result
+
+
+def unchecked_services(run: Run) -> list[str]:
+    """Return the services of `with_unchecked`, in the tasks that follow the failure."""
+    variables = run.site[run.caller or run.host]
+    return list(variables.template(variables.raw.get("__checks_unchecked", [])))
 
 
 def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run_services: RunServices) -> Json:
@@ -30,12 +48,19 @@ def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run
 
 def _release_of(run: Run) -> Release:
     """Return what this run has done to services. The results of an earlier play do not count."""
-    files = run.result("site_plan")["_includes"]
-    release = Release()
-    if {"role": "services", "tasks": "update"} in files:
-        release.add(read_release(run.result("__services_result")))
-    if {"role": "stacks", "tasks": "stacks"} in files:
+    unchecked = unchecked_services(run)
+    if unchecked:
+        return Release(updated=unchecked)
+    release = _release_of_services(run)
+    if {"role": "stacks", "tasks": "stacks"} in run.result("site_plan")["_includes"]:
         release.add(read_release(run.result("__stacks_result")))
+    return release
+
+
+def _release_of_services(run: Run) -> Release:
+    release = Release()
+    if {"role": "services", "tasks": "update"} in run.result("site_plan")["_includes"]:
+        release.add(read_release(run.result("__services_result")))
     return release
 
 

@@ -28,6 +28,7 @@ from . import (
     volumes,
     waits,
 )
+from .failed_checks import with_unchecked
 from .run import Run
 
 
@@ -116,6 +117,7 @@ TASKS = {
     "stack_containers": Task(containers.after_stacks),
     "attachments": Task(networks.attachments, access.attachment_problems),
 }
+TASKS.update({name: replace(TASKS[name], after=with_unchecked) for name in ("services", "stacks")})
 
 
 def _in_check_mode(name: str, task: Task) -> Task:

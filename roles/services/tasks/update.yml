@@ -2,9 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Create, update or remove services
-  meshwork.swarm.services:
-    _phase: services
-  register: __services_result
-  run_once: true
-  delegate_to: "{{ services_manager }}"
+- name: Apply the release
+  block:
+    - name: Create, update or remove services
+      meshwork.swarm.services:
+        _phase: services
+      register: __services_result
+      run_once: true
+      delegate_to: "{{ services_manager }}"
+  always:
+    - name: Check the services that stay on a failed release
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: compare
+      vars:
+        __checks_unchecked: "{{ __services_result._unchecked }}"
+      when: __services_result._unchecked is defined

@@ -2,9 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Deploy the Compose files
-  meshwork.swarm.stacks:
-    _phase: stacks
-  register: __stacks_result
-  run_once: true
-  delegate_to: "{{ stacks_manager }}"
+- name: Apply the release
+  block:
+    - name: Deploy the Compose files
+      meshwork.swarm.stacks:
+        _phase: stacks
+      register: __stacks_result
+      run_once: true
+      delegate_to: "{{ stacks_manager }}"
+  always:
+    - name: Check the services that stay on a failed release
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: compare
+      vars:
+        __checks_unchecked: "{{ __stacks_result._unchecked }}"
+      when: __stacks_result._unchecked is defined

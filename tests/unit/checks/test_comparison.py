@@ -148,3 +148,11 @@ def test_verify_and_the_metrics_have_the_checks():
 def test_a_check_that_fails_at_the_end_rolls_back_its_changed_service(policy, release, expected):
     entries = {"shop": [{"name": name, "on_failure": policy} for name in ("db", "app")]}
     assert rollback_groups(entries, release, ["app"]) == expected
+
+
+def test_the_check_of_a_port_that_the_run_has_moved_is_a_warning():
+    moved = {**service(), "PreviousSpec": {"EndpointSpec": {"Ports": [{"PublishedPort": 8081, "TargetPort": 80}]}}}
+    checks = collect_checks([{"service": "web", "port": 8081}], {}).by_name
+    (target,) = check_targets(Swarm("m", NODES, [moved], {"s": [task("w")]}), checks)
+    note = Survey([answer(PASSED, name="check web:8081/")])
+    assert warnings_after(note, [target.answer]) == ["check web:8081/ is not tested (the service no longer publishes this port)."]

@@ -78,6 +78,13 @@ def test_a_port_that_dies_fails_a_backup(play: Play, tmp_path: Path) -> None:
     assert done.returncode != 0 and WORSE in done.text, done.output
 
 
+def test_a_failed_release_still_checks_the_services_that_stay(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+    release = {"updated": ["web", "api"], "failed": ["web"], "returned": ["web"]}
+    monkeypatch.setitem(WORK, "services", {"failed": True, "msg": "The update failed.", "_release": release})
+    done = play("site", DIES, "--tags", "services", **WEB)
+    assert done.returncode != 0 and done.of("_answers")["m1"]["request"]["only_services"] == ["api"], done.output
+
+
 def test_a_port_that_was_dead_before_is_a_warning(play: Play) -> None:
     done = play("service", {"m1": Node("manager", answers=("failed", "failed"))}, service="web", **WEB)
     assert done.returncode == 0 and "Already before this run, port 80/tcp of service web fails on m1" in done.text, done.output
