@@ -157,8 +157,11 @@ def test_no_option_harms_a_database_and_no_harmless_one_is_refused(swarm: Swarm,
     def is_harmful(start: Start) -> bool:
         return start.beside > 0 or start.hostname != "node2" or start.sources.get(PGDATA) != "db"
 
+    # the fake starts each replica
+    value = st.integers(0, 4) if row.option == "replicas" else written(row)
+
     @settings(max_examples=max(3, settings().max_examples // 25), phases=[Phase.generate], suppress_health_check=list(HealthCheck))
-    @given(st.fixed_dictionaries({row.option: written(row)}).map(sensible))
+    @given(st.fixed_dictionaries({row.option: value}).map(sensible))
     def check(values: dict[str, Any]) -> None:
         entry = nested({"name": "db", **values})
         swarm.engine = copy.deepcopy(guarded)
