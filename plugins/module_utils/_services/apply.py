@@ -21,6 +21,7 @@ from .._core.table import Document, argument_spec, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork
 from .._secrets.digest import SALT_BYTES
+from .._secrets.use import CAN_ROLL_BACK
 from .apply_ports import VirtualIP
 from .apply_wait import Waiting
 from .check import check_service
@@ -28,7 +29,7 @@ from .convergence import Progress, not_started, unfinished
 from .image_references import with_references
 from .impact import tasks_text
 from .logins import Logins, NewCredentials
-from .model import SERVICE, forced_updates, is_job
+from .model import SERVICE, forced_updates, is_job, read_service
 from .mounts import without_defaults
 from .old_objects import ContentRemoval
 from .on_failure import (
@@ -45,6 +46,7 @@ from .on_failure import (
 from .plan import RequestedServices, Services, plan_services, updating
 from .port_change import PortChange
 from .ports import read_ports, show_ports
+from .pulls import image_of
 from .read import ServiceList, tasks_held
 from .read_data import DataReader
 from .read_pulls import PullTests
@@ -52,6 +54,7 @@ from .registry import credentials, host, registry_of, registry_options
 from .release import Release
 from .spec import has_placement, with_placement
 from .suspended_ports import mesh_ports
+from .tasks import moved_tasks
 
 
 class ServicesWork(ManagerWork[Services]):
@@ -91,6 +94,7 @@ class ServicesWork(ManagerWork[Services]):
         self._announced: dict[str, Sequence[str] | None] = {}
         self._ids: dict[str, str] = {}
         self._specs: dict[str, Document] = {}
+        self._broken: frozenset[str] = frozenset()
         self._pulls: PullTests | None = None
         self._tests_images = not (self.watch and self.watch.applied)
         self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
@@ -120,6 +124,7 @@ class ServicesWork(ManagerWork[Services]):
         services = self.listed.services(self.requested)
         self._ids.update({item.name: item.id for item in services.items})
         self._specs = {item.name: item.document["Spec"] for item in services.items}
+        self._broken = services.broken
         former = {item.name: item for item in services.items if item.name in self.requested.recreate}
         present = [item for item in self.requested.items if item.state == "present"]
         logins = self.requested.logins.with_labels(present, {item.name: item for item in services.items}, secrets.token_bytes(SALT_BYTES))
@@ -162,7 +167,7 @@ class ServicesWork(ManagerWork[Services]):
             step = self._before_change(step)
         if step.action == "rollback" and step.name not in (*self.updated, *self._module.params["_roll_back"]):
             self.waiting.note_paused(self._progress([step.name])[0])
-        super().apply(self._with_credentials(self._before_new_ports(self._keeping_placement(step))))
+        super().apply(self._with_credentials(self._before_new_ports(self._with_safe_previous(step))))
         self.waiting.restart()
         self._record(step)
 
@@ -191,21 +196,39 @@ class ServicesWork(ManagerWork[Services]):
             elif not isinstance(step.call, NewCredentials):
                 self.release.updated.append(step.name)
 
-    def _keeping_placement(self, step: Step) -> Step:
-        """The step after which neither the service nor a rollback can lose the section Placement. See `with_placement`."""
+    def _with_safe_previous(self, step: Step) -> Step:
+        """Return a step after preparing the spec that a rollback of it restores.
+
+        This spec must have the section Placement (see `with_placement`), and today's credentials, since the old ones can be revoked.
+        """
         if self.listed is None or step.action not in ("create", "update") or not step.name:
             return step
         call = replace(step.call, body=with_placement(step.call.body))
         service = self.listed.by_id[self._ids[step.name]] if step.action == "update" else None
+        renews = service is not None and self._can_send_credentials_first(step, service)
         # a change of the ports adds the section on its way
-        if service is None or has_placement(service["Spec"]) or isinstance(call, PortChange):
+        if service is None or (not renews and (has_placement(service["Spec"]) or isinstance(call, PortChange))):
             return replace(step, call=call)
         if not has_placement(step.call.body) or is_job(service):
             return step
         # this spec becomes the previous one
-        super().apply(replace(step, call=replace(call, body=with_placement(service["Spec"]))))
+        first = replace(step, call=replace(call, body=with_placement(service["Spec"])))
+        if renews:
+            first = self._with_credentials(replace(step, call=replace(call, body=self.requested.logins.labeled(service["Spec"]))))
+        super().apply(first)
         (updated,) = self.engine.get("/services", {"filters": {"id": [service["ID"]]}})
         return replace(step, call=replace(call, query={"version": updated["Version"]["Index"]}))
+
+    def _can_send_credentials_first(self, step: Step, service: Document) -> bool:
+        """Return whether a step changes credentials and more, and an update of the credentials alone would replace no task."""
+        if isinstance(step.call, NewCredentials) or is_job(service) or not has_placement(service["Spec"]):
+            return False
+        if step.name in self._broken or dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK:
+            return False
+        registry = registry_of(image_of(service["Spec"]))
+        if registry != registry_of(image_of(step.call.body)) or not self.requested.logins.may_differ(registry, read_service(service)):
+            return False
+        return not (self.listed and moved_tasks(service, self.listed.tasks([service["ID"]])[service["ID"]]))
 
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 
 from .._core.item import Item
 from .._core.plan import Call, Step
-from .._core.table import Document
+from .._core.table import Document, dig
 from .._secrets.model import CONFIG, SECRET, Family, generations
 from .._secrets.use import used_with_previous
 from .logins import NewCredentials
@@ -32,9 +32,11 @@ def remove_old_objects(steps: Sequence[Step], services: Sequence[Item], objects:
     """Return the removals that follow the steps of services.
 
     `objects` has all secrets and configs by their noun. Only those of a changed service count, so
-    that an update by another client, such as `docker service scale`, is no drift.
+    that an update by another client, such as `docker service scale`, is no drift. If the last update
+    of a service has failed, an old object can be the only one that works, so all of them stay.
     """
     changed: list[Document] = []
+    failed: list[Document] = []
     after = {service.name: service.document for service in services}
     for step in steps:
         if step.action == "remove":
@@ -42,15 +44,19 @@ def remove_old_objects(steps: Sequence[Step], services: Sequence[Item], objects:
         elif step.action == "create":
             after[step.name] = {"Spec": step.call.body}
         elif step.action == "update":
+            if dig(after[step.name], ("UpdateStatus", "State")) == "paused":
+                failed.append(after[step.name])
             if not isinstance(step.call, NewCredentials):
                 changed.append(after[step.name])
             after[step.name] = {"Spec": step.call.body, "PreviousSpec": after[step.name]["Spec"]}
     removals = []
     for family in (SECRET, CONFIG):
         touched = _used_by(changed, family)
+        unproven = _used_by(failed, family)
         needed = _used_by(list(after.values()), family)
         for versions in generations(objects.get(family.noun, ())).values():
-            if any(version.id in touched for version in versions):
+            identities = {version.id for version in versions}
+            if identities & touched and not identities & unproven:
                 removals += [removal(family, old) for old in versions[:-1] if old.id not in needed]
     return removals
 

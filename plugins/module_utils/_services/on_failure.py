@@ -18,6 +18,7 @@ from .convergence import Progress
 from .data_steps import safe_previous_spec
 from .model import JOBS, forced_updates, with_forced
 from .port_change import PortChange, update_call
+from .pulls import with_earlier_build
 from .spec import has_placement, with_placement
 
 ROLLED_BACK = "rolled-back:"
@@ -107,13 +108,17 @@ def _roll_back(service: Item, found: Progress) -> Step:
     description = f"roll back service {service.name} to its previous version"
     corrected = safe_previous_spec(service.document)
     previous = corrected or service.document.get("PreviousSpec") or service.document["Spec"]
+    earlier_build = with_earlier_build(previous, service.document["Spec"])
+    if earlier_build:
+        previous = earlier_build
+        description += ", with the digest of its earlier build"
     restored = {"Spec": with_placement(previous)}
     update = update_call(service, dict(with_forced(restored, forced_updates(service.document) + 1)["Spec"]))
     instead = Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
     # the load balancer of the previous ports has ended with their last task
     if isinstance(update, PortChange) and not found.old:
         return instead
-    if corrected or (has_placement(service.document["Spec"]) and not has_placement(previous)):
+    if corrected or earlier_build or (has_placement(service.document["Spec"]) and not has_placement(previous)):
         return replace(instead, call=Call(update.method, update.path, update.query, restored["Spec"]))
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)
 

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import copy
 import re
 from dataclasses import dataclass
 from enum import Enum
@@ -146,6 +147,27 @@ def with_deployed_digest(spec: Json, digest: str) -> Json:
     if digest and "@" not in image_of(spec):
         labels[DEPLOYED_LABEL] = f"{image_of(spec)}@{digest}"
     return {**spec, "Labels": labels}
+
+
+def with_earlier_build(previous: Document, current: Document) -> Json | None:
+    """Return the previous spec with its digest if its tag has moved, since a rollback would pull the new build."""
+    digest = deployed_digest(previous)
+    same_tag = image_of(previous) == image_of(current).partition("@")[0]
+    if not same_tag or not digest or deployed_digest(current) in ("", digest):
+        return None
+    spec: Json = copy.deepcopy(dict(previous))
+    spec["TaskTemplate"]["ContainerSpec"]["Image"] += f"@{digest}"
+    return spec
+
+
+def new_build_warning(pull: Pull, answer: Answer) -> str:
+    """Return a warning if an update for another reason also starts a new build of the same tag."""
+    if not pull.starts_tasks or pull.image != pull.old_image or pull.old_digest in ("", answer.digest) or "@" in pull.image:
+        return ""
+    return (
+        f"The tag {pull.image} has moved, so the new tasks run another build, and `docker service rollback` cannot restore the old one. "
+        "Set `swarm_images: {digests: true}`."
+    )
 
 
 def moved_tag_warning(image: str, services: list[str]) -> str:

@@ -21,7 +21,19 @@ from .._engine.client import Engine
 from .._nodes.read import list_nodes
 from .logins import Logins
 from .plan import Services
-from .pulls import Answer, Copies, Pull, Reply, deployed_digest, image_of, judge_pull, moved_tag_warning, read_refusal, with_deployed_digest
+from .pulls import (
+    Answer,
+    Copies,
+    Pull,
+    Reply,
+    deployed_digest,
+    image_of,
+    judge_pull,
+    moved_tag_warning,
+    new_build_warning,
+    read_refusal,
+    with_deployed_digest,
+)
 from .registry import familiar, registry_of, repository
 from .scheduling import Candidates
 from .tasks import is_running, same_template
@@ -82,8 +94,9 @@ class PullTests:
         for pull in pulls:
             answer = self._answers[pull.image]
             if answer.reply is Reply.FOUND:
-                continue
-            verdict = judge_pull(pull, answer, self._copies(pull, services[pull.service]))
+                verdict: Problem | str = new_build_warning(pull, answer)
+            else:
+                verdict = judge_pull(pull, answer, self._copies(pull, services[pull.service]))
             if isinstance(verdict, Problem):
                 problems.setdefault(pull.image, verdict)
             elif verdict:

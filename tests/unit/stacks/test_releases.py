@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from pathlib import Path
 from typing import Any
 
@@ -359,3 +360,36 @@ def test_approved_plan_whose_digests_cover_the_password_still_holds(shop: Shop) 
     approved = plan.shown()
     approved["changes"][0]["digest"] = plan.changes[0].digest_with_passwords
     assert approved != plan.shown() and compare_plans(approved, plan).differences == []
+
+
+def test_rollback_after_a_moved_tag_starts_the_earlier_build(shop: Shop) -> None:
+    image = f"{REGISTRY}/web:latest"
+    shop.entry = {"on_failure": "rollback"}
+    shop.deploy("latest")
+    shop.registry.builds[image] = "broken"
+    shop.engine.managed().failing[image] = 1
+    shop.compose["services"]["web"] = {**WEB, "environment": {"A": "b"}}
+    assert "the new tasks run another build" in shop.plan("latest").warnings[0]
+    assert "  Serving: the previous version, after a rollback" in shop.apply("latest")["failures"]["shop_web"]
+    assert shop.tags() == {"shop_web": hashlib.sha256(image.encode()).hexdigest()}
+
+
+def test_rollback_keeps_the_new_token(shop: Shop) -> None:
+    shop.deploy()
+    shop.login["password"] = "second"
+    shop.deploy("2")
+    first, second = [call for call in shop.engine.done if call.path.startswith("/services/")][-2:]
+    assert first.auth == second.auth and first.body["TaskTemplate"]["ContainerSpec"]["Image"].endswith(":1")
+    shop.update_by_hand(rollback="previous")
+    assert [change for change in shop.plan("1").changes if change.action != "wait"] == []
+
+
+def test_content_that_worked_outlasts_failed_releases(shop: Shop) -> None:
+    two_contents(shop, "configs")
+    (web,) = shop.engine.managed().services.values()
+    web["UpdateStatus"] = {"State": "paused"}
+    shop.use("configs", "three")
+    shop.deploy()
+    assert "shop_conf" in shop.objects("configs")
+    shop.deploy("2")
+    assert list(shop.objects("configs")) == ["shop_conf-3"]
