@@ -101,9 +101,19 @@ def test_moved_tag_is_named(shop: Shop) -> None:
     shop.serves(WEB, "v1")
 
 
+def test_rollback_has_the_earlier_build_of_a_moved_tag_and_the_new_token(shop: Shop) -> None:
+    shop.registry.accept("token-2")
+    shop.registry.push("latest", "MESSAGE=broken BAD_API=1")
+    (shop.folder / "compose.yml").write_text(COMPOSE.replace("api: {", "api: {environment: [A=b], "))
+    assert "with the digest of its earlier build" in shop.deploy("latest").refused()
+    (shop.folder / "compose.yml").write_text(COMPOSE)
+    shop.serves(API, "v1")
+    assert not shop.deploy("latest", "--check").succeeded().shows("new credentials")
+
+
 def test_approved_plan_is_applied_with_the_next_token(shop: Shop) -> None:
     shop.deploy("2", "--check", site_plan_path=f"{shop.folder}/plan.json").succeeded()
-    shop.registry.accept("token-2")
+    shop.registry.accept("token-1")
     shop.deploy("2", site_approved_plan=f"{shop.folder}/plan.json").succeeded()
     shop.serves(WEB, "v2")
     assert shop.docker("config ls --filter name=release_ --format '{{.Name}}'") == ["release_conf-2"]
