@@ -54,10 +54,10 @@ CONTROLLER_FLOORS = (
     *(
         "_compose",
         "_inventory",
+        "_release",
         "_stacks",
         "_hosts",
         "_preflight",
-        "_release",
         "_site",
         "_operations",
         "_doctor",

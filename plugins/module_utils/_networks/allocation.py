@@ -15,7 +15,7 @@ from .model import shared_vnis, subnets_of
 from .pools import DefaultPools
 
 
-def describe_missing_subnet(requested: Item, current: Item, items: Sequence[Item], pools: DefaultPools | None, logged: str) -> str:
+def describe_missing_subnet(requested: Item, current: Item, items: Sequence[Item], pools: DefaultPools | None, logged: str = "") -> str:
     """What a network without a subnet waits for. Names the cause if the other networks of the swarm (`items`) or the log show it."""
     others = [item for item in items if item.id != current.id and item.values["scope"] == "swarm"]
     cause = _conflict(requested, others) or _pool_fault(requested, others, pools)

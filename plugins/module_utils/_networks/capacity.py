@@ -178,7 +178,7 @@ def _several_subnets(name: str, space: NetworkSpace, demand: Demand) -> list[str
     A virtual IP answers on a node only if it is in the subnet of that node's load balancer. Docker takes each address from any subnet
     with room (moby cnmallocator: allocateVIP), so this can happen before the first subnet is full.
     """
-    subnets = [pool for pool in space.pools if ipaddress.ip_network(pool.subnet).version == 4]
+    subnets = [pool for pool in space.pools if ipaddress.ip_network(pool[0]).version == 4]
     if len(subnets) < 2 or not demand.with_vip:
         return []
     return [
