@@ -5,7 +5,7 @@
 """Turns what the tasks wait for, and whom they try to reach, into findings, hints and evidence.
 
 Much of it is normal in a swarm that works: a standby waits for a lock, and a job uses up its CPU
-limit. So only a FAULT is a finding by itself. The rest counts when the service has a symptom.
+limit. So only a FAULT is always a finding. The rest counts when the service has a symptom.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class Weight(IntEnum):
     SUSPECT = 1
     """A hint, and the probable cause of a symptom."""
     LIKELY = 2
-    """Normal by itself, but the probable cause of a symptom."""
+    """Usually harmless, but the probable cause of a symptom."""
     DETAIL = 3
     """Only evidence for a symptom."""
 
