@@ -18,10 +18,10 @@ VOLUME = {"Type": "volume", "Source": "db", "Target": "/data"}
 NFS = {**VOLUME, "VolumeOptions": {"DriverConfig": {"Name": "local", "Options": {"type": "nfs", "o": "addr=192.0.2.9"}}}}
 
 
-def replaced(run_module: Runner, mount: dict[str, Any], **more: Any) -> tuple[set[str], str]:
+def replaced(run_module: Runner, mount: dict[str, Any], image: str = "postgres:17", **more: Any) -> tuple[set[str], str]:
     """The orders of the updates that replace the task of db, and the warnings."""
     engine = with_services()
-    template = {"ContainerSpec": {"Image": "postgres:17", "Mounts": [mount]}, "Networks": [{"Target": "back"}]}
+    template = {"ContainerSpec": {"Image": image, "Mounts": [mount]}, "Networks": [{"Target": "back"}]}
     spec = {"Name": "db", "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": template, **more}
     engine.do(Call("POST", "/services/create", body=spec))
     warnings: list[str] = []
@@ -43,12 +43,17 @@ def test_two_tasks_never_write_to_the_same_data(run_module: Runner, mount: dict[
     [
         ({**VOLUME, "ReadOnly": True}, {}),
         (VOLUME, {"Labels": {"meshwork.swarm.disposable": "db"}}),
-        (VOLUME, {"UpdateConfig": {"Order": "start-first"}}),
+        (VOLUME, {"image": "uploads:1", "UpdateConfig": {"Order": "start-first"}}),
+        (VOLUME, {"Labels": {"meshwork.swarm.concurrent": "db"}, "UpdateConfig": {"Order": "start-first"}}),
     ],
 )
 def test_other_services_start_first(run_module: Runner, mount: dict[str, Any], more: dict[str, Any]) -> None:
     orders, result = replaced(run_module, mount, **more)
     assert orders == {"start-first"} and "it writes to" not in result
+
+
+def test_a_database_stops_first_whatever_its_order_is(run_module: Runner) -> None:
+    assert replaced(run_module, VOLUME, UpdateConfig={"Order": "start-first"})[0] == {"stop-first"}
 
 
 def test_the_plan_names_a_service_behind_traefik(run_module: Runner) -> None:

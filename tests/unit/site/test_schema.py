@@ -179,10 +179,10 @@ def validator() -> Any:
 
 
 def with_settings(text: str) -> str:
-    """An example in which the references to mappings of the production settings have their values, as after Ansible's templating."""
+    """An example in which the references to the production settings have their values, as after Ansible's templating."""
     settings = load((CHECKOUT / "inventories/production/group_vars/swarm/settings.yml").read_text(encoding="utf-8"))
     for name, value in settings.items():
-        text = text.replace(f'"{{{{ {name} }}}}"', json.dumps(value)) if isinstance(value, dict) else text
+        text = text.replace(f'"{{{{ {name} }}}}"', json.dumps(value)) if isinstance(value, (dict, int, str)) else text
     return text
 
 
