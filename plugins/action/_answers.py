@@ -58,7 +58,7 @@ class ActionModule(ActionBase):
         end_with_ansible()
         self._variables = task_vars or {}
         self._run = current_run(self, self._variables)
-        self._step = self._task.args["step"]
+        self._step = self._task.args.get("step", READ)
         self._scope = READ if self._step == READ else self._task.args["scope"]
         self._notes = dict(self._run.result("__checks_notes").get("notes", {}))
         problems = rules.settings(self._run).problems_of(*rules.VARIABLES)

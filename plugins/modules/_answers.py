@@ -26,8 +26,8 @@ options:
 
 EXAMPLES = r"""
 - name: Send the checks
-  ansible.builtin.include_role:
-    name: meshwork.swarm.checks
+  meshwork.swarm._answers:
+    timeout: 60
 """
 
 RETURN = r"""

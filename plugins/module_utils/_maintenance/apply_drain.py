@@ -23,7 +23,7 @@ from .data import DRAIN, REMOVAL, changes_constraints, data_problems, hold_steps
 from .drain import newly_drained, with_moves
 from .hold import Hold, held_spec
 from .move import Move, interrupted, is_moving
-from .note import missing_services, note_remaining
+from .note import ServiceNotes, missing_services, note_remaining
 from .read_storage import list_services
 from .workload import Service
 
@@ -44,7 +44,7 @@ class NodesWork(nodes.NodesWork):
         self._paused: list[str] = []
         self._failures: list[str] = []
         self._began = False
-        self._remaining: dict[str, Any] = {}
+        self._remaining: ServiceNotes = {}
 
     def read(self) -> Nodes:
         """After the first step, only a drain that is still to come needs the services: the others wait for the next run."""
