@@ -135,6 +135,8 @@ def test_the_options_match_the_option_table(name: str, spec_of: Any) -> None:
             "stack",
             "on_failure",
             "failure_timeout",
+            "check_image",
+            "keep_previous",
             "_away",
             "container",
             "network",
