@@ -94,8 +94,6 @@ plugin_routing:
       action_plugin: meshwork.swarm.read
     _node_addresses:
       action_plugin: meshwork.swarm.run
-    _restore_data:
-      action_plugin: meshwork.swarm._switch_data
     _first_start:
       action_plugin: meshwork.swarm.run
     _temporary_service:

@@ -72,8 +72,8 @@ def test_a_backup_that_never_succeeded_has_no_age() -> None:
     common = {"service": "db", "has_data": True, "last_attempt": 1_799_990_000.0, "snapshot": ""}
     hosts = recorded()
     hosts["node2"]["backups"] = [
-        {**common, "name": "db", "last_success": 1_799_990_000.0, "age": 10_000.0, "error": "", "overdue": False},
-        {**common, "name": "files", "last_success": None, "age": None, "error": "wrong password", "overdue": True},
+        {**common, "name": "db", "last_success": 1_799_990_000.0, "age": 10_000.0, "error": "", "overdue": False, "last_proof": 5.0},
+        {**common, "name": "files", "last_success": None, "age": None, "error": "wrong password", "overdue": True, "test_error": "x"},
     ]
     assert {name: value for name, value in samples(hosts).items() if name.startswith("backup")} == {
         'backup_last_success_timestamp_seconds{backup="db",host="node2"}': 1_799_990_000,
@@ -83,6 +83,12 @@ def test_a_backup_that_never_succeeded_has_no_age() -> None:
         'backup_failed{backup="files",host="node2"}': 1,
         'backup_overdue{backup="db",host="node2"}': 0,
         'backup_overdue{backup="files",host="node2"}': 1,
+        'backup_last_proof_timestamp_seconds{backup="db",host="node2"}': 5,
+        'backup_last_proof_timestamp_seconds{backup="files",host="node2"}': 0,
+        'backup_drill_failed{backup="db",host="node2"}': 0,
+        'backup_drill_failed{backup="files",host="node2"}': 1,
+        'backup_repository_damaged{backup="db",host="node2"}': 0,
+        'backup_repository_damaged{backup="files",host="node2"}': 0,
     }
 
 

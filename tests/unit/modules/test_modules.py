@@ -177,7 +177,7 @@ def test_the_role_cluster_supports_every_setting_of_the_module() -> None:
 def test_the_argument_spec_is_valid(name: str, spec_of: Any) -> None:
     spec = spec_of(name)
     empty = {"list": [], "dict": {}, "str": "", "path": ""}
-    required = {option: empty[entry["type"]] for option, entry in spec.items() if entry.get("required")}
+    required = {option: entry.get("choices", [empty[entry["type"]]])[0] for option, entry in spec.items() if entry.get("required")}
     assert ArgumentSpecValidator(spec).validate(required).error_messages == []
     assert ArgumentSpecValidator(spec).validate({**required, "nonesuch": 1}).error_messages
 
