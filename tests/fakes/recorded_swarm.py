@@ -23,6 +23,8 @@ from urllib.parse import parse_qsl, unquote, urlsplit
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 
+from .registry import Registry
+
 ANSWERS = Path(__file__).with_suffix(".json")
 FILTERS = {"scope": "Scope", "driver": "Driver", "service": "ServiceID", "node": "NodeID", "desired-state": "DesiredState"}
 
@@ -37,6 +39,10 @@ class RecordedEngine:
     def __init__(self, node: str = "node1") -> None:
         recorded = json.loads(ANSWERS.read_text())
         self.answers: dict[str, Any] = {**(recorded["swarm"] if node != "node3" else {}), **recorded[node]}
+
+    def raw(self, call: Any, timeout: float) -> bytes:
+        """The registries have each image."""
+        return json.dumps(Registry().inspect(call)).encode()
 
     def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
         if path not in self.answers:

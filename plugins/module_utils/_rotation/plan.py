@@ -359,7 +359,7 @@ def _stays_for_rollback(draft: _Draft, old: Item, newest: Item, services: Sequen
     if any(old.id in used_with_previous(service, noun) for service in services):
         return True
     # only a release removes it, so that an update by another client is no drift
-    using = set()
+    using: set[str] = set()
     for version, successor in draft.replaced:
         if successor.id == newest.id:
             using.update(users(services, noun, version.id), users(services, noun, newest.id))

@@ -46,7 +46,7 @@ from .on_failure import (
 from .plan import RequestedServices, Services, plan_services, updating
 from .port_change import PortChange
 from .ports import read_ports, show_ports
-from .pulls import image_of
+from .pulls import deployed_digest, image_of
 from .read import ServiceList, tasks_held
 from .read_data import DataReader
 from .read_pulls import PullTests
@@ -147,6 +147,9 @@ class ServicesWork(ManagerWork[Services]):
         rollbacks = found_paused(found.items, self._progress(names))
         requested = [name for name in self._module.params["_roll_back"] if name not in self.rolled_back]
         rollbacks += requested_rollbacks(found.items, self._progress(requested), requested)
+        if self._checking:
+            for step in plan.steps:
+                self.release.note(step)
         return replace(plan, steps=(*plan.steps, *rollbacks))
 
     def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
@@ -176,7 +179,12 @@ class ServicesWork(ManagerWork[Services]):
         self._tests_images = False
         if self.listed and not self._module.params["_skip_checks"]:
             self.waiting.checks.begin(self.engine, self.awaited, self.listed.documents)
-        return self._pulls.labeled(step, self._specs.get(step.name, {})) if self._pulls else step
+        old_spec = self._specs.get(step.name, {})
+        # an entry without an image adds no label to the service of another client
+        has_image = any(item.name == step.name and "image" in item.values for item in self.requested.items)
+        if self._pulls and (has_image or deployed_digest(old_spec)):
+            return self._pulls.labeled(step, old_spec)
+        return step
 
     def _record(self, step: Step) -> None:
         """Note an applied step."""
@@ -184,17 +192,11 @@ class ServicesWork(ManagerWork[Services]):
             self.rolled_back.append(step.name)
         if step.action == "remove":
             self.removed.append(self._ids[step.name])
-            self.release.removed.append(step.name)
         if step.action == "update" and step.impact:
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
             (self.updated if step.action == "update" else self.created).append(step.name)
-            if is_job({"Spec": step.call.body}):
-                self.release.jobs.append(step.name)
-            elif step.action == "create":
-                self.release.created.append(step.name)
-            elif not isinstance(step.call, NewCredentials):
-                self.release.updated.append(step.name)
+        self.release.note(step)
 
     def _with_safe_previous(self, step: Step) -> Step:
         """Return a step after preparing the spec that a rollback of it restores.

@@ -65,7 +65,7 @@ def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[s
     entries = []
     for service in services:
         entry = dict(service)
-        image = entry.get("image")
+        image = str(entry.get("image") or "")
         if image in references and references[image] != image:
             entry["image"] = references[image]
             # no registry has an image that is copied to the nodes

@@ -8,6 +8,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, fields
 
+from .._core.plan import Step
+from .logins import NewCredentials
+from .model import is_job
+from .old_objects import ContentRemoval
+
 
 @dataclass
 class Release:
@@ -23,6 +28,19 @@ class Release:
     jobs: list[str] = field(default_factory=list)
     returned: list[str] = field(default_factory=list)
     failed: list[str] = field(default_factory=list)
+
+    def note(self, step: Step) -> None:
+        """Add the service that a step creates, updates or removes."""
+        if not step.name or step.action not in ("create", "update", "remove") or isinstance(step.call, ContentRemoval):
+            return
+        if step.action == "remove":
+            self.removed.append(step.name)
+        elif is_job({"Spec": step.call.body}):
+            self.jobs.append(step.name)
+        elif step.action == "create":
+            self.created.append(step.name)
+        elif not isinstance(step.call, NewCredentials):
+            self.updated.append(step.name)
 
     def add(self, later: Release) -> None:
         """Add the services of a later run of the module."""

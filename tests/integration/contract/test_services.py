@@ -151,7 +151,10 @@ def test_change_of_one_option_keeps_all_others(equipped: Subject, run_module: Ru
     before = _found(equipped)
     calls = equipped.engine.calls
     assert len(run({option: {option: value} for option, value in others.items()})["steps"]) == len(names)
-    assert equipped.engine.calls - calls <= len(names) + 2 * 7 + 1, "one for each change, seven lists before and after, and the tasks"
+    # Seven lists before and after, the tasks, and two calls for the data. Each of the two images is asked for at its registry. If that
+    # does not answer, as on the lab, they are looked up on the node and in the tasks.
+    reads = 2 * 7 + 1 + 2 + 2 + 3
+    assert equipped.engine.calls - calls <= len(names) + reads, "one call for each change"
     after = _found(equipped)
     for option, name in names.items():
         assert {each for each in after[name] if after[name][each] != before[name][each]} == {option}, option

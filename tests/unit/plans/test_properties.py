@@ -156,7 +156,8 @@ def test_a_second_plan_for_configs_and_their_services_has_no_steps(
         newest = {name: objects[-1] for name, objects in generations(plan.after.items).items()}
         present = {each["name"]: each["content"].encode() for each in written if each["state"] == "present"}
         assert {name: config_data(newest[name]) for name in present} == present
-        assert len({item.name for item in plan.after.items}) == len(plan.after.items) == len(newest)
+        assert len({item.name for item in plan.after.items}) == len(plan.after.items)
+        assert all(item in newest.values() or item.id in str(plan.after.services) for item in plan.after.items), "kept for a rollback"
         # services use only the newest objects
         held = {identity for service in plan.after.services for identity in use.used(service["Spec"], "config")}
         assert held <= {item.id for item in newest.values()}
