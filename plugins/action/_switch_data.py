@@ -29,12 +29,21 @@ class ActionModule(ActionBase):
         except AnsibleConnectionFailure as error:
             # Ansible would connect again to remove it
             self._connection._shell.tmpdir = None
-            return {
-                "failed": True,
-                "no_answer": True,
-                "msg": f"{self._task.delegate_to} does not answer: {str(error).strip().rstrip('.')}.",
-            }
+            result = self.without_answer(f"{self._task.delegate_to} does not answer: {str(error).strip().rstrip('.')}.")
+        if result.get("failed") and self._returns_to_other_node():
+            return {"changed": False, "whereabouts": result.get("msg", "")}
         return result
+
+    def _returns_to_other_node(self) -> bool:
+        """Whether this is a rollback after which the service needs nothing from this node."""
+        if self._task.args.get("step") != "revert":
+            return False
+        switch = self._task.args["switch"]
+        return bool(switch["moves"] and not switch["is_shared"])
+
+    def without_answer(self, message: str) -> dict[str, Any]:
+        """Return the result for a host that SSH does not reach."""
+        return {"failed": True, "msg": message}
 
     def step(self, variables: dict[str, Any]) -> dict[str, Any]:
         """Do the work of the task."""

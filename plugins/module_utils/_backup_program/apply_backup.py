@@ -30,7 +30,7 @@ UNREAD_FILES = 3
 """The status of restic if it has saved a snapshot without some files."""
 _TRANSIENT = ("/dev/", "/proc/", "/sys/", "/run/", "/var/run/", "/tmp/")
 WITHOUT_ORIGIN = (
-    "its file system has no extended attributes, so new data cannot be told from the old, and no snapshot is forgotten. "
+    "its file system has no extended attributes, so new data looks like the old, and no snapshot is forgotten. "
     "To apply `keep` anyway, set `forget_without_origin: true`"
 )
 

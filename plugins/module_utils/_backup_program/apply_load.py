@@ -55,6 +55,7 @@ class Loader:
 
     def _container(self) -> Container:
         """Inspect the temporary container. Raises Failed if it does not run."""
+        container: Container = {}
         for _attempt in attempts(self._wait_seconds):
             containers = self._programs.containers("--all", "--filter", f"label={self._builder.label}")
             if not containers:

@@ -108,7 +108,7 @@ class Switcher:
         return kept
 
     def settle(self) -> None:
-        """End an earlier switch: a complete one stays, and half of one is taken back."""
+        """End an earlier switch: a complete one stays, and half of one is rolled back."""
         journal = self._journal()
         if journal is None:
             return

@@ -54,14 +54,12 @@
       delegate_to: "{{ live_manager_host }}"
       failed_when: false
 
-    # on its old node, the service needs nothing from the new one
     - name: Bring the replaced data back
       meshwork.swarm._switch_data:
         <<: *data
         step: revert
       register: move_volume_reverted
       delegate_to: "{{ __move_volume_switch.target.host }}"
-      ignore_errors: "{{ __move_volume_switch.moves and not __move_volume_switch.is_shared }}"
 
     - name: Start the service on its old data
       meshwork.swarm._switch_service:

@@ -19,9 +19,7 @@
     <<: &request
       request: "{{ restore_volume_request.restore }}"
       location: "{{ restore_volume_found.location }}"
-  register: restore_volume_lost
   delegate_to: "{{ restore_volume_found.location.lost_host | default(inventory_hostname, true) }}"
-  failed_when: restore_volume_lost is failed and restore_volume_lost.no_answer is not defined
   when: restore_volume_found.location.lost_host | length > 0
 
 - name: Find the snapshot
