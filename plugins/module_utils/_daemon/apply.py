@@ -31,7 +31,16 @@ from .model import effects, known_keys, merge, read_settings, render, same_setti
 from .packages import LIBRARIES, alternatives
 from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results
-from .read_data_folder import configured_folder, open_folder, process_arguments, read_containers, read_folder, same_folder, stranded_folder
+from .read_data_folder import (
+    configured_folder,
+    open_folder,
+    process_arguments,
+    read_containers,
+    read_copy,
+    read_folder,
+    same_folder,
+    stranded_folder,
+)
 from .read_saved_availability import read_saved_availability
 from .read_service import read_service
 from .read_start_order import read_start_order, read_unit_files
@@ -117,7 +126,7 @@ class DaemonWork(Reconciliation[Daemon]):
         arguments = (*daemon.arguments, *process_arguments(self._host, pid))
         folder = read_folder(host, open_folder(pid) or configured_folder(host, arguments, before))
         next_path = configured_folder(host, arguments, after)
-        next_folder = folder if same_folder(folder.path, next_path) else read_folder(host, next_path)
+        next_folder = folder if same_folder(folder.path, next_path) else read_copy(host, next_path, folder)
         daemon = replace(daemon, member=folder.member, folder=folder, next_folder=next_folder)
         if not folder.member:
             return replace(daemon, stranded=stranded_folder(host, next_path))

@@ -39,7 +39,8 @@ class DataFolder:
     """What a data folder has.
 
     `certificate` is that of the node, and `volumes` are the named ones. `has_layers` says that
-    the classic image store has images.
+    the classic image store has images. `outdated` is a file of the original folder that is newer
+    than this copy.
     """
 
     path: str = DATA_ROOT
@@ -48,6 +49,7 @@ class DataFolder:
     certificate: str = ""
     volumes: frozenset[str] = frozenset()
     has_layers: bool = False
+    outdated: str = ""
 
 
 def losses(before: DataFolder, after: DataFolder) -> str:
@@ -80,11 +82,13 @@ def move_problem(
         effect = f"This node would lose {lost}"
     elif running and writes:
         effect = "Docker still writes to the old folder, so the copy there is out of date"
+    elif planned.outdated:
+        effect = f"The copy there is out of date: {planned.outdated} has changed since"
     else:
         return None
     reason = f"Docker would start in the data folder {planned.path}, not in {current.path}"
     if _split(current.path)[1] == _split(planned.path)[1]:
-        other_way = "To move the folder, drain the node, stop Docker, copy the folder, and run again"
+        other_way = "To move the folder, drain the node, stop Docker, copy its content into an empty folder, and run again"
     else:
         other_way = "To change userns-remap, first remove the node with the playbook remove_node"
     fix = f"{_settings_for(current.path, planned.path)} in engine_daemon, and run site. {other_way}"

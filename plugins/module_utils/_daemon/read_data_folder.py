@@ -10,7 +10,10 @@ import json
 import os
 import pwd
 import re
+import stat
+import time
 from contextlib import suppress
+from dataclasses import replace
 from glob import escape, glob
 
 from .._core.errors import SwarmError
@@ -22,6 +25,8 @@ from .plan import DEFAULT_FILE
 
 VOLUME_DATABASE = "/volumes/metadata.db"
 """dockerd keeps this file of its data folder open (moby daemon/volume/service/store.go)."""
+COMPARISON_SECONDS = 30.0
+"""Limits the comparison of a copy, since volumes can have millions of files."""
 _ANONYMOUS = re.compile(r"[0-9a-f]{64}")
 
 
@@ -90,7 +95,8 @@ def pending_move(host: Host, pid: str) -> Problem | None:
     if same_folder(current, planned):
         return None
     containers = read_containers(host, current)
-    return move_problem(file, read_folder(host, current), read_folder(host, planned), True, containers)
+    original = read_folder(host, current)
+    return move_problem(file, original, read_copy(host, planned, original), True, containers)
 
 
 def same_folder(one: str, other: str) -> bool:
@@ -118,6 +124,43 @@ def read_folder(host: Host, path: str) -> DataFolder:
         volumes=frozenset(volumes),
         has_layers=bool(_names(f"{path}/overlay2")),
     )
+
+
+def read_copy(host: Host, path: str, original: DataFolder) -> DataFolder:
+    """Read a data folder that is to replace the original, and look for data that it lacks."""
+    copy = read_folder(host, path)
+    if not (original.member and copy.member):
+        return copy
+    parts = ["swarm/raft", *(f"volumes/{name}" for name in sorted(original.volumes))]
+    for part in parts:
+        newer = _newer_file(f"{original.path}/{part}", f"{path}/{part}", COMPARISON_SECONDS / len(parts))
+        if newer:
+            return replace(copy, outdated=newer)
+    return copy
+
+
+def _newer_file(original: str, copy: str, seconds: float) -> str:
+    """Find a file that the copy of a folder lacks, or has in an older version. "" if none."""
+    deadline = time.monotonic() + seconds
+    for folder, folders, files in os.walk(original):
+        # the files of a mounted volume are not in the data folder
+        folders[:] = [name for name in folders if not os.path.ismount(f"{folder}/{name}")]
+        for name in files:
+            if time.monotonic() > deadline:
+                return ""
+            file = f"{folder}/{name}"
+            if _modified(file) > _modified(copy + file.removeprefix(original)):
+                return file
+    return ""
+
+
+def _modified(file: str) -> int:
+    """Return when a regular file was changed, or -1. Some programs copy only whole seconds."""
+    try:
+        status = os.lstat(file)
+    except OSError:
+        return -1
+    return int(status.st_mtime) if stat.S_ISREG(status.st_mode) else -1
 
 
 def read_containers(host: Host, path: str) -> tuple[Container, ...]:

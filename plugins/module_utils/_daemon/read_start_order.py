@@ -14,7 +14,7 @@ from glob import glob
 from .._core.commands import Command
 from .._system.host import Host
 from .automounts import NOTE, PATTERNS, Mount, automount_file
-from .start_order import INTERFACES_FILE, MOUNTS_FILE, StartOrder, late_mounts, read_fstab, read_mount_unit, unescape
+from .start_order import INTERFACES_FILE, MOUNTS_FILE, StartOrder, late_mounts, nested_mounts, read_fstab, read_mount_unit, unescape
 
 ENABLED_MOUNTS = ("/etc/systemd/system/*.wants/*.mount", "/etc/systemd/system/*.requires/*.mount")
 VIRTUAL = "/sys/devices/virtual/net"
@@ -29,7 +29,9 @@ def read_start_order(host: Host, kinds: Sequence[str], needs: Mapping[str, Seque
         return StartOrder((), interfaces)
     if "sources" not in needs:
         return StartOrder(None, interfaces)
-    return StartOrder(_mounts(host, needs["sources"]), interfaces, _mounts(host, [data_root]))
+    defined = _defined_mounts(host)
+    sources = needs["sources"]
+    return StartOrder(_mounts(host, defined, sources), interfaces, _mounts(host, defined, [data_root]), nested_mounts(defined, sources))
 
 
 def read_unit_files(host: Host) -> dict[str, str | None]:
@@ -43,9 +45,12 @@ def read_unit_files(host: Host) -> dict[str, str | None]:
     return files
 
 
-def _mounts(host: Host, paths: Sequence[str]) -> tuple[Mount, ...]:
+def _defined_mounts(host: Host) -> list[Mount]:
     units = [host.read(path) or "" for pattern in ENABLED_MOUNTS for path in glob(pattern)]
-    mounts = [*read_fstab(host.read("/etc/fstab") or ""), *(each for text in units for each in read_mount_unit(text))]
+    return [*read_fstab(host.read("/etc/fstab") or ""), *(each for text in units for each in read_mount_unit(text))]
+
+
+def _mounts(host: Host, mounts: Sequence[Mount], paths: Sequence[str]) -> tuple[Mount, ...]:
     if not any(each.late for each in mounts):
         return ()
     # a share whose server is down blocks each access, so only other paths are searched for links

@@ -22,6 +22,10 @@ INTERFACES_FILE = "/etc/systemd/system/docker.service.d/91-meshwork-swarm-interf
 RELOAD = Command(("systemctl", "daemon-reload"))
 WAITING = "{0} is not mounted, so the containers that use it cannot start. `systemctl status {0}` shows why."
 OCCUPIED = "{0} is not mounted, so containers use the files in the folder below it. Run `mount {0}`, and run again."
+NESTED = (
+    "{0} is mounted below the source of a bind mount. A container that starts before this mount uses the empty folder "
+    "in its place. Add a bind mount of {0} itself, so that the container waits for it."
+)
 UPTIME_SECONDS = 180
 """Docker waits for an interface until the host has run for this long. So a later restart does not wait."""
 _NETWORK_TYPE = re.compile(r"(fuse\.)?(afs|ceph|cifs|smb3|smbfs|sshfs|ncpfs|nfs4?|gfs2?|glusterfs|pvfs2|ocfs2|lustre|davfs)")
@@ -31,7 +35,8 @@ _NETWORK_TYPE = re.compile(r"(fuse\.)?(afs|ceph|cifs|smb3|smbfs|sshfs|ncpfs|nfs4
 @dataclass(frozen=True)
 class StartOrder:
     """`mounts` are those that bind sources are on, and `data_mounts` those of the data folder.
-    `interfaces` are virtual ones with an address of the node.
+    `interfaces` are virtual ones with an address of the node. `nested` are the mount points below
+    bind sources, for which no container waits.
 
     With None, the current setting stays: an interface that is down must not lose it.
     """
@@ -39,6 +44,7 @@ class StartOrder:
     mounts: tuple[Mount, ...] | None = None
     interfaces: tuple[str, ...] | None = None
     data_mounts: tuple[Mount, ...] = ()
+    nested: tuple[str, ...] = ()
 
 
 def read_fstab(text: str) -> Iterator[Mount]:
@@ -76,10 +82,17 @@ def late_mounts(mounts: Iterable[Mount], paths: Sequence[str]) -> tuple[Mount, .
     return tuple(sorted(found))
 
 
+def nested_mounts(mounts: Sequence[Mount], paths: Sequence[str]) -> tuple[str, ...]:
+    """Return the late mount points below one of the paths, unless a path is on them. A monitor that binds / needs none."""
+    awaited = late_mounts(mounts, paths)
+    parents = tuple(f"{path}/" for path in paths if path != "/")
+    return tuple(mount.point for mount in mounts if mount.late and mount not in awaited and mount.point.startswith(parents))
+
+
 def plan_start_order(order: StartOrder, files: Mapping[str, str | None]) -> tuple[list[Step], list[str]]:
     """Return the steps and the warnings. `files` has the units and drop-ins that the role has written."""
     steps: list[Step] = []
-    warnings: list[str] = []
+    warnings = [NESTED.format(point) for point in order.nested]
     if order.mounts is not None:
         required = []
         for mount in order.data_mounts:

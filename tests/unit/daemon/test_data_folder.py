@@ -158,3 +158,21 @@ def test_no_node_restarts_while_the_last_one_is_not_back():
     (problem,) = not_back([manager, lost], nodes)
     assert problem.item == "w1" and "removal_node=n2" in problem.fix
     assert not_back([manager, lost], nodes[:1]) == not_back([replace(manager, reason=""), lost], nodes) == []
+
+
+@pytest.mark.parametrize("changed", ["volumes/db/_data/rows", "volumes/db/_data/new", "swarm/raft/wal"])
+def test_an_earlier_copy_is_refused_although_docker_is_stopped(changed, tmp_path):
+    old, new = tmp_path / "old", tmp_path / "new"
+    for name in (STATE, "volumes/db/_data/rows", "swarm/raft/wal"):
+        (old / name).parent.mkdir(parents=True, exist_ok=True)
+        (old / name).touch()
+        os.utime(old / name, (1000, 1000))
+    shutil.copytree(old, new)
+    original = reading.read_folder(Host(), str(old))
+
+    def problems():
+        return plan({"data-root": str(new)}, original, reading.read_copy(Host(), str(new), original), running=False).problems
+
+    assert not problems()
+    (old / changed).write_text("newer")
+    assert problems()[0].reason.endswith(f"{old / changed} has changed since")

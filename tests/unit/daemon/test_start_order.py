@@ -23,6 +23,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.start_order
     Mount,
     StartOrder,
     late_mounts,
+    nested_mounts,
     plan_start_order,
     read_fstab,
     read_mount_unit,
@@ -173,3 +174,10 @@ def test_each_host_gets_the_sources_of_services_containers_and_volumes():
     sources = ["/mnt/db", "/mnt/inline", "/mnt/share", "/mnt/volume"]
     assert start_needs(replace(run, planning=True)) == {"addresses": ["wg0"], "sources": sources}
     assert start_needs(run) == {"addresses": ["wg0"]}
+
+
+@pytest.mark.parametrize(("sources", "warned"), [(["/nas"], True), (["/nas", "/nas/c"], False), (["/"], False), (["/na"], False)])
+def test_a_share_below_a_bind_source_gets_a_warning(sources, warned):
+    nested = nested_mounts(list(read_fstab("nas:/c /nas/c nfs nofail 0 0")), sources)
+    _steps, warnings = plan_start_order(StartOrder(nested=nested), {})
+    assert ["Add a bind mount of /nas/c itself" in warning for warning in warnings] == [True] * warned
