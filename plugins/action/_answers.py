@@ -34,7 +34,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import end_with_failed_checks, unchecked_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import (
+    compared_services,
+    end_with_failed_checks,
+    unchecked_services,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
 
@@ -92,8 +96,7 @@ class ActionModule(ActionBase):
             return rules.first_request(self._run, ports=self._step == NOTE)
         note = Survey.read(self._notes[self._scope])
         request = rules.comparing_request(self._run, note, bool(self._task.args.get("removes_nodes")))
-        unchecked = unchecked_services(self._run)
-        return replace(request, only_services=unchecked, ports=not unchecked)
+        return replace(request, only_services=compared_services(self._run, note), ports=not unchecked_services(self._run))
 
     def _survey(self, request: Request) -> Json:
         """Ask from the manager and from the controller."""
@@ -181,7 +184,7 @@ class ActionModule(ActionBase):
         return Survey.read(result["survey"])
 
     def _ask_urls(self, request: Request, seconds: float) -> list[Answer]:
-        if request.only_services:
+        if unchecked_services(self._run):
             return []
         checks = collect_checks(rules.url_checks(self._run), {}).by_name
         before = Baseline(request.before.answers if request.before else ())

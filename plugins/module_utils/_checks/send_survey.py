@@ -90,7 +90,7 @@ class SwarmSurvey:
             for target in port_targets(swarm):
                 if request.before is None or self._before.must_pass(target.answer):
                     targets.append(target)
-        if request.only_services:
+        if request.only_services is not None:
             targets = [target for target in targets if target.answer.service in request.only_services]
         foreign = {service["Spec"]["Name"] for service in swarm.services if request.is_of_another_run(service)}
         return [target for target in targets if target.answer.service not in foreign]

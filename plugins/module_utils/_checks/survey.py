@@ -70,8 +70,8 @@ class Request:
     pending_is_planned: bool = False
     deployed: Sequence[str] | None = None
     """The services of a deploy, beside which others can run. None if the run is about the whole swarm."""
-    only_services: Sequence[str] = ()
-    """If set, the other services and the URLs are not asked."""
+    only_services: Sequence[str] | None = None
+    """If set, the other services are not asked."""
     errand: Errand | None = None
 
     @classmethod

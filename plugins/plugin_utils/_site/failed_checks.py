@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict
 
+from ...module_utils._checks.survey import Survey
 from ...module_utils._core.table import Document, Json
 from ...module_utils._services.on_failure import ROLLBACK_ALL
 from ...module_utils._services.release import Release
@@ -33,6 +34,14 @@ def unchecked_services(run: Run) -> list[str]:
     """Return the services of `with_unchecked`, in the tasks that follow the failure."""
     variables = run.site[run.caller or run.host]
     return list(variables.template(variables.raw.get("__checks_unchecked", [])))
+
+
+def compared_services(run: Run, note: Survey) -> list[str] | None:
+    """Return the services for which the comparison can blame this run; None for all."""
+    if note.fingerprints:
+        return unchecked_services(run) or None
+    # The swarm had no service, or no manager answered. Then any other service can have been broken before.
+    return _release_of(run).created if run.in_site else []
 
 
 def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run_services: RunServices) -> Json:

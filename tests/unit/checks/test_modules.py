@@ -80,3 +80,9 @@ def test_a_node_without_the_rules_of_the_routing_mesh_is_not_back(engine, server
     monkeypatch.setattr(send_traffic, "ask_ports", lambda targets: ask_ports(targets, 1))
     expected = {"ports": [server.server_port, dockerd_port], "ingress": False, "peers": []}
     assert send_traffic.mesh_problems(engine, expected) == [f"port {dockerd_port}/tcp does not answer through its routing mesh"]
+
+
+@pytest.mark.usefixtures("deploy")
+def test_a_service_outside_of_the_comparison_gets_no_request(run_module, engine, server):
+    survey = run_module("_answers", engine, {"request": {"only_services": []}})["survey"]
+    assert (survey["answers"], server.requests) == ([], [])

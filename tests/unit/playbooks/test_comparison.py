@@ -85,6 +85,14 @@ def test_a_failed_release_still_checks_the_services_that_stay(play: Play, monkey
     assert done.returncode != 0 and done.of("_answers")["m1"]["request"]["only_services"] == ["api"], done.output
 
 
+def test_without_a_manager_before_the_run_only_its_new_services_count(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(WORK, "services", {"_release": {"created": ["web"], "updated": ["api"]}})
+    # the note is as empty as without a manager
+    monkeypatch.setitem(WORK, "_answers", {"failed": False, "survey": {"answers": [], "errands": [], "fingerprints": {}, "warnings": []}})
+    done = play("service", DIES, service="web", **WEB)
+    assert done.of("_answers")["m1"]["request"]["only_services"] == ["web"], done.output
+
+
 def test_a_port_that_was_dead_before_is_a_warning(play: Play) -> None:
     done = play("service", {"m1": Node("manager", answers=("failed", "failed"))}, service="web", **WEB)
     assert done.returncode == 0 and "Already before this run, port 80/tcp of service web fails on m1" in done.text, done.output
