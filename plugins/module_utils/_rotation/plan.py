@@ -389,6 +389,7 @@ def _plan_removals(draft: _Draft, services: Sequence[Mapping[str, Any]], request
         if needed_by:
             draft.kept.append(old)
             if requested.whole_run:
+                draft.warnings.append(f"{draft.named(old)}: if the release fails, it is not removed, and services can continue to use it.")
                 impact = f"after the update of {_services(needed_by)}, which then cannot roll back"
                 draft.removals.append(replace(removal(draft.family, old), call=Wait("the updates have ended"), impact=impact))
             continue

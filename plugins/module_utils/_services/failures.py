@@ -87,7 +87,7 @@ def failure_report(found: Progress, health: str, after_rollback: Progress | None
         rows.append(("Job", f"It has stopped. To run it again: docker service update --force --detach {found.name}"))
     rows += [("Next", each) for each in _next_steps(found, bool(health), rolled_back)]
     if after_rollback is not None:
-        rows.append(("Note", "Do not run docker service rollback now. It would return to the failed version."))
+        rows.append(("Note", "This run has rolled it back. Another rollback would return to the failed version."))
     return [f"Service {found.name} has failed.", *(f"  {name + ':':<9}{text}" for name, text in rows)]
 
 
