@@ -66,8 +66,8 @@ def test_a_module_ends_with_ansible(number: signal.Signals, tmp_path: Path) -> N
 def test_every_module_that_changes_something_knows_its_run() -> None:
     routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
     routed = {name for name, route in routing.items() if route == {"action_plugin": "meshwork.swarm.run"}}
-    # host_plan only reads, but needs an action plugin for its options
-    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "_deploy", "host_plan"}
+    # host_plan and _answers only read, but need an action plugin for their options
+    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "_answers", "_deploy", "host_plan"}
     texts = {path.stem: path.read_text() for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     # a module can read with some options, and change something with others
     changing = {name for name, text in texts.items() if "run_reading(" not in text or " run(module, " in text}
