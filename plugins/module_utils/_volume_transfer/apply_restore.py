@@ -28,9 +28,10 @@ from .._backup_program.snapshots import DUMP_FILE, choose
 from .._core.table import Json
 from .._volume_backups.apply import REPOSITORY_SECONDS
 from .apply_node import check_bind_sources, is_local, run_step, step_options
+from .apply_postgres import carry_settings
 from .apply_switch import Switcher
 from .model import UNCHANGED, Location, RestorePlan, RestoreRequest, Switch
-from .plan_restore import Target, plan_restore
+from .plan_restore import DEFAULT_SETTINGS, Target, plan_restore
 
 STARTING_SECONDS = 60
 
@@ -206,10 +207,21 @@ def prove(module: Any) -> Json:
     for warning in _unchanged_warnings(job, switch):
         module.warn(warning)
     builder.storage.check_unused(sources, stopping=switch.service)
+    if plan.carries_settings and _carry_settings(builder, sources):
+        lines.append("PostgreSQL keeps its settings and its pg_hba.conf.")
+    elif plan.carries_settings and job.snapshot.database == "postgres":
+        module.warn(DEFAULT_SETTINGS)
     _mark(builder, job, sources)
     if job.method == INTO_SERVICE and not switch.moves:
         return {"is_restored": True, "lines": lines}
     return {"is_restored": True, "lines": lines, "switch": asdict(switch)}
+
+
+def _carry_settings(builder: Builder, sources: Sequence[str]) -> bool:
+    carried = False
+    for source in sources:
+        carried |= carry_settings(builder.backup.programs, builder.storage.reach(source), builder.staging(source).ready)
+    return carried
 
 
 def _changed_sources(builder: Builder, job: Job, prepared: Prepared) -> list[str]:

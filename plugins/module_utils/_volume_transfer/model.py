@@ -133,6 +133,7 @@ class RestorePlan:
     job: Job
     switch: Switch
     keeps_data: bool = False
+    carries_settings: bool = False
     creates_volumes: bool = False
     needs_task: bool = False
     lines: tuple[str, ...] = ()

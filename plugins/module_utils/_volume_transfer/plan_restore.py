@@ -14,6 +14,11 @@ from .._backup_program.model import Failed
 from .._backup_program.mounts import within
 from .model import UNCHANGED, Location, RestorePlan, RestoreRequest, Switch
 
+DEFAULT_SETTINGS = (
+    "A dump lacks the settings in the data folder of PostgreSQL. "
+    "If you have edited pg_hba.conf or postgresql.conf there, or used ALTER SYSTEM, repeat that."
+)
+
 
 @dataclass(frozen=True)
 class Target:
@@ -61,8 +66,12 @@ def plan_restore(request: RestoreRequest, location: Location, job: Job, target: 
     if switch.moves and location.source.host and not location.source.is_ready:
         warnings.append(f"{location.source.host} is down for the swarm. Make sure that it is off, so that no client writes to its data.")
     warnings += _left_behind(request, location, target, switch)
+    carries_settings = job.method == INTO_EMPTY and not (location.moves or location.awaits_restore or request.empty)
+    if job.snapshot.database == "postgres" and not carries_settings:
+        warnings.append(DEFAULT_SETTINGS)
     return RestorePlan(
         job=job,
+        carries_settings=carries_settings,
         switch=switch,
         keeps_data=request.keeps_data,
         creates_volumes=any(mount.has_options and mount.source in target.missing_volumes for mount in location.mounts),
@@ -174,6 +183,8 @@ def _lines(job: Job, location: Location, switch: Switch) -> Iterator[str]:
         yield f"Load it into empty storage, in a temporary task of {service} that no client reaches."
     if job.method == INTO_COPY:
         yield f"Pause {service} to copy {sources}. Load the dump into the copy, in a temporary task that no client reaches."
+    if job.method != FILES and len(job.sources) > 1:
+        sources = f"those of {sources} that the load has changed"
     if location.awaits_restore or not switch.stops:
         yield f"Put the result in place of {sources}."
         return

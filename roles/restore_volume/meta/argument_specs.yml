@@ -32,7 +32,7 @@ argument_specs:
         default: ""
         version_added: 1.4.0
       restore_volume_empty:
-        description: Load the output of a C(command) into empty storage, in place of a copy of the current data.
+        description: Load a dump into empty storage, and copy neither data nor settings from the current data folder.
         type: bool
         default: false
         version_added: 1.4.0

@@ -137,3 +137,8 @@ def test_a_restore_is_due_until_the_service_has_started():
     started = release_step(awaiting).call.body
     assert started == {"Name": "db", "Labels": {}, "Mode": {"Replicated": {"Replicas": 2}}}
     assert [due_backups({"dump": "db"}, services) for services in ([], [awaiting], [{"Spec": started}])] == [["dump"], ["dump"], []]
+
+
+def test_the_plan_warns_if_the_settings_of_postgresql_do_not_follow():
+    assert planned(DATABASE).carries_settings and not planned(DATABASE).warnings
+    assert "pg_hba.conf" in planned(DATABASE, ELSEWHERE, Target()).warnings[0]

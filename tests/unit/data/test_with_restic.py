@@ -242,3 +242,16 @@ def test_a_restore_holds_no_data_in_memory(node, entry):
     tracemalloc.stop()
     print(f"{size} bytes restored with a peak of {peak} bytes")
     assert (node.data / "rows").stat().st_size == size and peak < 4 * 10**6
+
+
+@pytest.mark.parametrize(("version", "empty", "rules"), [("17", False, "reject"), ("16", False, "default"), ("17", True, "default")])
+def test_postgresql_keeps_its_access_rules(node, version, empty, rules):
+    initdb = "mkdir pg; printf 17 >pg/PG_VERSION; printf default | tee pg/pg_hba.conf pg/postgresql.auto.conf"
+    node.install(**DUMP | {"restore_command": ["sh", "-c", initdb]})
+    node.save("rows")
+    (node.data / "pg").mkdir()
+    (node.data / "pg/PG_VERSION").write_text(version)
+    (node.data / "pg/pg_hba.conf").write_text("reject")
+    node.stop()
+    node.restore(empty=empty)
+    assert (node.data / "pg/pg_hba.conf").read_text() == rules
