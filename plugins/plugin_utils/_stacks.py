@@ -26,7 +26,7 @@ from ._compose.convert_service import normalized
 from ._compose.limits import Tally
 from ._compose.load import load_project
 from ._compose.options import stack_options, with_stack_options
-from ._compose.plan import PREFIX, module_runs, plan_entries
+from ._compose.plan import PREFIX, module_runs, old_objects, plan_entries
 from ._compose.read_files import read_bytes, read_text
 from ._inventory.source import WORDS, Sources
 from ._release import end_failed_release, read_release
@@ -109,7 +109,12 @@ def apply_stacks(request: Request, plans: Mapping[str, Any], waits: bool, run_mo
             failed = {f"service {name}" for name in release.failed}
             unfinished -= {step["item"] for step in outcome.get("steps", ())} - failed
         if result.get("failed"):
-            return end_failed_release(result, _to_roll_back(request.stacks, unfinished), partial(run_module, "services"))
+            result = end_failed_release(result, _to_roll_back(request.stacks, unfinished), partial(run_module, "services"))
+            if module == "services":
+                for kind, removal in old_objects(request.stacks, plans):
+                    names = ", ".join(entry["name"] for entry in removal[kind])
+                    result["msg"] += f"\nIn spite of keep_previous, the old contents of these {kind} can still be in use: {names}."
+            return result
     return result
 
 

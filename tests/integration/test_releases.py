@@ -18,7 +18,7 @@ from stories.playing import Ansible, Run
 COMPOSE = """
 x-shop: &shop
   image: ${REGISTRY}/shop:${TAG}
-  deploy: {placement: {constraints: ["node.hostname == ${NODE}"]}}
+  deploy: {placement: {constraints: ["node.hostname == ${NODE}"]}, update_config: {order: start-first}}
 x-migrated: &migrated {migrate: {condition: service_completed_successfully}}
 services:
   migrate: {<<: *shop, command: [sh, -c, 'test -z "$$BAD_MIGRATE"'], restart: "no"}

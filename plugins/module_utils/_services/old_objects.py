@@ -17,8 +17,9 @@ from .._core.item import Item
 from .._core.plan import Call, Step
 from .._core.table import Document, dig
 from .._secrets.model import CONFIG, SECRET, Family, generations
-from .._secrets.use import used_with_previous
+from .._secrets.use import CAN_ROLL_BACK, used_with_previous
 from .logins import NewCredentials
+from .model import is_job
 
 
 @dataclass(frozen=True)
@@ -33,7 +34,7 @@ def remove_old_objects(steps: Sequence[Step], services: Sequence[Item], objects:
 
     `objects` has all secrets and configs by their noun. Only those of a changed service count, so
     that an update by another client, such as `docker service scale`, is no drift. If the last update
-    of a service has failed, an old object can be the only one that works, so all of them stay.
+    of a service has not succeeded, an old object can be the only one that works, so all of them stay.
     """
     changed: list[Document] = []
     failed: list[Document] = []
@@ -44,7 +45,7 @@ def remove_old_objects(steps: Sequence[Step], services: Sequence[Item], objects:
         elif step.action == "create":
             after[step.name] = {"Spec": step.call.body}
         elif step.action == "update":
-            if dig(after[step.name], ("UpdateStatus", "State")) == "paused":
+            if not _works(after[step.name]):
                 failed.append(after[step.name])
             if not isinstance(step.call, NewCredentials):
                 changed.append(after[step.name])
@@ -66,6 +67,14 @@ def removal(family: Family, content: Item) -> Step:
     subject = f"{family.noun} {content.name}"
     call = ContentRemoval("DELETE", f"{family.path}/{content.id}", identity=content.id)
     return Step("remove", subject, f"remove {subject}", call, name=content.name)
+
+
+def _works(service: Document) -> bool:
+    """Return whether the last update of a service has ended, and it is not without tasks."""
+    if dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK:
+        return False
+    status = service.get("ServiceStatus") or {}
+    return is_job(service) or not status.get("DesiredTasks") or bool(status.get("RunningTasks"))
 
 
 def _used_by(services: Sequence[Document], family: Family) -> set[str]:

@@ -118,9 +118,16 @@ def _roll_back(service: Item, found: Progress) -> Step:
     # the load balancer of the previous ports has ended with their last task
     if isinstance(update, PortChange) and not found.old:
         return instead
-    if corrected or earlier_build or (has_placement(service.document["Spec"]) and not has_placement(previous)):
+    # Docker's rollback would stop the tasks first, while an update follows update_config
+    keeps_serving = 0 < found.running == found.requested and _starts_first(previous) and _starts_first(service.document["Spec"])
+    if corrected or earlier_build or keeps_serving or (has_placement(service.document["Spec"]) and not has_placement(previous)):
         return replace(instead, call=Call(update.method, update.path, update.query, restored["Spec"]))
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)
+
+
+def _starts_first(spec: Mapping[str, Any]) -> bool:
+    """Return whether a service updates with start-first, and has no settings of its own for a rollback."""
+    return dig(spec, ("UpdateConfig", "Order")) == "start-first" and not spec.get("RollbackConfig")
 
 
 def rollback_ended(awaited: str, items: Sequence[Item]) -> bool:

@@ -64,7 +64,7 @@ def module_runs(stacks: Sequence[Stack], entries: Sequence[Json], plans: Mapping
         if entry["module"] == "services":
             options = {option: value for option, value in entry["options"].items() if option != "planned"}
             yield from (("services", {**options, "services": wave}) for wave in _waves(stacks, plans[entry["name"]].get("pruned") or ()))
-            yield from _old_objects(stacks, plans)
+            yield from old_objects(stacks, plans)
         elif "prune" in entry:
             yield entry["module"], {entry["module"]: plans[entry["name"]]["pruned"]}
         else:
@@ -79,7 +79,7 @@ def _waves(stacks: Sequence[Stack], pruned: Sequence[Json]) -> Iterator[list[Jso
     yield from ([*(pruned if not number else ()), *wave] for number, wave in enumerate(named or [[]]))
 
 
-def _old_objects(stacks: Sequence[Stack], plans: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, Json]]:
+def old_objects(stacks: Sequence[Stack], plans: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, Json]]:
     """The runs that remove old objects for `keep_previous: false`, after all services use the new ones."""
     for kind in CONTENTS:
         results = (plans.get(PREFIX + kind) or {}).get("results") or {}

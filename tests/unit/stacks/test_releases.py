@@ -384,12 +384,32 @@ def test_rollback_keeps_the_new_token(shop: Shop) -> None:
     assert [change for change in shop.plan("1").changes if change.action != "wait"] == []
 
 
-def test_content_that_worked_outlasts_failed_releases(shop: Shop) -> None:
+@pytest.mark.parametrize("state", ["paused", "updating"])
+def test_content_that_worked_outlasts_failed_releases(shop: Shop, state: str) -> None:
     two_contents(shop, "configs")
     (web,) = shop.engine.managed().services.values()
-    web["UpdateStatus"] = {"State": "paused"}
+    web["UpdateStatus"] = {"State": state}
     shop.use("configs", "three")
+    assert "remove" not in [change.action for change in shop.plan().changes]
+    web["UpdateStatus"] = {"State": "paused"}
     shop.deploy()
     assert "shop_conf" in shop.objects("configs")
     shop.deploy("2")
     assert list(shop.objects("configs")) == ["shop_conf-3"]
+
+
+def test_healthy_service_returns_with_start_first_and_the_leaked_secret_is_named(shop: Shop) -> None:
+    def release(content: str) -> None:
+        shop.use("secrets", content)
+        shop.compose["services"]["web"]["deploy"] = {"update_config": {"order": "start-first"}}
+        shop.compose["services"]["api"] = API
+
+    shop.entry = {"on_failure": "rollback_all", "keep_previous": False}
+    release("leaked")
+    shop.deploy()
+    release("new")
+    shop.engine.managed().failing[f"{REGISTRY}/api:2"] = 1
+    assert shop.apply("2")["msg"].endswith("can still be in use: shop_conf.")
+    last = [call for call in shop.engine.done if call.path.startswith("/services/")][-1]
+    assert (last.body["Name"], last.body["UpdateConfig"]["Order"]) == ("shop_web", "start-first") and "rollback" not in last.query
+    assert shop.tags() == {"shop_web": "1", "shop_api": "1"}
