@@ -136,7 +136,7 @@ def test_failed_update_is_rolled_back_with_on_failure(cluster: Machines, ansible
     failed = run(image="meshwork-lab:absent")
     assert failed.returncode != 0
     assert "No such image: meshwork-lab:absent" in failed.only.message
-    assert failed.only.message.endswith("After that: roll back service story-back to its previous version.")
+    assert failed.only.message.endswith("The run then applied this step: roll back service story-back to its previous version.")
     found = cluster.inspect("service", "story-back")
     assert found["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == IMAGE
     assert found["UpdateStatus"]["State"] == "rollback_completed"

@@ -251,7 +251,7 @@ def _verify(work: Reconciliation[State], outcome: Outcome) -> None:
             outcome.returned.update(work.results(work.read()))
     except SwarmError as error:
         reasons.append(str(error))
-    reasons += [f"After that: {step.description}" for step in outcome.steps[done : outcome.done]]
+    reasons += [f"The run then applied this step: {step.description}" for step in outcome.steps[done : outcome.done]]
     raise NotReady(" ".join(sentence(reason, capital=False) for reason in reasons))
 
 

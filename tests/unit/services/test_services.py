@@ -61,7 +61,7 @@ def test_update_is_rolled_back_if_its_tasks_fail(run_module: Runner, stopped_as:
     result = run_module("services", engine, ROLLBACK)
     assert result["failed"] and image(engine) == "nginx:1.27"
     assert "(node1: task: non-zero exit (3))" in result["msg"]
-    assert result["msg"].endswith("After that: roll back service web to its previous version.")
+    assert result["msg"].endswith("The run then applied this step: roll back service web to its previous version.")
     assert [step["action"] for step in result["steps"]] == ["update", "rollback"]
     assert (engine.done[-1].query["rollback"], result["services"][0]["image"]) == ("previous", "nginx:1.27")
     assert (run_module.clock.now < 5) == bool(stopped_as), "the module does not wait for a stopped update"
@@ -83,7 +83,9 @@ def test_rollback_is_repeated_if_the_leader_is_lost(run_module: Runner, applied:
 
     engine.interfere = lose_leader
     result = run_module("services", engine, ROLLBACK)
-    assert result["msg"].endswith("(node1: task: non-zero exit (3)). After that: roll back service web to its previous version.")
+    assert result["msg"].endswith(
+        "(node1: task: non-zero exit (3)). The run then applied this step: roll back service web to its previous version."
+    )
     assert lost and image(engine) == "nginx:1.27"
     assert [step["action"] for step in result["steps"]] == ["update", "rollback"]
     assert result["services"][0]["image"] == "nginx:1.27"
