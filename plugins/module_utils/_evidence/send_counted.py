@@ -26,7 +26,7 @@ from .._probe.packets import ETH_P_IP, SNAP_LENGTH
 from .._probe.send_loop import Listener, Request, RequestLoop
 from .._probe.send_requests import TcpConnection
 from .counted import ETH_P_ARP, Counts
-from .read_network_state import text_of
+from .read_host import text_of
 from .send_packets import overlay_requests, send_esp
 
 Shown = dict[str, Any]
