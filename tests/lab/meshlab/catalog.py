@@ -50,7 +50,7 @@ IMAGES = {
         packages=("mariadb-server-core", "mariadb-client"),
         files=(
             "usr/sbin/mariadbd",
-            *(f"usr/bin/{name}" for name in ("mariadb", "mariadb-dump", "mariadb-install-db", "my_print_defaults")),
+            *(f"usr/bin/{name}" for name in ("mariadb", "mariadb-dump", "mariadb-install-db", "my_print_defaults", "resolveip")),
             "usr/share/mariadb",
         ),
         folders=("var/lib/mysql", "run/mysqld"),
