@@ -60,7 +60,7 @@ def end_failed_release(result: Json, groups: Mapping[str, Collection[str]], run_
     gone = {*release.returned, *release.failed, *reverted.returned, *reverted.removed}
     staying = [name for name in (*release.updated, *release.created) if name not in gone]
     for heading, names in (
-        ("Also rolled back", reverted.returned),
+        ("Also rolled back" if release.returned or release.failed else "Rolled back", reverted.returned),
         ("New, and removed again", reverted.removed),
         ("These services stay on the new release", staying),
         ("These services stay removed", [name for name in release.removed if name not in release.created]),
