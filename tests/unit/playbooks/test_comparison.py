@@ -53,6 +53,7 @@ def successful_work(monkeypatch: pytest.MonkeyPatch) -> None:
         ("remove_node", {"removal_node": "w1"}),
     ],
 )
+@pytest.mark.daily
 def test_a_port_that_dies_fails_the_run(play: Play, command: str, variables: dict) -> None:
     playbook, *arguments = command.split()
     done = play(playbook, DIES, *arguments, **variables)

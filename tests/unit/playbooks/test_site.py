@@ -47,6 +47,7 @@ def test_only_roles_with_changes_run(play: Play) -> None:
     assert "Plan for 3 hosts: 0 to create, 1 to change, 0 to remove." in done.text
 
 
+@pytest.mark.daily
 def test_a_restart_of_the_only_manager_is_refused_before_any_change(play: Play) -> None:
     restart = {"engine": {**CHANGED, "results": {"running": True, "member": True, "_restart_reason": "log-driver"}}}
     done = play("site", SITE, plans={**NOTHING, "m1": restart, "w1": restart})

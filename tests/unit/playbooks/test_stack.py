@@ -20,6 +20,7 @@ BROKEN = {"name": "blog", "files": ["{{ undefined }}"], "prun": True}
 DEPLOYED = {"networks": [{"name": "shop_default"}]}
 
 
+@pytest.mark.daily
 def test_one_entry_is_deployed_and_only_one_live_manager_runs_modules(play: Play, tmp_path: Path) -> None:
     others = {"swarm_services": [{"name": "web", "replicas": "many"}], "services_exclusive": True, "swarm_netwroks": []}
     done = play("stack", HOSTS, listing=DEPLOYED, stack="shop", swarm_stacks=[BROKEN, SHOP], site_plan_path="plan.json", **others)
@@ -80,6 +81,7 @@ def test_site_deploys_the_stacks_only_if_their_plan_has_changes(play: Play) -> N
     assert (converged.returncode, converged.changes) == (0, []), converged.output
 
 
+@pytest.mark.daily
 def test_the_first_manager_plans_in_one_task_and_a_failed_deploy_releases_its_lock(play: Play) -> None:
     hosts = {"w1": Node(), "m1": Node("manager", refusing="stacks"), "m2": Node("manager")}
     groups = {"swarm_workers": ["w1"], "swarm_managers": ["m1", "m2"]}

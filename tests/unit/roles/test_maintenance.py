@@ -114,6 +114,7 @@ def test_no_node_is_drained_if_the_edge_refuses(play: Play) -> None:
     assert "m: no room" in output and not [line for line in done if "drain" in line], output
 
 
+@pytest.mark.daily
 def test_the_next_node_does_not_go_while_a_container_is_missing(play: Play) -> None:
     done, output = upgrade(play, {"steps_by_name": {"back": {"problems": ["container member is not healthy (starting)"]}}})
     assert done == [*OUT, "_upgrade", "daemon_config", *BACK[:-1], "host forget keep_note=true"], output
