@@ -99,7 +99,7 @@ def test_a_stack_is_planned_deployed_unchanged_changed_and_removed(deploy: Deplo
     unchanged = deploy(SHOP, prune=True)
     assert (unchanged["changed"], unchanged["steps"], unchanged["diff"]) == (False, [], [])
 
-    rotated = ["create secret shop_key-2", "update service shop_web", "remove secret shop_key"]
+    rotated = ["create secret shop_key-2", "update service shop_web"]
     assert steps(deploy(SHOP, key="high-tide")) == rotated
 
     smaller = {"services": {"web": {"image": "web:2"}}}
@@ -108,12 +108,14 @@ def test_a_stack_is_planned_deployed_unchanged_changed_and_removed(deploy: Deplo
         assert steps(result) == [
             "remove service shop_db",
             "update service shop_web",
+            "remove secret shop_key",
             "remove network shop_back",
-            "remove secret shop_key-2",
         ]
     assert (names(engine, "services"), names(engine, "networks")) == ({"shop_web"}, {"shop_default"})
 
-    assert steps(deploy(smaller, state="absent", files=[])) == ["remove service shop_web", "remove network shop_default"]
+    # the last secret has stayed for a rollback
+    removed = ["remove service shop_web", "remove network shop_default", "remove secret shop_key-2"]
+    assert steps(deploy(smaller, state="absent", files=[])) == removed
     assert not names(engine, "services") | names(engine, "networks")
 
 
