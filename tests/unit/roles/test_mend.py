@@ -34,6 +34,7 @@ def answers(identity: str) -> dict[str, Any]:
     return {
         "findings": [finding],
         "confirmed": True,
+        "send": False,
         "membership": show_membership(MANAGER),
         "host": {**HOST, "certificate": None},
         "nodes": [{**NODE, "availability": "active", "leader": True, "labels": {}}],
@@ -74,6 +75,7 @@ def test_docker_restarts_only_if_it_can_help_and_is_allowed(play: Play) -> None:
 
 def test_check_mode_only_shows_the_plan(play: Play) -> None:
     done, output = play(MEND, answers("F105"), check=True, cluster_managers_group="swarm")
-    assert done == ["evidence", "diagnosis"]
+    # the first call of diagnosis looks for checks
+    assert done == ["evidence", "diagnosis", "diagnosis"]
     assert "F105 one: eth9: run 1 command" in output
     assert "failed=0" in output
