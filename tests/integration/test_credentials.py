@@ -103,6 +103,8 @@ def restore_and_move_data(machines: Machines, story: Story, inventory: str) -> N
     """Back up the volume of the database, restore it, and move it to a node that stays in the swarm."""
     (node,) = machines.tasks("story-db").values()
     machines.shell(node, "echo row >/var/lib/docker/volumes/story-db/_data/rows; systemctl start meshwork-backup-story-db", timeout=240)
+    story("list_snapshots.yml", inventory)
+    story("restore_volume.yml", inventory, *options(restore_volume_backup="story-db", restore_volume_test=True))
     story("restore_volume.yml", inventory, *options(restore_volume_backup="story-db"))
     other = next(each for each in machines.nodes if each not in (node, EDGE))
     story("move_volume.yml", inventory, *options(move_volume_service="story-db", move_volume_node=other))
