@@ -1,6 +1,7 @@
 ---
 minor_changes:
-  - services, stacks - ``on_failure=rollback_all`` rolls back all services of a failed release. Without it, the failure names those that stay on the new release.
+  - services, stacks - ``on_failure=rollback_all`` rolls back all services of a failed release.
+    Without it, the failure names those that stay on the new release.
   - services, stacks - the plan tests images and new credentials at the registry. ``check_image=false`` turns this off.
   - stack, service - the plan warns if a tag has moved to another build, and names ``swarm_images.digests``.
   - site, stack, service - an approved plan stays valid with a new password or token for the same registry and user.
