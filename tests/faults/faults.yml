@@ -1046,7 +1046,8 @@ F144-proxy-and-backend-share-no-network:
   # traefik/traefik#804: the proxy is only on front, and its backend only on back. Each request gets 502
   says: [api is only on network back]
   inject: |
-    on node1 'printf "%s\n" "#!/bin/sh" "if b=\$(timeout 5 wget -qO- \$BACKEND_URL); then printf \"\r\n%s\n\" \"\$b\"; else printf \"Status: 502 Bad Gateway\r\n\r\n\"; fi" | docker config create page -
+    on node1 'printf "%s\n" "#!/bin/sh" "if b=\$(timeout 5 wget -qO- \$BACKEND_URL); then printf \"\r\n%s\n\" \"\$b\"; \
+      else printf \"Status: 502 Bad Gateway\r\n\r\n\"; fi" | docker config create page -
       start victim --stop-grace-period 1s --publish 8087:8080 --network front --constraint node.hostname==node2 --env BACKEND_URL=http://api:8080/ \
         --config src=page,target=/www/cgi-bin/index.cgi,mode=0755 meshwork-lab:1 httpd -f -p 8080 -h /www; wait_for replicas victim 1/1; sleep 30
       wait_for curl -sS -m 8 http://10.97.0.11:8087/'
@@ -1056,9 +1057,12 @@ F148-udp-sender-older-than-the-published-port:
   # moby/moby#8795, distribution/distribution#3157: conntrack knows the flow from before the rule for NAT, so its packets never reach the task
   says: [conntrack -D]
   inject: |
-    on node2 'systemd-run -q --unit meshlab-sender python3 -c "import socket, time; s = socket.socket(2, 2); [(s.sendto(b\"old\", (\"10.97.0.12\", 5514)), time.sleep(0.5)) for _ in range(9999)]"; sleep 2'
-    on node1 'start victim --stop-grace-period 1s --publish 5514:5514/udp --constraint node.hostname==node3 $(for d in usr lib lib64; do echo --mount type=bind,src=/$d,dst=/$d,ro; done) \
-      meshwork-lab:1 /usr/bin/python3 -uc "import socket; s = socket.socket(2, 2); s.bind((\"\", 5514)); [print(s.recv(99)) for _ in range(9999)]"; wait_for replicas victim 1/1; sleep 30'
+    on node2 'systemd-run -q --unit meshlab-sender python3 -c "import socket, time; s = socket.socket(2, 2); \
+      [(s.sendto(b\"old\", (\"10.97.0.12\", 5514)), time.sleep(0.5)) for _ in range(9999)]"; sleep 2'
+    on node1 'start victim --stop-grace-period 1s --publish 5514:5514/udp --constraint node.hostname==node3 $(for d in usr lib lib64; do echo \
+      --mount type=bind,src=/$d,dst=/$d,ro; done) \
+      meshwork-lab:1 /usr/bin/python3 -uc "import socket; s = socket.socket(2, 2); s.bind((\"\", 5514)); \
+      [print(s.recv(99)) for _ in range(9999)]"; wait_for replicas victim 1/1; sleep 30'
   undo: |
     on node2 systemctl stop meshlab-sender
     on node1 docker service rm victim
@@ -1068,7 +1072,8 @@ F144-tasks-wait-for-peers-that-dns-hides-until-healthy:
   says: [DNS lists only healthy tasks]
   inject: |
     on node1 'start victim --stop-grace-period 1s --replicas 2 --publish 8087:8080 --network front --health-cmd "wget -qO /dev/null http://127.0.0.1:8080/" \
-      --health-interval 10s --health-start-period 10m meshwork-lab:1 sh -c "until nslookup -type=a tasks.victim. >/dev/null; do echo cannot resolve tasks.victim; sleep 5; done; exec /serve"; sleep 100'
+      --health-interval 10s --health-start-period 10m meshwork-lab:1 sh -c "until nslookup -type=a tasks.victim. >/dev/null; \
+      do echo cannot resolve tasks.victim; sleep 5; done; exec /serve"; sleep 100'
   undo: on node1 docker service rm victim
 
 F140-task-throttled-by-its-cpu-limit:
@@ -1076,10 +1081,12 @@ F140-task-throttled-by-its-cpu-limit:
   says: [CPU limit of 0.05]
   inject: |
     on node1 'printf "%s\n" "#!/bin/sh" "printf \"Status: 200 OK\r\n\r\n\"; head -c 8000000 /dev/zero | sha256sum" | docker config create page -
-      start victim --stop-grace-period 1s --publish 8087:8080 --constraint node.hostname==node2 --limit-cpu 0.05 --config src=page,target=/www/cgi-bin/index.cgi,mode=0755 \
+      start victim --stop-grace-period 1s --publish 8087:8080 --constraint node.hostname==node2 --limit-cpu 0.05 \
+      --config src=page,target=/www/cgi-bin/index.cgi,mode=0755 \
         meshwork-lab:1 sh -c "for i in 1 2 3; do (while :; do :; done) & done; exec httpd -f -p 8080 -h /www"; wait_for replicas victim 1/1; sleep 24'
   undo: |
-    on node2 'echo max >/sys/fs/cgroup$(cut -d: -f3 /proc/$(docker inspect -f {{.State.Pid}} $(container victim))/cgroup)/cpu.max; curl -sS -m 9 -o /dev/null -w "%{time_total}\n" http://10.97.0.11:8087/'
+    on node2 'echo max >/sys/fs/cgroup$(cut -d: -f3 /proc/$(docker inspect -f {{.State.Pid}} $(container victim))/cgroup)/cpu.max; \
+      curl -sS -m 9 -o /dev/null -w "%{time_total}\n" http://10.97.0.11:8087/'
     on node1 'docker service rm victim; docker config rm page'
 
 F143-one-tag-is-two-images:
@@ -1088,7 +1095,8 @@ F143-one-tag-is-two-images:
   inject: |
     on node2 'docker import -c "ENV MESSAGE=version-2" /usr/share/meshlab/container.tar shop:latest'
     on node3 'docker import -c "ENV MESSAGE=version-1" /usr/share/meshlab/container.tar shop:latest'
-    on node1 'start victim --stop-grace-period 1s --mode global --constraint node.role==worker --publish 8087:8080 shop:latest /serve; wait_for replicas victim 2/2; sleep 30'
+    on node1 'start victim --stop-grace-period 1s --mode global --constraint node.role==worker --publish 8087:8080 shop:latest /serve; \
+      wait_for replicas victim 2/2; sleep 30'
   undo: |
     on node1 docker service rm victim
     for node in node2 node3; do on $node wait_for docker rmi shop:latest; done
@@ -1099,7 +1107,8 @@ F142-data-disk-read-only-after-an-error:
   inject: |
     disk=$(mktemp); mke2fs -q -F -t ext4 $disk 64M; gzip <$disk | ssh -F "$LAB_SSH_CONFIG" node2 'gunzip >/var/tmp/data.img'; rm $disk
     on node2 'mkdir -p /srv/data; mount -o loop,errors=remount-ro /var/tmp/data.img /srv/data'
-    on node1 'printf "%s\n" "#!/bin/sh" "if date >>/data/orders; then printf \"Status: 200 OK\r\n\r\nsaved\n\"; else printf \"Status: 500 Error\r\n\r\n\"; fi" | docker config create page -
+    on node1 'printf "%s\n" "#!/bin/sh" "if date >>/data/orders; then printf \"Status: 200 OK\r\n\r\nsaved\n\"; \
+      else printf \"Status: 500 Error\r\n\r\n\"; fi" | docker config create page -
       start victim --stop-grace-period 1s --publish 8087:8080 --constraint node.hostname==node2 --mount type=bind,src=/srv/data,dst=/data \
         --config src=page,target=/www/cgi-bin/index.cgi,mode=0755 meshwork-lab:1 httpd -f -p 8080 -h /www; wait_for curl -fs -m 3 http://10.97.0.11:8087/'
     on node2 'echo bad block >/sys/fs/ext4/$(basename $(findmnt -no SOURCE /srv/data))/trigger_fs_error; sleep 30'
@@ -1111,16 +1120,20 @@ F102-database-of-tasks-damaged:
   # like moby/moby#39039, docker/for-linux#984: a worker cannot open tasks.db. The Engine runs, and the node stays down. Deleting the file repairs it
   says: [tasks.db]
   inject: |
-    on node3 'systemctl stop docker.socket docker; dd if=/dev/zero of=/var/lib/docker/swarm/worker/tasks.db bs=4096 count=2 conv=notrunc status=none; systemctl start docker; sleep 22'
+    on node3 'systemctl stop docker.socket docker; \
+      dd if=/dev/zero of=/var/lib/docker/swarm/worker/tasks.db bs=4096 count=2 conv=notrunc status=none; systemctl start docker; sleep 22'
   undo: on node3 'systemctl stop docker.socket docker; rm /var/lib/docker/swarm/worker/tasks.db; systemctl start docker; wait_for runs agent'
 
 healthy-hardened-service-and-slow-rollout:
   # a service with a read-only root, no capabilities and a read-only data disk, and an update that waits 30 minutes between its tasks
   inject: |
-    on node2 'mkdir -p /srv/assets; mount -t tmpfs -o size=1m assets /srv/assets; echo hello >/srv/assets/index.html; head -c 1044480 /dev/zero >/srv/assets/pack; mount -o remount,ro /srv/assets'
-    on node1 'start static --stop-grace-period 1s --publish 8088:8080 --read-only --cap-drop ALL --user 65534 --log-driver none --constraint node.hostname==node2 \
+    on node2 'mkdir -p /srv/assets; mount -t tmpfs -o size=1m assets /srv/assets; echo hello >/srv/assets/index.html; \
+      head -c 1044480 /dev/zero >/srv/assets/pack; mount -o remount,ro /srv/assets'
+    on node1 'start static --stop-grace-period 1s --publish 8088:8080 --read-only --cap-drop ALL --user 65534 --log-driver none \
+      --constraint node.hostname==node2 \
         --mount type=bind,src=/srv/assets,dst=/www,ro meshwork-lab:1 httpd -f -p 8080 -h /www
-      start canary --stop-grace-period 1s --replicas 2 --publish 8089:8080 --update-delay 30m --update-order start-first meshwork-lab:1; sleep 2; wait_for all_tasks_run
+      start canary --stop-grace-period 1s --replicas 2 --publish 8089:8080 --update-delay 30m --update-order start-first meshwork-lab:1; \
+      sleep 2; wait_for all_tasks_run
       docker service update -q --detach --env-add MESSAGE=new canary; sleep 38'
   undo: |
     on node1 docker service rm static canary
@@ -1130,7 +1143,8 @@ healthy-blue-green-alias-and-standalone-containers:
   # two services share an alias on purpose, a standalone container is on an overlay network, and another one is paused
   inject: |
     on node1 'for color in blue green; do start $color --stop-grace-period 1s --network name=front,alias=shop meshwork-lab:1; done'
-    on node3 'docker run -d --name tool --network front -p 127.0.0.1:8090:8080 meshwork-lab:1 /serve; docker run -d --name parked meshwork-lab:1 /serve; docker pause parked'
+    on node3 'docker run -d --name tool --network front -p 127.0.0.1:8090:8080 meshwork-lab:1 /serve; docker run -d --name parked \
+      meshwork-lab:1 /serve; docker pause parked'
     on node1 'wait_for all_tasks_run; sleep 28'
   undo: |
     on node3 docker rm -f tool parked
