@@ -157,10 +157,10 @@ class BackupNode:
         module = SimpleNamespace(params=defaults | params, warn=self.warnings.append, check_mode=False)
         return json.loads(json.dumps(step(module)))
 
-    def restore(self, snapshot="latest", purpose="restore", params=None, **request):
+    def restore(self, snapshot="latest", purpose="restore", params=None, is_stopped=False, **request):
         """Restore, and return the lines of the result."""
         mounts = (Mount(str(self.data), "/data"),)
-        location = Location("db", HERE, HERE, exists=True, is_movable=True, mounts=mounts)
+        location = Location("db", HERE, HERE, exists=True, is_movable=True, is_stopped=is_stopped, mounts=mounts)
         params = {"request": asdict(RestoreRequest("db", purpose, snapshot, **request)), "location": asdict(location), **(params or {})}
         params |= self.call(apply_restore.make_plan, **params)
         if "plan" not in params:

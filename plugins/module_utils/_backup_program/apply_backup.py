@@ -177,10 +177,10 @@ def dump(backup: Backup, task: Container, path: str) -> None:
     check_dump(database, path)
 
 
-def check_dump(database: str, path: str) -> None:
+def check_dump(database: str, path: str, plain: bool = False) -> None:
     """Raises Failed if the dump of a `database` lacks its end."""
     with open(path, "rb") as file:
-        if database and not DATABASES[database].is_complete(tail(file, 4096)):
+        if database and not DATABASES[database].is_complete(tail(file, 4096), plain):
             raise Failed(f"the dump of {database} is incomplete: its last line is missing")
 
 

@@ -117,7 +117,13 @@ class Builder:
             return Prepared(replacements=self._replacements(job))
         with files.private_file(self.dump_path) as file:
             self.backup.call_restic("dump", "--no-lock", job.snapshot.id, job.snapshot.paths[0], stdout=file).checked()
-        check_dump(job.snapshot.database, self.dump_path)
+        if job.snapshot.database:
+            check_dump(job.snapshot.database, self.dump_path)
+        elif not self.backup.settings.restore_command:
+            try:
+                check_dump(self.backup.settings.database, self.dump_path, plain=True)
+            except Failed as error:
+                raise Failed(f"{error}. If your earlier command wrote another format, set its restore_command again") from None
         if job.method == INTO_COPY:
             with alone(self.backup.programs, self.backup.lock), self.backup.pausing(self.backup.tasks()):
                 self._create_storage(job)

@@ -135,8 +135,9 @@ def _without_env(container: Container, text: str) -> str:
     """Hide the values of the container's variables that can be credentials."""
     values = []
     for variable in container["Config"].get("Env") or ():
-        value = variable.partition("=")[2]
-        if len(value) > 3 and not os.path.isabs(value):
+        name, _equals, value = variable.partition("=")
+        is_path = os.path.isabs(value) and name.endswith(("PATH", "FILE", "DIR", "PGDATA", "HOME"))
+        if len(value) > 3 and not is_path:
             values.append(value)
     return Programs(0, values).hidden(text)
 

@@ -14,9 +14,9 @@ from pathlib import Path
 from .apply_backup import NothingHere, make_backup, storage_of
 from .apply_drill import finish_drill, run_drill
 from .apply_load import health
-from .apply_programs import attempts, next_run
+from .apply_programs import Programs, attempts, next_run
 from .apply_state import Backup, alone
-from .model import Failed
+from .model import Busy, Failed
 from .snapshots import DUMP_FILE
 
 BOOT_SECONDS = 600
@@ -88,7 +88,12 @@ def _result() -> str:
 def _finish(backup: Backup) -> None:
     """Clean up after a backup, also after a kill or a timeout."""
     try:
-        backup.resume()
+        if backup.status().running:
+            backup.resume()
+        else:
+            # a restore that has waited for this backup can have begun its own pause
+            with suppress(Busy), alone(Programs(0), backup.lock):
+                backup.resume()
     finally:
         Path(backup.folder, DUMP_FILE).unlink(missing_ok=True)
         if backup.status().running:

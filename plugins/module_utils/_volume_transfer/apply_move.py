@@ -36,7 +36,13 @@ def plan_move(module: Any) -> Json:
             "hosts": location.hosts,
             "lines": [f"The data of service {service} is on {location.target.host}."],
         }
-    storage = Switcher(switch, module.params["seconds"]).storage
+    switcher = Switcher(switch, module.params["seconds"])
+    if switcher.half_switched():
+        raise Failed(
+            f"an interrupted run has replaced only a part of the data of service {service}. "
+            f"Run restore_volume again, or roll that back with -e move_volume_node={location.source.host}"
+        )
+    storage = switcher.storage
     cargo = _measure(storage, location)
     switch = replace(switch, sources=tuple(item.source for item in cargo))
     storage.check_unused(switch.sources, stopping=service)

@@ -121,6 +121,10 @@ def _read_target(builder: Builder, job: Job, location: Location, has_test: bool)
     can_be_copied = job.method != FILES and not job.snapshot.database and not job.is_drill
     if can_be_copied:
         sizes = {source: files.size(path) for source, path in paths.items() if files.has_content(path)}
+        # the next step brings their data back
+        for source in Switcher(Switch(builder.backup.lock, location.service, location.target), 0).half_switched():
+            if source in paths:
+                sizes.setdefault(source, 0)
     no_room = ""
     try:
         files.check_space([(paths[source], size) for source, size in sizes.items()])

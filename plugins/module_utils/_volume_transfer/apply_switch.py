@@ -54,6 +54,11 @@ class Switcher:
         document = state.load(self._journal_path)
         return read_record(Journal, document) if document else None
 
+    def half_switched(self) -> tuple[str, ...]:
+        """List the sources of a switch that was interrupted. A part of their data is elsewhere."""
+        journal = self._journal()
+        return journal.sources if journal and not journal.is_complete else ()
+
     def await_stop(self) -> None:
         """Wait for the end of the service's containers. The manager forgets a task before that."""
         for _attempt in attempts(STOP_SECONDS if self._switch.stops else 0):

@@ -4,6 +4,14 @@
 ---
 - name: Move the service with its data
   block:
+    # this also rolls back a switch that an interrupted run has left half done
+    - name: Prepare the new node
+      meshwork.swarm._move_data:
+        step: prepare
+        plan: "{{ move_volume_planned.plan }}"
+      delegate_to: "{{ move_volume_node }}"
+      changed_when: move_volume_found.location.moves
+
     - name: Start the service if an interrupted run has stopped it
       meshwork.swarm._switch_service:
         state: old
@@ -15,12 +23,6 @@
     - name: Copy the data and switch
       when: move_volume_found.location.moves
       block:
-        - name: Prepare the new node
-          meshwork.swarm._move_data:
-            step: prepare
-            plan: "{{ move_volume_planned.plan }}"
-          delegate_to: "{{ move_volume_node }}"
-
         - name: Switch to the copy
           ansible.builtin.import_tasks: switch.yml
           vars:

@@ -14,8 +14,9 @@ import tracemalloc
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_files, apply_programs, apply_timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_files, apply_programs, apply_state, apply_timer
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import Failed
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.apply_switch import Journal
 from fakes.backup_node import BackupNode, restic_programs
 
 DUMP = {"folders": [], "command": ["cat", "rows"], "restore_command": ["sh", "-c", "cat >rows"]}
@@ -255,3 +256,28 @@ def test_postgresql_keeps_its_access_rules(node, version, empty, rules):
     node.stop()
     node.restore(empty=empty)
     assert (node.data / "pg/pg_hba.conf").read_text() == rules
+
+
+def test_after_half_a_switch_the_next_restore_still_keeps_the_other_data(node):
+    node.install(**DUMP)
+    node.save("old")
+    (node.data / "other").write_text("database")
+    node.stop()
+    node.data.rename(f"{node.data}.replaced-then")
+    apply_state.store(f"{apply_state.STATE}/db.switch.json", Journal((str(node.data),), "then"))
+    node.restore(is_stopped=True)
+    assert contents(node.data) == {"rows": "old", "other": "database"}
+
+
+def test_a_cut_dump_of_an_earlier_command_is_not_loaded(node):
+    node.install(**DUMP)
+    node.save("COPY notes FROM stdin;")
+    node.install(folders=[], database="postgres")
+    with pytest.raises(Failed, match="is incomplete"):
+        node.restore()
+
+
+def test_the_end_of_a_backup_leaves_the_pause_of_a_restore(node):
+    node.install()
+    with apply_state.alone(node.backup.programs, "db"), node.backup.pausing(node.backup.tasks()):
+        assert apply_timer.main("finish", "db") is None and (node.folder / "paused").exists()
