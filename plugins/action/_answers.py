@@ -115,7 +115,7 @@ class ActionModule(ActionBase):
         for errand in survey.errands:
             host = rules.errand_host(self._run, errand)
             if host:
-                errands.append({"host": host, **asdict(errand)})
+                errands.append({"host": host, "caller": self._run.caller, **asdict(errand)})
             else:
                 answers += rules.unsent(errand, f"the inventory has no host for the node {errand.hostname}")
         for warning in survey.warnings:

@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+import difflib
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 
 from ...module_utils._checks.answers import (
@@ -83,6 +84,31 @@ def defined_services(run: Run) -> list[Json]:
     for stack in variables.stacks:
         services += stack.services
     return services
+
+
+def plan_warnings(run: Run) -> list[str]:
+    """Return the warnings of the plan about checks whose service will not exist."""
+    checked = [entry["service"] for entry in service_checks(run)]
+    if not checked:
+        return []
+    names = {service["name"] for service in run.info.get("services") or ()}
+    for service in defined_services(run):
+        if service.get("state") == "absent":
+            names.discard(service["name"])
+        else:
+            names.add(service["name"])
+    return unknown_services(checked, names)
+
+
+def unknown_services(checked: Iterable[str], names: Collection[str]) -> list[str]:
+    """Return a warning for each checked service that is not among the names."""
+    warnings = []
+    for service in sorted(set(checked).difference(names)):
+        in_stacks = sorted(name for name in names if name.endswith(f"_{service}"))
+        meant = in_stacks or difflib.get_close_matches(service, names, 1)
+        fix = f"Did you mean {meant[0]}?" if meant else "Deploy the service, or remove the check."
+        warnings.append(f"swarm_checks: the swarm has no service {service} after this run, so its check is not sent. {fix}")
+    return warnings
 
 
 def errand_host(run: Run, errand: Errand) -> str:

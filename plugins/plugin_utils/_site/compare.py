@@ -55,6 +55,9 @@ def read_options(run: Run) -> Json:
         local = own.source("networks_local") or own.source("swarm_host_local_networks")
         gather = ["addresses", "overlays", *(["networks"] if run.limited else [])]
         gather += ["interfaces", "local_networks"] if local else []
+    if own.source("swarm_checks") and (run.selection or own.live_manager_gather is None):
+        # the plan names a check whose service does not exist
+        gather = [*gather, "services"]
     # the list of nodes shows which hosts are in the same swarm
     gather = list(dict.fromkeys([*gather, "nodes", *(["interfaces"] if named else [])]))
     return {"gather": gather, "reference_clock": time.time(), **({"_name": address} if address in named else {})}

@@ -13,6 +13,7 @@ from ...module_utils._core.table import Json
 from ...module_utils._membership.apply_manager import ASSUMED
 from .._inventory.variables import locate
 from .._stacks import load_stacks, readable
+from .answers import plan_warnings
 from .networks import absent, names
 from .phases import PHASES, TASKS, Phase, selected
 from .run import Run
@@ -57,6 +58,8 @@ def requested_plans(run: Run) -> HostPlans:
     for name in () if run.selection else run.own.defined():
         if run.host == run.hosts.manager or name not in OF_MANAGER:
             run.own.value(name)
+    if acts:
+        found.warnings += plan_warnings(run)
     found.problems += run.site.problems
     found.warnings += run.site.warnings
     return found

@@ -8,7 +8,8 @@
     step: "{{ __checks_step }}"
     scope: "{{ __checks_scope | default('run') }}"
     errand: "{{ __checks_errand }}"
-  loop: "{{ __checks_errands if inventory_hostname == ansible_play_batch[0] else [] }}"
+  # for one host of the play. After a failed release, ansible_play_batch has none
+  loop: "{{ __checks_errands | selectattr('caller', 'equalto', inventory_hostname) }}"
   loop_control:
     loop_var: __checks_errand
     label: "{{ __checks_errand.host }}"

@@ -22,7 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.targets imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import warnings_after
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import unknown_services, warnings_after
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import rollback_groups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.checks import check_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import report
@@ -156,3 +156,9 @@ def test_the_check_of_a_port_that_the_run_has_moved_is_a_warning():
     (target,) = check_targets(Swarm("m", NODES, [moved], {"s": [task("w")]}), checks)
     note = Survey([answer(PASSED, name="check web:8081/")])
     assert warnings_after(note, [target.answer]) == ["check web:8081/ is not tested (the service no longer publishes this port)."]
+
+
+@pytest.mark.parametrize(("name", "fix"), [("wbe", "mean web?"), ("api", "mean shop_api?"), ("mail", "remove the check.")])
+def test_the_plan_names_a_check_without_a_service(name, fix):
+    (warning,) = unknown_services(["web", name, name], {"web", "shop_api"})
+    assert f"no service {name} " in warning and warning.endswith(fix)
