@@ -53,7 +53,8 @@ answer = answers.get(name, {{}})
 if name == "_answers" and "failed" not in answer:
     state = answer["port"][bool(options["request"]["before"])]
     port = {{"name": "port 80/tcp of service web", "node": {host!r}, "state": state, "detail": "reset", "is_check": False}}
-    answer = {{"survey": {{"answers": [port] * options["request"]["ports"], "errands": [], "fingerprints": {{"web": "1"}}, "warnings": []}}}}
+    ports = [port] if options["request"]["ports"] else []
+    answer = {{"survey": {{"answers": ports, "errands": [], "fingerprints": {{"web": "1"}}, "warnings": []}}}}
 if name == "host_plan" and "failed" not in answer:
     empty = {{"steps": [], "problems": [], "warnings": [], "pending": [], "results": {{}}, "diff": []}}
     answer = {{"plans": {{each["name"]: {{**empty, **answer.get(each["name"], answer["*"])}} for each in options["plans"]}}}}

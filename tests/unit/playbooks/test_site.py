@@ -151,7 +151,7 @@ def test_tags_select_what_is_planned_and_applied(play: Play, arguments: tuple[st
     assert done.returncode == 0, done.output
     assert [name for name in plans(done, "m1") if name in ROLES] == [role for role in ROLES if role in selected]
     applied = {call.module for call in done.calls if call.module not in ("cluster_info", "host_plan")}
-    assert applied == {modules.get(role, role) for role in selected}, done.output
+    assert applied == {"_answers", *(modules.get(role, role) for role in selected)}, done.output
 
 
 def test_a_new_host_does_not_join_if_tags_exclude_it(play: Play) -> None:
