@@ -293,7 +293,7 @@ class ServicesWork(ManagerWork[Services]):
         return steps, [*additions, *(f"Service {name} is rolled back to its previous version" for name in self.waiting.paused)]
 
     def apply_results(self) -> Mapping[str, Any]:
-        for warning in (*self.waiting.ports.warnings, *self.waiting.checks.warnings):
+        for warning in self.waiting.warnings():
             self._module.warn(warning)
         rolled_back = {}
         # the Engine can be the reason for the failure

@@ -16,7 +16,7 @@ from .._engine.client import Engine
 from .apply_checks import CheckTests
 from .apply_ports import PortTests
 from .convergence import Progress, with_attempts
-from .failures import DELETED, can_be_unhealthy, failure_report, seconds_to_fail, with_repeats
+from .failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_repeats
 from .read import ServiceList, read_health, read_log
 
 SHOWN_FAILURES = 5
@@ -81,6 +81,10 @@ class Waiting:
     def _read_log(self, engine: Engine, found: Progress) -> None:
         if self._shows_logs and found.exited and found.name not in self._logs:
             self._logs[found.name] = read_log(engine, found.exited)
+
+    def warnings(self) -> list[str]:
+        """Return what the wait has seen that does not fail the run."""
+        return [*self.ports.warnings, *self.checks.warnings, *restart_warnings(self.found, self._history)]
 
     def undone(self, updated: Collection[str]) -> list[Progress]:
         """Return the services that do not run as requested, with those that Docker has rolled back."""

@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from .convergence import STOPPED_UPDATES, Progress
+from .impact import tasks_text
 from .tasks import health_check, stays_ended
 
 FAILURE_TIMEOUT = 40
@@ -29,6 +30,7 @@ def with_repeats(found: Sequence[Progress], history: dict[str, Any], timeouts: M
     history.setdefault("progress", now)
     for each in found:
         seen = services.setdefault(each.name, {"tasks": {}, "failed": {}, "running": each.running, "failed_at": now, "failure": ""})
+        seen.setdefault("earlier", sorted(each.failures))
         _note(each, seen, now)
         # a task that crashes runs for a moment, too
         running = each.running + (0 if seen["failed"] else each.monitored)
@@ -61,6 +63,22 @@ def _judged(found: Progress, seen: Mapping[str, Any], progress: float, timeout: 
 def seconds_to_fail(timeout: int | None) -> int:
     """Return the seconds of the option `failure_timeout`, which can be unset."""
     return FAILURE_TIMEOUT if timeout is None else timeout
+
+
+def restart_warnings(found: Sequence[Progress], history: Mapping[str, Any]) -> list[str]:
+    """Return warnings for the services that run now, but whose tasks have failed during the wait."""
+    warnings = []
+    for service in found:
+        seen = history.get("services", {}).get(service.name)
+        if not seen or not service.done or service.job or service.updating.startswith("rollback"):
+            continue
+        count = len(seen["failed"].keys() - seen["earlier"])
+        if count and seen["failure"]:
+            warnings.append(
+                f"service {service.name}: it runs now, but {tasks_text(count)} failed during this run ({seen['failure']}). "
+                f"It can fail again. Check `docker service ps {service.name}`."
+            )
+    return warnings
 
 
 def can_be_unhealthy(found: Progress) -> bool:

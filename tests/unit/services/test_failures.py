@@ -11,7 +11,12 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.completion import completed_tasks
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.convergence import Progress, progress
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.failures import DELETED, failure_report, with_repeats
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.failures import (
+    DELETED,
+    failure_report,
+    restart_warnings,
+    with_repeats,
+)
 from fakes.engine import FakeEngine
 
 NODES = {"n1": "node1"}
@@ -149,3 +154,15 @@ def test_without_a_failure_timeout_the_wait_continues_and_names_the_option() -> 
         crashed = Progress("app", 0, 1, tasks={str(second): "1"}, failures=frozenset({str(second)}))
         (found,) = with_repeats([crashed], history, {"app": None}, second)
     assert not found.ended and "set failure_timeout" in found.line
+
+
+def test_service_that_runs_after_failures_during_the_wait_is_a_warning() -> None:
+    history: dict[str, object] = {}
+
+    def look(running: int, *failed: str) -> list[str]:
+        error = "" if running else "node1: exit 3"
+        app = Progress("app", running, 1, failure=error, tasks=dict.fromkeys(failed, "1"), failures=frozenset(failed))
+        return restart_warnings(with_repeats([app], history, {"app": None}, 0), history)
+
+    assert look(0, "before") == look(1, "before") == look(0, "before", "a", "b") == []
+    assert "2 tasks failed during this run (node1: exit 3)" in look(1, "before", "a", "b")[0]
