@@ -24,8 +24,10 @@ from .local_data import (
     CONCURRENT_LABEL,
     DISPOSABLE_LABEL,
     SHARED_LABEL,
+    STOPPED_LABEL,
     LocalData,
     declares,
+    is_within,
     label_entries,
     local_data,
     mounts_of,
@@ -76,6 +78,7 @@ def _risks(change: Change) -> Iterator[_Risk]:
         return
     if change.before:
         yield from _other_mounts(change, change.before)
+        yield from _covered_folders(change.before, change.after)
         yield from _anonymous_volume(change, change.before)
         yield from _other_nodes(change, change.before)
     databases = database_mounts(change.after, change.dumped)
@@ -98,7 +101,8 @@ def _other_mounts(change: Change, before: Document) -> Iterator[_Risk]:
     after = change.after
     databases = database_mounts(before, change.dumped)
     # the change can be the repair of a server that does not start, or follow a copy by hand
-    in_use = any(task["Status"]["State"] == "running" for task in change.tasks)
+    runs = any(task["Status"]["State"] == "running" for task in change.tasks)
+    in_use = runs or STOPPED_LABEL in (before.get("Labels") or {})
     for data in written_data(before):
         if declares(after, ABANDON_LABEL, data) or declares(after, DISPOSABLE_LABEL, data):
             continue
@@ -110,18 +114,27 @@ def _other_mounts(change: Change, before: Document) -> Iterator[_Risk]:
                     f"Keep the mount at {data.target} and the data folder. If you have copied the data, or do not need it, {accept}",
                     certain=in_use,
                 )
-        elif not _still_mounted(data, before, after):
+        elif place_of(before, data.target) != place_of(after, data.target):
             yield _Risk(
                 f"the new tasks do not see the files that it has in {data} at {data.target}",
                 f"The files stay where they are. If that is intended, {accept}",
             )
 
 
-def _still_mounted(data: LocalData, before: Document, after: Document) -> bool:
-    """Whether the files are at their old path, or at a new one while no other mount takes the old."""
-    targets = [str(mount.get("Target")) for mount in mounts_of(after)]
-    paths = [data.target] if data.target in targets else [data.target, *targets]
-    return any(place_of(after, path) == place_of(before, data.target) for path in paths)
+def _covered_folders(before: Document, after: Document) -> Iterator[_Risk]:
+    """A new mount inside of another one hides what is there. A read-only one usually adds a setting."""
+    old_targets = {mount.get("Target") for mount in mounts_of(before)}
+    kept = [data for data in written_data(before) if data in written_data(after)]
+    for mount in mounts_of(after):
+        target = str(mount.get("Target"))
+        if target in old_targets or mount.get("ReadOnly") or target in label_entries(after, ABANDON_LABEL):
+            continue
+        for data in kept:
+            if is_within(target, data.target):
+                yield _Risk(
+                    f"the new mount at {target} hides any files that {data} has there",
+                    f"Copy them first. If there are none, add the service label {ABANDON_LABEL}={target}",
+                )
 
 
 def _anonymous_volume(change: Change, before: Document) -> Iterator[_Risk]:

@@ -54,7 +54,7 @@ class Pins:
         before = current.values if current else {}
         managed = exact or CONSTRAINTS in item.values
         if current and STOPPED_LABEL in (current.document["Spec"].get("Labels") or {}) and not before.get("replicas"):
-            self.warnings.append(f"{item.where}: move_volume or restore_volume has stopped it, and was interrupted. Run that again.")
+            self.warnings.append(f"{item.where}: move_volume or restore_volume has stopped it. If that run was interrupted, repeat it.")
         if current and HOLD_LABEL in (current.document["Spec"].get("Labels") or {}):
             return self._held(item, current, exact)
         pinned = item.values.get("pinned", managed and before.get("pinned"))

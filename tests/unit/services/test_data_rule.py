@@ -37,6 +37,7 @@ def on(node: str) -> dict[str, Any]:
 FREE_DB = {"name": "db", "image": "postgres:17", **mount("db")}
 DB = FREE_DB | on("node2")
 WEB = DB | {"image": "web:1"} | mount("uploads", "/data")
+THUMBS = {"mounts": [*WEB["mounts"], *mount("thumbs", "/data/thumbs")["mounts"]]}
 START_FIRST = {"update_config": {"order": "start-first"}}
 NEW_ENV = {"env": {"A": "1"}}
 OVERLAP = START_FIRST | NEW_ENV
@@ -124,7 +125,9 @@ CASES = {
     "label of an earlier change": (DB, mount("db2") | {"labels": {ABANDON: "db0"}}, WITHOUT_FILES),
     "other volume while stopped": (DB | {"replicas": 0}, mount("db2") | {"replicas": 1}, ("warned", "without these files")),
     "other volume of uploads": (WEB, mount("files", "/data"), ("warned", f"{ABANDON}=uploads")),
-    "other path of uploads": (WEB, mount("uploads", "/srv"), SILENT),
+    "other path of uploads": (WEB, mount("uploads", "/srv"), ("warned", "in volume uploads at /data")),
+    "mount inside of uploads": (WEB, THUMBS, ("warned", "hides any files")),
+    "mount on an empty folder": (WEB, THUMBS | {"labels": {ABANDON: "/data/thumbs"}}, SILENT),
     "other node": (WEB, on("node3"), ("refused", "move_volume_service=db")),
     "abandoned node": (WEB, on("node3") | {"labels": {ABANDON: "node2"}}, SILENT),
     "other node while stopped": (WEB | {"replicas": 0}, on("node3"), ("warned", "is on node2")),
@@ -173,6 +176,14 @@ def test_no_option_harms_a_database_and_no_harmless_one_is_refused(swarm: Swarm,
             assert is_invalid or any(map(is_harmful, swarm.engine.starts)), outcome
 
     check()
+
+
+def test_database_that_a_move_has_stopped_keeps_its_data_folder(swarm: Swarm) -> None:
+    swarm.create(DB | {"replicas": 0})
+    (service,) = swarm.engine.managed().services.values()
+    service["Spec"]["Labels"]["io.meshwork.swarm.stopped"] = '{"replicas": 1}'
+    outcome = swarm.deploy(DB | {"env": {"PGDATA": f"{PGDATA}/new"}})
+    assert outcome.startswith("refused") and "without these files" in outcome
 
 
 def test_volume_that_the_hosts_define_as_a_share_follows_the_service(swarm: Swarm) -> None:
