@@ -27,7 +27,8 @@ from .._services.local_data import local_data
 from .._services.model import is_job
 from .._services.old_objects import ContentRemoval
 from .._services.read import ServiceList
-from .plan import UPDATED, Contents, Move, RequestedContents, plan_contents
+from .model import UPDATED, Contents, Move, RequestedContents
+from .plan import plan_contents
 
 
 def contents_options(family: Family) -> dict[str, Any]:

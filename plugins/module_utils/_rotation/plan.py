@@ -12,8 +12,8 @@ from __future__ import annotations
 
 import base64
 import re
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from .._core.item import Item, owned, owner_label
@@ -30,129 +30,44 @@ from .._secrets.model import (
     generation,
     generations,
     labels_of,
-    logical_name,
     object_name,
     read_content,
     without_content,
 )
 from .._secrets.use import (
-    CAN_ROLL_BACK,
     IN_PROGRESS,
-    can_roll_back_to,
     lost_objects,
-    previous_users,
     used,
-    used_with_previous,
-    users,
     with_successors,
 )
 from .._services.data_change import Change
 from .._services.data_rule import judge
 from .._services.model import is_job, update_parts
-from .._services.old_objects import removal
-
-UPDATED = "updated"
-ENDED = "ended"
-"""What a step waits for, with the names of services after a colon: they run with the new object, or their current updates have ended."""
-
-
-@dataclass(frozen=True)
-class Contents:
-    """All secrets or all configs, and the services of the swarm (GET /services?status=true).
-
-    `outdated` has the IDs of secrets without a digest whose content is not the requested one.
-    `nodes` is empty unless a service has local data.
-    """
-
-    items: tuple[Item, ...] = ()
-    services: tuple[Mapping[str, Any], ...] = ()
-    outdated: frozenset[str] = frozenset()
-    nodes: Sequence[Item] = field(default=(), compare=False)
-
-
-@dataclass(frozen=True)
-class RequestedContents:
-    """The secrets or configs in the options of the module, and the contents by name.
-
-    `salt` is for the digests of new objects. The objects of `without_digest` get no digest. The newest object of each name in `newer_than`
-    must have a higher number (`force`). `updated_earlier` are services that an earlier task of the run updates or removes, in check mode.
-    `updated_later` are services that a later task updates, with the new object and all other changes.
-    The old objects of the names in `without_previous` do not stay for a rollback. With `whole_run`, the plan is only shown, and also has
-    the removals that follow the later task.
-    """
-
-    items: tuple[Item, ...]
-    contents: Mapping[str, bytes] = field(default_factory=dict)
-    salt: bytes = b""
-    without_digest: frozenset[str] = frozenset()
-    newer_than: Mapping[str, int] = field(default_factory=dict)
-    exclusive: bool = False
-    updated_earlier: frozenset[str] = frozenset()
-    updated_later: frozenset[str] = frozenset()
-    without_previous: frozenset[str] = frozenset()
-    whole_run: bool = False
-
-
-@dataclass(frozen=True)
-class Move:
-    """The update of a service that replaces objects (by ID) with newer ones (by name)."""
-
-    service: str
-    id: str
-    successors: Mapping[str, str]
-
-    def __str__(self) -> str:
-        return f"POST /services/{self.id}/update"
-
-
-@dataclass
-class _Draft:
-    """The parts of the plan, while it is built. `replaced` has pairs of an old object and its successor, `names` all names in use.
-
-    `lost` has the names of removed objects that services still use, by ID.
-    """
-
-    family: Family
-    services: tuple[Mapping[str, Any], ...]
-    updated_later: frozenset[str] = frozenset()
-    outdated: frozenset[str] = frozenset()
-    kept: list[Item] = field(default_factory=list)
-    creations: list[Step] = field(default_factory=list)
-    labels: list[Step] = field(default_factory=list)
-    waits: list[Step] = field(default_factory=list)
-    moves: list[Step] = field(default_factory=list)
-    removals: list[Step] = field(default_factory=list)
-    problems: list[Problem] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)
-    replaced: list[tuple[Item, Item]] = field(default_factory=list)
-    names: set[str] = field(default_factory=set)
-    lost: Mapping[str, str] = field(default_factory=dict)
-
-    def named(self, item: Item) -> str:
-        return f"{self.family.noun} {item.name}"
+from .model import ENDED, UPDATED, Contents, Draft, Move, RequestedContents, services_text
+from .removals import plan_removals, remove_all
 
 
 def plan_contents(family: Family, requested: RequestedContents, found: Contents) -> Plan[Contents]:
     """First the new objects, then the updates of all services that use the old ones, then the removal of the old objects."""
     current = generations(found.items)
     names = {item.name for item in requested.items}
-    draft = _Draft(family, found.services, requested.updated_later, found.outdated)
+    draft = Draft(family, found.services, requested.updated_later, found.outdated)
     draft.names = {item.name for item in found.items}
     draft.lost = lost_objects(found.services, family.noun, {item.id for item in found.items})
     others = [name for name, objects in current.items() if name not in names and requested.exclusive and owned(labels_of(objects[-1]))]
     draft.problems += empty_exclusive_list(family.plural, [item for item in requested.items if item.state == "present"], others)
     for name, objects in current.items():
         if name in others:
-            _remove(draft, Item(name, where=f"{family.noun} {name}"), objects, requested.updated_earlier)
+            remove_all(draft, Item(name, where=f"{family.noun} {name}"), objects, requested.updated_earlier)
         elif name not in names:
             draft.kept += objects
     for item in requested.items:
         objects = current.get(item.name, [])
         if item.state == "absent":
-            _remove(draft, item, objects, requested.updated_earlier)
+            remove_all(draft, item, objects, requested.updated_earlier)
         else:
             _plan_present(draft, item, objects, requested)
-    after = tuple(_plan_removals(draft, _plan_moves(draft), requested))
+    after = tuple(plan_removals(draft, _plan_moves(draft), requested))
     moved = {step.name for step in draft.moves}
     specs = [service["Spec"] for service in found.services if service["Spec"]["Name"] in moved]
     verdict = judge(*(Change(spec, spec, found.nodes) for spec in specs))
@@ -168,31 +83,7 @@ def _in_order(kept: Sequence[Item], found: Sequence[Item]) -> tuple[Item, ...]:
     return tuple(sorted(kept, key=lambda item: position.get(item.id, len(position))))
 
 
-def _remove(draft: _Draft, item: Item, objects: Sequence[Item], updated_earlier: frozenset[str]) -> None:
-    """Remove all objects of a name. A problem if a service uses one of them, or can roll back to it."""
-    noun = draft.family.noun
-    ids = [each.id for each in objects]
-    using = {name for identity in ids for name in users(draft.services, noun, identity)} - updated_earlier
-    returning = {name for identity in ids for name in can_roll_back_to(draft.services, noun, identity, CAN_ROLL_BACK)} - updated_earlier
-    if using:
-        fix = f"remove the {noun} from {'this service' if len(using) == 1 else 'these services'} first"
-        draft.problems.append(Problem(item.where, f"the {noun} is in use by {_services(using)}", fix))
-    elif returning:
-        reason = f"the update of {_services(returning)} has not ended and could roll back to this {noun}"
-        draft.problems.append(Problem(item.where, reason, "run again after the update"))
-    draft.removals += [removal(draft.family, each) for each in objects]
-    if not using and not returning:
-        for content in objects:
-            _warn_of_lost_rollback(draft, content, draft.services)
-
-
-def _warn_of_lost_rollback(draft: _Draft, content: Item, services: Sequence[Mapping[str, Any]]) -> None:
-    names = [service["Spec"]["Name"] for service in previous_users(services, draft.family.noun, content.id)]
-    if names:
-        draft.warnings.append(f"{draft.named(content)}: after its removal, {_services(names)} cannot roll back to the previous version.")
-
-
-def _plan_present(draft: _Draft, item: Item, objects: Sequence[Item], requested: RequestedContents) -> None:
+def _plan_present(draft: Draft, item: Item, objects: Sequence[Item], requested: RequestedContents) -> None:
     """Keep the newest object, or create a newer one. The other objects are replaced."""
     newest = objects[-1] if objects else None
     lost = _lost_versions(draft, item, requested)
@@ -214,7 +105,7 @@ def _plan_present(draft: _Draft, item: Item, objects: Sequence[Item], requested:
     draft.replaced += [(each, newest) for each in (*lost, *objects[:-1])]
 
 
-def _lost_versions(draft: _Draft, item: Item, requested: RequestedContents) -> list[Item]:
+def _lost_versions(draft: Draft, item: Item, requested: RequestedContents) -> list[Item]:
     """Return the removed objects of an entry that services still use. Only their names are left."""
     versions = []
     for identity, name in draft.lost.items():
@@ -224,7 +115,7 @@ def _lost_versions(draft: _Draft, item: Item, requested: RequestedContents) -> l
     return versions
 
 
-def _reasons(draft: _Draft, item: Item, newest: Item | None, requested: RequestedContents) -> list[str]:
+def _reasons(draft: Draft, item: Item, newest: Item | None, requested: RequestedContents) -> list[str]:
     """Why a new object is necessary, without the content; empty if it is not."""
     content = requested.contents.get(item.name)
     if newest is None:
@@ -241,7 +132,7 @@ def _reasons(draft: _Draft, item: Item, newest: Item | None, requested: Requeste
     return reasons
 
 
-def _differs(draft: _Draft, item: Item, content: bytes, newest: Item, requested: RequestedContents, replaced: bool) -> bool:
+def _differs(draft: Draft, item: Item, content: bytes, newest: Item, requested: RequestedContents, replaced: bool) -> bool:
     """Whether the newest object has another content, unless `digest` is false. `replaced`: it gets a successor in any case."""
     if draft.family.readable:
         return config_data(newest) != content
@@ -267,7 +158,7 @@ def _content_body(family: Family, item: Item, newest: Item | None, requested: Re
     return {} if content is None else {"Data": base64.b64encode(content).decode()}
 
 
-def _free_name(draft: _Draft, item: Item, newest: Item | None, requested: RequestedContents) -> str:
+def _free_name(draft: Draft, item: Item, newest: Item | None, requested: RequestedContents) -> str:
     """The name of a new object. It is not the name of another object or entry."""
     others = draft.names | {each.name for each in requested.items if each.name != item.name}
     count = generation(newest) + 1 if newest else 1
@@ -280,7 +171,7 @@ def _free_name(draft: _Draft, item: Item, newest: Item | None, requested: Reques
     return name
 
 
-def _new_object(draft: _Draft, item: Item, newest: Item | None, requested: RequestedContents) -> Item:
+def _new_object(draft: Draft, item: Item, newest: Item | None, requested: RequestedContents) -> Item:
     """A new object with the options of the entry, the other options of the newest object, and the labels of this collection."""
     name = _free_name(draft, item, newest, requested)
     kept: Json = {}
@@ -299,7 +190,7 @@ def _new_object(draft: _Draft, item: Item, newest: Item | None, requested: Reque
     return read_content(draft.family, document)
 
 
-def _with_labels(draft: _Draft, item: Item, newest: Item, requested: RequestedContents) -> Item:
+def _with_labels(draft: Draft, item: Item, newest: Item, requested: RequestedContents) -> Item:
     """The newest object with the requested labels. The Engine can change nothing else of an object."""
     values = {"labels": item.values["labels"]} if "labels" in item.values else {}
     differing = differences(draft.family.table, values, newest.values)
@@ -316,7 +207,7 @@ def _with_labels(draft: _Draft, item: Item, newest: Item, requested: RequestedCo
     return read_content(draft.family, {**newest.document, "Spec": {**newest.document["Spec"], **body}})
 
 
-def _plan_moves(draft: _Draft) -> tuple[Mapping[str, Any], ...]:
+def _plan_moves(draft: Draft) -> tuple[Mapping[str, Any], ...]:
     """Plan one update for each service that uses old objects. Returns all services as they will be."""
     noun = draft.family.noun
     successors = {old.id: (new.id, new.name) for old, new in draft.replaced}
@@ -340,66 +231,13 @@ def _plan_moves(draft: _Draft) -> tuple[Mapping[str, Any], ...]:
     return tuple(after)
 
 
-def _wait_for_services(draft: _Draft, services: Sequence[Mapping[str, Any]]) -> Step:
+def _wait_for_services(draft: Draft, services: Sequence[Mapping[str, Any]]) -> Step:
     names = sorted(str(each["Spec"]["Name"]) for each in services)
     objects = sorted({draft.named(new) for _old, new in draft.replaced})
-    description = f"wait until {_services(names)} {'runs' if len(names) == 1 else 'run'} with {', '.join(objects)}"
+    description = f"wait until {services_text(names)} {'runs' if len(names) == 1 else 'run'} with {', '.join(objects)}"
     wait = Wait("the updates have ended")
     parts = max(map(update_parts, services))
     return Step("wait", draft.family.plural, description, wait, awaits=f"{UPDATED}:{' '.join(names)}", parts=parts)
-
-
-def _services(names: Collection[str]) -> str:
-    return f"service{'' if len(names) == 1 else 's'} {', '.join(sorted(names))}"
-
-
-def _stays_for_rollback(draft: _Draft, old: Item, newest: Item, services: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether an old object stays until a later release. `services` are as they will be."""
-    noun = draft.family.noun
-    if any(old.id in used_with_previous(service, noun) for service in services):
-        return True
-    # only a release removes it, so that an update by another client is no drift
-    using: set[str] = set()
-    for version, successor in draft.replaced:
-        if successor.id == newest.id:
-            using.update(users(services, noun, version.id), users(services, noun, newest.id))
-    return bool(using) and not any(move.name in using for move in draft.moves)
-
-
-def _plan_removals(draft: _Draft, services: Sequence[Mapping[str, Any]], requested: RequestedContents) -> list[Mapping[str, Any]]:
-    """Plan the removal of old objects after no update can roll back to them. Returns the services as they will be then."""
-    noun = draft.family.noun
-    awaited: set[str] = set()
-    later = [each for each in services if each["Spec"]["Name"] in draft.updated_later]
-    others = [each for each in services if each["Spec"]["Name"] not in draft.updated_later]
-    for old, newest in draft.replaced:
-        if old.id in draft.lost:
-            continue
-        paused = can_roll_back_to(others, noun, old.id, set(CAN_ROLL_BACK) - set(IN_PROGRESS))
-        if paused:
-            reason = f"{draft.named(old)} was not removed, because the update of {_services(paused)} is paused and could roll back to it"
-            draft.warnings.append(f"{reason}. Fix the service, and run again.")
-            draft.kept.append(old)
-            continue
-        awaited |= set(can_roll_back_to(others, noun, old.id, IN_PROGRESS))
-        if logical_name(old) not in requested.without_previous and _stays_for_rollback(draft, old, newest, services):
-            draft.kept.append(old)
-            continue
-        needed_by = [*users(later, noun, old.id), *can_roll_back_to(later, noun, old.id, CAN_ROLL_BACK)]
-        if needed_by:
-            draft.kept.append(old)
-            if requested.whole_run:
-                draft.warnings.append(f"{draft.named(old)}: if the release fails, it is not removed, and services can continue to use it.")
-                impact = f"after the update of {_services(needed_by)}, which then cannot roll back"
-                draft.removals.append(replace(removal(draft.family, old), call=Wait("the updates have ended"), impact=impact))
-            continue
-        draft.removals.append(removal(draft.family, old))
-        _warn_of_lost_rollback(draft, old, services)
-    if awaited:
-        description = f"wait until the update of {_services(awaited)} has ended"
-        wait = Step("wait", draft.family.plural, description, Wait("the updates have ended"), awaits=f"{ENDED}:{' '.join(sorted(awaited))}")
-        draft.removals.insert(0, wait)
-    return [{**each, "UpdateStatus": {"State": "completed"}} if each["Spec"]["Name"] in awaited else each for each in services]
 
 
 def _wait_for_update(service: Mapping[str, Any]) -> list[Step]:
@@ -412,7 +250,7 @@ def _wait_for_update(service: Mapping[str, Any]) -> list[Step]:
     return [Step("wait", f"service {name}", description, wait, awaits=f"{ENDED}:{name}", name=name)]
 
 
-def _move(draft: _Draft, service: Mapping[str, Any], successors: Mapping[str, str]) -> Step:
+def _move(draft: Draft, service: Mapping[str, Any], successors: Mapping[str, str]) -> Step:
     old = {item.id: item.name for item, _new in draft.replaced}
     name = str(service["Spec"]["Name"])
     changes = ", ".join(f"{draft.family.noun} {old[identity]} -> {successor}" for identity, successor in successors.items())
