@@ -8,13 +8,20 @@
   block:
     - name: Build and prove the new data
       block:
-        - name: Create the volumes of the service
+        # a node deletes a network with its last task, also under a new task that is just starting
+        - name: Remove the temporary task of an interrupted run
           meshwork.swarm._temporary_service:
-            state: volumes
+            state: absent
             <<: &temporary
               _phase: temporary_service
               plan: "{{ restore_volume_planned.plan }}"
               wait_timeout: "{{ restore_volume_wait_timeout }}"
+          delegate_to: "{{ live_manager_host }}"
+
+        - name: Create the volumes of the service
+          meshwork.swarm._temporary_service:
+            <<: *temporary
+            state: volumes
           delegate_to: "{{ live_manager_host }}"
           when: restore_volume_planned.plan.creates_volumes
 
