@@ -260,4 +260,4 @@ def _forget(backup: Backup, lineage: Lineage) -> None:
     try:
         backup.programs.patiently(forget)
     except Busy:
-        print(f"backup {backup.name}: another backup uses the repository, so the next run forgets the old snapshots")
+        backup.log("another backup uses the repository, so the next run forgets the old snapshots")

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import time
 from collections.abc import Iterator, Sequence
@@ -28,6 +29,15 @@ SHUTDOWN_SECONDS = 600
 def health(container: Container) -> str:
     """Read the result of the health check, "" if the container has none."""
     return str((container["State"].get("Health") or {}).get("Status", ""))
+
+
+def can_still_start(container: Container) -> bool:
+    """Whether Docker is going to start a container that does not run."""
+    error = container["State"].get("Error")
+    if error:
+        # the swarm creates a network again that the node has just deleted, and repeats the start
+        return bool(re.search(r"network \S+ not found", error))
+    return bool(container["State"]["Status"] == "created")
 
 
 class Loader:
@@ -63,7 +73,7 @@ class Loader:
             container = containers[0]
             if container["State"]["Running"]:
                 return container
-            if container["State"]["Status"] != "created" or container["State"].get("Error"):
+            if not can_still_start(container):
                 break
         log = self._programs.call(["docker", "logs", "--tail=4", container["Id"]])
         reason = container["State"].get("Error") or _without_env(container, log.output + log.errors)

@@ -10,6 +10,7 @@ import fcntl
 import json
 import re
 import subprocess
+import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import asdict
@@ -78,6 +79,10 @@ class Backup:
         if document is None:
             raise Failed("this host has no settings for it. Run the playbook site with --tags volume_backups first")
         return cls(read_record(Settings, {"name": name, **document}), seconds)
+
+    def log(self, text: str) -> None:
+        """Write a line to the journal of the timer's unit."""
+        sys.stdout.write(f"backup {self.name}: {text}\n")
 
     def tasks(self) -> list[Container]:
         """Inspect the running containers of its service on this host."""

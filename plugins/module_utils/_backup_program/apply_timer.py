@@ -49,15 +49,15 @@ def _make(backup: Backup) -> None:
         # the timer fires on all nodes, but a person expects a snapshot
         if manual:
             raise Failed(f"nothing was saved, because {reason}") from None
-        print(f"backup {backup.name}: nothing was saved, because {reason}")
+        backup.log(f"nothing was saved, because {reason}")
     except (Failed, OSError) as error:
         _record_end(backup, str(error))
         raise
     else:
         _record_end(backup, "")
-        print(f"backup {backup.name}: snapshot {snapshot} is saved")
+        backup.log(f"snapshot {snapshot} is saved")
         if backup.status().warning:
-            print(f"backup {backup.name}: warning: {backup.status().warning}")
+            backup.log(f"warning: {backup.status().warning}")
 
 
 def uptime() -> float:
@@ -106,9 +106,9 @@ def _drill(backup: Backup) -> None:
     if backup.status().test_due < time.time() - uptime():
         _await_task(backup)
     try:
-        print(f"backup {backup.name}: the drill has restored snapshot {run_drill(backup)}")
+        backup.log(f"the drill has restored snapshot {run_drill(backup)}")
     except NothingHere as reason:
-        print(f"backup {backup.name}: no drill was made, because {reason}")
+        backup.log(f"no drill was made, because {reason}")
 
 
 def _finish_drill(backup: Backup) -> None:

@@ -188,7 +188,7 @@ def earlier_data(known: Sequence[History], origins: Collection[str], now: float)
     """Describe the last snapshot of data that folders with these origins have replaced, or ""."""
     ours = {combined_origin(origins)} if origins else set()
     # the backup can have got more folders since its first snapshot
-    for count in {1, 2, max(len(origins) - 1, 1)}:
+    for count in (1, 2, max(len(origins) - 1, 1)):
         ours.update(map(combined_origin, itertools.combinations(origins, count)))
     earlier = ""
     for history in known:

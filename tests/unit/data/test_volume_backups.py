@@ -14,6 +14,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.apply_backup import only_vanished_files
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.apply_load import can_still_start
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import DAY, FORMAT_VERSION, Failed, History, TimedOut
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.snapshots import (
     choose,
@@ -198,3 +199,16 @@ def test_each_host_lists_a_repository_that_is_a_path():
     variables = SimpleNamespace(volume_backups_list=entries, value=lambda _name: "")
     run = SimpleNamespace(own=variables, active=["node1", "node2"], site={"node1": variables, "node2": variables})
     assert list_snapshots(run) == {"backups": {"node1": ["near", "far"], "node2": ["near"]}}
+
+
+@pytest.mark.parametrize(
+    ("state", "error", "waits"),
+    [
+        ("created", "", True),
+        ("created", "failed to set up container networking: network b1zr73e7t6bp not found", True),
+        ("created", "exec: start: executable file not found in $PATH", False),
+        ("exited", "", False),
+    ],
+)
+def test_a_restore_waits_while_the_swarm_repeats_the_start_of_its_task(state, error, waits):
+    assert can_still_start({"State": {"Status": state, "Error": error}}) == waits
