@@ -159,6 +159,13 @@ def measure_deploys() -> Json:
             perform(phase)
         results[name] = min(phase.seconds for phase in phases[1:])
     results["stack.yml, converged"] = converged(phases[-1], check_recap=True)["converged"]
+    seconds = []
+    for number in range(RUNS):
+        words = [*playbook(number), "-e", "swarm_compare=false"]
+        phase = Phase(f"stack.yml without the comparison: deploy {number}", words, LOGS / f"deploy-uncompared-{number}.log")
+        perform(phase)
+        seconds.append(phase.seconds)
+    results["stack.yml, without the comparison"] = min(seconds)
     return results
 
 
