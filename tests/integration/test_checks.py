@@ -85,7 +85,12 @@ def test_a_release_that_answers_500_is_rolled_back(swarm: Machines, ansible: Ans
 
 
 def test_a_password_that_the_database_refuses_is_rolled_back(swarm: Machines, ansible: Ansible) -> None:
-    assert "status 503" in deploy(ansible, ",".join(SERVICES), 200, "second").refused()
+    run = deploy(ansible, ",".join(SERVICES), 200, "second")
+    assert run.returncode == 2
+    # the manager sends the first check, and a worker the second one
+    web, api = (failure.message for failure in run.failures)
+    assert "status 503" in web and "roll back service checked-web" in web
+    assert "status 503" in api and "Rolled back: checked-api." in api
     for name in SERVICES:
         assert_works(swarm, name)
 
