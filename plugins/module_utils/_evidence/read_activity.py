@@ -110,7 +110,7 @@ class _TaskWatch:
         self._mounts = MountWatch(container, questions)
         self._answers = None
         path = f"/proc/{self._pid}/ns/net"
-        # in the network of the host, nothing tells the packets of a task from the others
+        # in the network of the host, nothing distinguishes the packets of a task
         if not os.path.samefile(path, "/proc/self/ns/net"):
             self._namespace = opened.enter_context(closing(Namespace(path)))
             self._answers = AnswerWatch(self._namespace, opened)

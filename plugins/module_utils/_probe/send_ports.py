@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tests many published TCP ports at once. `TcpConnection` tells a task from the socket of dockerd."""
+"""Tests many published TCP ports at once. `TcpConnection` distinguishes a task from the socket of dockerd."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A copy is identical, and a switch can be taken back at each point, also inside of a mount point."""
+"""A copy is identical, and a switch can be reverted at each point, also inside of a mount point."""
 
 from __future__ import annotations
 
