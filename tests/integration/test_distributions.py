@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from stories.machines import LAB, LAB_NAME, Machines, eventually, run
+from stories.machines import LAB, LAB_NAME, PACKAGED_ENGINE, Machines, eventually, run
 from stories.reader import PLAYBOOK, Reader, blocks, commands, reading
 from stories.repositories import ROCKY_TOOLS, repositories
 
@@ -61,7 +61,7 @@ def hosts() -> Iterator[Machines]:
     lab = [str(LAB), "--name", name]
     run([*lab, "down"])
     try:
-        run([*lab, "up", "--bare", "--nodes", "2"], timeout=1200)
+        run([*lab, "up", "--bare", "--nodes", "2", *PACKAGED_ENGINE], timeout=1200)
         machines = Machines(name)
         if not machines.shell(UBUNTU, "command -v nft", check=False):
             pytest.skip("Docker's packages need nftables, and the kernel of `make lab-kernel`")

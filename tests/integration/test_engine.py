@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from stories.machines import LAB, Machines, eventually, run
+from stories.machines import LAB, PACKAGED_ENGINE, Machines, eventually, run
 from stories.packages import docker_repository, wheels
 from stories.playing import LOGS, Ansible
 
@@ -56,7 +56,7 @@ def bare_host() -> Iterator[Machines]:
     """
     name = os.environ.get("BARE_LAB_NAME") or f"{os.environ.get('LAB_NAME') or 'main'}-bare"
     up = run([str(LAB), "--name", name, "status"], check=False).returncode == 0
-    run([str(LAB), "--name", name, "up", "--bare", "--suite", "bookworm", "--nodes", "1", "--nics", "1"], timeout=1200)
+    run([str(LAB), "--name", name, "up", "--bare", "--suite", "bookworm", "--nodes", "1", "--nics", "1", *PACKAGED_ENGINE], timeout=1200)
     yield Machines(name)
     if not up:
         run([str(LAB), "--name", name, "down"])

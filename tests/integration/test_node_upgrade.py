@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from stories.machines import LAB, LAB_NAME, Machines, run
+from stories.machines import LAB, LAB_NAME, PACKAGED_ENGINE, Machines, run
 from stories.maintenance import assert_nothing_is_left, counted, create_single
 from stories.packages import newer_packages
 from stories.playing import LOGS, Ansible
@@ -28,7 +28,7 @@ def play() -> Ansible:
 
 @pytest.fixture(scope="module")
 def swarm(play: Ansible) -> Iterator[Machines]:
-    run([str(LAB), "--name", NAME, "up", "--nodes", "3", "--nics", "2"], timeout=1200)
+    run([str(LAB), "--name", NAME, "up", "--nodes", "3", "--nics", "2", *PACKAGED_ENGINE], timeout=1200)
     machines = Machines(NAME)
     play.playbook("site.yml", managers=3).succeeded()
     create_single(machines)

@@ -19,6 +19,8 @@ from typing import Any, TypeVar
 CHECKOUT = Path(__file__).resolve().parents[3]
 LAB = CHECKOUT / "tests" / "lab" / "lab"
 LAB_NAME = os.environ.get("LAB_NAME") or "main"
+PACKAGED_ENGINE = ("--engine", "")
+"""The option of `lab up` for a story that installs or upgrades Docker's packages. LAB_ENGINE would replace their programs."""
 # The services of inventories/lab, with the running and the requested tasks, as in `docker service ls`.
 SERVICES = ["agent 2/2", "api 2/2", "web 2/2"]
 Value = TypeVar("Value")

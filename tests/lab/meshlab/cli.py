@@ -44,7 +44,7 @@ def parser() -> argparse.ArgumentParser:
     up.add_argument("--nics", type=int, choices=range(1, 5), metavar="N", help="number of network cards of each node (default: 1)")
     up.add_argument("--mtu", type=int, metavar="M", help="MTU of the network (default: 1500)")
     up.add_argument("--bare", action="store_true", default=None, help="nodes without Docker; an apt source on each node has the packages")
-    up.add_argument("--engine", type=os.path.abspath, metavar="DIR", help="folder with the programs of another Engine, such as dockerd")
+    up.add_argument("--engine", type=_engine, metavar="DIR", help="folder with the programs of another Engine, such as dockerd")
     up.add_argument("--memory", type=int, metavar="M", help="memory of each node in MiB (default: 1500)")
     _timeout(up)
 
@@ -73,6 +73,11 @@ def parser() -> argparse.ArgumentParser:
     commands.add_parser("nfs", help="give the nodes the kernel modules of NFS")
     _fault_parsers(commands.add_parser("fault", help="simulate failures of the network or of nodes, and end them"))
     return top
+
+
+def _engine(folder: str) -> str:
+    """Return the absolute path. An empty one stands for the Engine of the packages, whatever LAB_ENGINE says."""
+    return os.path.abspath(folder) if folder else ""
 
 
 def _suites(text: str) -> tuple[str, ...]:

@@ -55,4 +55,6 @@ def test_the_environment_chooses_the_engine_of_a_new_lab_only(monkeypatch):
     monkeypatch.setenv("LAB_ENGINE", "/opt/docker")
     assert lifecycle._options(None, {}).engine == "/opt/docker"
     assert lifecycle._options(None, {"engine": "/opt/other"}).engine == "/opt/other"
+    packaged = cli.parser().parse_args(["up", "--engine", ""]).engine
+    assert lifecycle._options(None, {"engine": packaged}).engine == ""
     assert lifecycle._options(state.Lab("one", state.Options(), "", {}), {}).engine == ""
