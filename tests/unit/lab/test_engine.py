@@ -9,7 +9,7 @@ import shutil
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.tests.lab.meshlab import engine, lifecycle, node, state
+from ansible_collections.meshwork.swarm.tests.lab.meshlab import cli, engine, lifecycle, node, state
 from ansible_collections.meshwork.swarm.tests.lab.meshlab.command import run
 from ansible_collections.meshwork.swarm.tests.lab.meshlab.errors import LabError
 
