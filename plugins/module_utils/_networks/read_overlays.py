@@ -7,12 +7,12 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from .._core.errors import EngineError, EngineUnreachable
 from .._engine.client import Engine
-from .model import read_network
+from .model import networks_of, read_network, subnets_of
 
 NOT_FOUND = 404
 
@@ -24,11 +24,30 @@ def overlays(engine: Engine) -> dict[str, Any]:
     """
     networks = engine.get("/networks", {"filters": {"driver": ["overlay"]}}) or ()
     ingress = next((str(each["Id"]) for each in networks if each.get("Ingress")), "")
+    ipv6 = [network for network in map(_ipv6_subnets, networks) if network["subnets"]]
     return {
+        **({"_ipv6": ipv6} if ipv6 else {}),
         "_ingress_mtu": next((read_network(each).values["mtu"] for each in networks if each["Id"] == ingress), None),
         "peers": sorted(set(_addresses(read_endpoints(engine, ingress)))) if ingress else [],
         "encrypted": sorted(str(each["Name"]) for each in networks if read_network(each).values["encrypted"]),
     }
+
+
+def _ipv6_subnets(network: Mapping[str, Any]) -> dict[str, Any]:
+    subnets = [subnet for subnet in subnets_of(read_network(network)) if ":" in subnet]
+    return {"id": str(network["Id"]), "name": str(network["Name"]), "subnets": subnets}
+
+
+def with_services(engine: Engine, networks: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Add the names of their `services` to networks with an `id`. It needs a live manager."""
+    users: dict[str, set[str]] = {}
+    for service in engine.get("/services") or ():
+        targets = [network["Target"] for network in networks_of(service["Spec"])]
+        # the definition does not name the ingress network
+        targets += [vip["NetworkID"] for vip in (service.get("Endpoint") or {}).get("VirtualIPs") or ()]
+        for target in targets:
+            users.setdefault(target, set()).add(service["Spec"]["Name"])
+    return [{**network, "services": sorted(users.get(network["id"], ()))} for network in networks]
 
 
 def read_endpoints(engine: Engine, network: str) -> Mapping[str, Any]:

@@ -14,7 +14,7 @@ from .._engine import client
 from .._engine.plain import reading_engine
 from .._membership.read_interfaces import interfaces
 from .._networks.read_host_addresses import host_addresses, name_addresses, peer_paths
-from .._networks.read_overlays import overlays
+from .._networks.read_overlays import overlays, with_services
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
 
 try:
@@ -52,6 +52,8 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
     if OVERLAYS in gather:
         host[OVERLAYS] = overlays(engine)
     cluster = read_cluster(engine, gather, params["reference_clock"])
+    if "_ipv6" in host.get(OVERLAYS, ()) and cluster["membership"]["live_manager"]:
+        host[OVERLAYS]["_ipv6"] = with_services(engine, host[OVERLAYS]["_ipv6"])
     if ADDRESSES in gather:
         host[ADDRESSES]["_paths"] = peer_paths({**cluster, **host})
     if HAS_MASKING:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The versions of the Engine between which encrypted networks pass no traffic (moby/moby#51798)."""
+"""The upgrades of the Engine that break encrypted networks (moby/moby#51798), or those with an IPv6 subnet (moby/moby#52469)."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils._core.plan import Problem
+from ...module_utils._networks.ipv6 import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
 
 
 def has_other_spi(version: tuple[int, ...]) -> bool:
@@ -40,3 +41,43 @@ def broken_encryption(nodes: Sequence[Mapping[str, Any]], new: Mapping[str, str]
     accept = "set engine_allow_incompatible: true to accept an outage of these networks until all nodes are upgraded"
     fix = f"set engine_version to 29.2.1 or newer, or to 25.0.15 or newer for 25.0. Or {accept}" if _kind(target) else accept
     return [Problem(", ".join(str(node["hostname"]) for node in changing), reason, fix)]
+
+
+def _major(version: str) -> int:
+    major = version.partition(".")[0]
+    return int(major) if major.isdigit() else 0
+
+
+def broken_ipv6(
+    networks: Sequence[Mapping[str, Any]], nodes: Sequence[Mapping[str, Any]], new: Mapping[str, str]
+) -> tuple[list[Problem], list[Problem]]:
+    """The certain and the possible harm of an upgrade to overlay `networks` with an IPv6 subnet. `new` has the new versions, by node ID.
+
+    A new leader allocates each existing network again. If that fails, it only logs the error, and new tasks on this network stay in the
+    state New (swarmkit, manager/allocator: allocateNetworks, allocateTask). The version of a worker does not matter.
+    """
+    managers = [node for node in nodes if node["role"] == "manager"]
+    before = {node["id"]: _major(str(node["engine_version"])) for node in managers}
+    after = {node: _major(new.get(node, "")) or major for node, major in before.items()}
+    crossing = [node for node in before if 0 < before[node] < FIRST_WITHOUT_SUBNETS <= after[node]]
+    if not crossing:
+        return [], []
+    # under a newer leader, these networks are broken already
+    works_now = any(node["leader"] and node["id"] in crossing for node in managers)
+    no_leader_can = all(FIRST_WITHOUT_SUBNETS <= major <= LAST_KNOWN for major in after.values())
+    certain = []
+    possible = []
+    for network in networks:
+        services = network.get("services") or ()
+        tasks = f"new task of {', '.join(services)}" if services else "task on this network"
+        reason = (
+            f"Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN} cannot allocate its IPv6 subnet {', '.join(network['subnets'])} "
+            f"(moby/moby#52469). Under a leader with such a version, no {tasks} starts, and the upgrade installs {new[crossing[0]]}"
+        )
+        fix = "before the upgrade, remove this subnet, set `enable_ipv6: false` and `replace: rolling`, and run site"
+        where = f"network {network['name']}"
+        if services and works_now and no_leader_can:
+            certain.append(Problem(where, reason, f"{fix}. Or set engine_allow_incompatible: true to accept the outage"))
+        else:
+            possible.append(Problem(where, reason, fix))
+    return certain, possible

@@ -47,10 +47,11 @@ def plan_batches(run: Run, role: str) -> Json:
     lines = [*plan["summary"], *(f"{name}: skipped, because it is not in the swarm" for name in found if name not in plan["members"])]
     if role == "reboot":
         lines += [f"{name}: an interrupted run has already rebooted it" for name, result in found.items() if not result["work"]]
-    versions = incompatible_versions(run, {name: result["engine_version"] for name, result in found.items()})
+    problems, warnings = incompatible_versions(run, {name: result["engine_version"] for name, result in found.items()})
+    lines += warnings
     return {
         **plan,
-        "problems": [*plan["problems"], *versions, *_own_host(run, plan["members"], found)],
+        "problems": [*plan["problems"], *problems, *_own_host(run, plan["members"], found)],
         "summary": [*(lines or ["No host needs an upgrade."]), *(["At the end: spread the tasks evenly"] if operation.rebalance else [])],
         "record": RECORD,
     }

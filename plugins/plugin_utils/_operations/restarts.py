@@ -34,10 +34,11 @@ def engine(run: Run) -> Json:
     )
     plan = plan_turns(run, operation)
     versions = {host["host"]: host.get("_engine_version", "") for host in hosts if host["reason"]}
+    problems, warnings = incompatible_versions(run, versions)
     return {
         **plan,
-        "problems": [*plan["problems"], *incompatible_versions(run, versions)],
-        "summary": plan["summary"] or ["No Engine in the swarm needs a restart."],
+        "problems": [*plan["problems"], *problems],
+        "summary": [*plan["summary"], *warnings] or ["No Engine in the swarm needs a restart."],
         "rebalance": plan["rebalance"] and bool(plan["steps"]),
     }
 

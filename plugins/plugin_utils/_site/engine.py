@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._core.table import Json
-from .._hosts.engine_versions import broken_encryption
+from .._hosts.engine_versions import broken_encryption, broken_ipv6
 from .._hosts.rolling_restart import DRAINED, plan_restarts, read_hosts, why_not_now
 from .cluster import joins, must_restart
 from .run import Run
@@ -31,12 +31,19 @@ def waiting(run: Run) -> Json:
     return {"any": any(host["reason"] or host["saved_availability"] for host in engine_hosts(run))}
 
 
-def incompatible_versions(run: Run, versions: Mapping[str, str]) -> list[str]:
-    """The problem if an upgrade breaks encrypted networks. `versions` has the new Engine of each host, "" if it stays."""
+def incompatible_versions(run: Run, versions: Mapping[str, str]) -> tuple[list[str], list[str]]:
+    """The problems and the warnings if an upgrade breaks networks. `versions` has the new Engine of each host, "" if it stays."""
     new = {run.info_of(name)["membership"]["node_id"]: version for name, version in versions.items() if version}
-    if not (new and run.live_manager and run.hosts.encrypted) or run.own.value("engine_allow_incompatible"):
-        return []
-    return [*map(str, broken_encryption(run.info_of(run.live_manager)["nodes"], new))]
+    if not (new and run.live_manager):
+        return [], []
+    manager = run.info_of(run.live_manager)
+    ipv6 = manager.get("overlays", {}).get("_ipv6")
+    problems, warnings = broken_ipv6(ipv6, manager["nodes"], new) if ipv6 else ([], [])
+    if run.own.value("engine_allow_incompatible"):
+        return [], [*map(str, problems + warnings)]
+    if run.hosts.encrypted:
+        problems += broken_encryption(manager["nodes"], new)
+    return [*map(str, problems)], [*map(str, warnings)]
 
 
 def _planned(run: Run, phase: str) -> dict[str, Json]:
@@ -64,12 +71,12 @@ def planned_drains(run: Run) -> Json | None:
 def planned_restarts(run: Run) -> Json:
     """For the plan of `site`: the `problems` for which the roles would refuse a restart later, and the downtimes as `warnings`."""
     engines = {name: results for name, results in _planned(run, "engine").items() if results.get("_restart_reason")}
-    problems = incompatible_versions(run, {name: results.get("_engine_version", "") for name, results in engines.items()})
+    problems, warnings = incompatible_versions(run, {name: results.get("_engine_version", "") for name, results in engines.items()})
     # the roles start stopped Engines and unlock managers first, so the majority is not known yet
     if run.live_manager and all(run.info_of(name)["membership"]["state"] not in ("unknown", "locked") for name in run.active):
         problems += _majority_problems(run, {name: results["_restart_reason"] for name, results in engines.items()})
     drains = run.result("site_drains")
-    return {"problems": [*problems, *drains.get("problems", ())], "warnings": drains.get("downtimes", [])}
+    return {"problems": [*problems, *drains.get("problems", ())], "warnings": [*warnings, *drains.get("downtimes", ())]}
 
 
 def _majority_problems(run: Run, reasons: Mapping[str, str]) -> Iterator[str]:

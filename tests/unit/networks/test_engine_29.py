@@ -46,3 +46,21 @@ def test_a_network_that_is_not_allocated_has_the_reason_of_the_journal(run_modul
     monkeypatch.setattr(read_allocation.Host, "output", lambda _host, _command: journal)
     result = run_module("networks", engine, {"networks": [{"name": "dual"}]})
     assert 'network dual has no subnet yet: Docker reports "cannot find address pool"' in result["msg"]
+
+
+def test_an_older_swarm_reports_its_ipv6_subnets_until_the_network_is_replaced(run_module):
+    engine = FakeEngine("10.0.0.11", version="26.1.5")
+    engine.do(Call("POST", "/swarm/init", body={"AdvertiseAddr": "10.0.0.11", "ListenAddr": "0.0.0.0:2377", "SubnetSize": 24}))
+    dual = {"name": "dual", "enable_ipv6": True, "subnets": [{"subnet": "10.21.0.0/24"}, {"subnet": "fd00:21::/64"}]}
+    assert not run_module("networks", engine, {"networks": [dual, {"name": "plain"}]})["failed"]
+    services = [{"name": f"on-{name}", "image": "app:1", "networks": [{"name": name}]} for name in ("dual", "plain")]
+    assert not run_module("services", engine, {"services": services})["failed"]
+
+    def reported():
+        return run_module("cluster_info", engine, {"gather": ["overlays"]})["overlays"].get("_ipv6", [])
+
+    assert [(each["name"], each["subnets"], each["services"]) for each in reported()] == [("dual", ["fd00:21::/64"], ["on-dual"])]
+    fixed = {**dual, "enable_ipv6": False, "subnets": dual["subnets"][:1], "replace": "rolling"}
+    result = run_module("networks", engine, {"networks": [fixed]})
+    assert not result["failed"], result
+    assert reported() == []

@@ -211,3 +211,35 @@ def test_an_upgrade_is_planned_with_the_leader_last() -> None:
 )
 def test_an_upgrade_is_refused_before_the_first_drain(variables: dict[str, Any], problem: str) -> None:
     assert problem in upgrade(**variables)["problems"][0]
+
+
+def upgrade_with_ipv6(current: str, new: str, services: list[str], **variables: Any) -> dict[str, Any]:
+    """`current` has the versions of m1, which leads, of m2 and of w1."""
+    nodes = [{**node(name), "engine_version": version} for name, version in zip(ADDRESSES, current.split(), strict=True)]
+    dual = {"id": "1", "name": "dual", "subnets": ["fd00:21::/64"], "services": services}
+    manager = {**info("m1"), "nodes": nodes, "overlays": {"_ipv6": [dual]}}
+    work = {"work": "reboot", "action": "reboot", "engine_version": new, "saved_availability": "", "saved_node_id": ""}
+    return plan_batches(run({"m1": manager}, maintenance_work=work, upgrade_allow_interruption=True, **variables), "upgrade")
+
+
+@pytest.mark.parametrize(
+    ("current", "new", "services", "place"),
+    [
+        pytest.param("26.1.5+dfsg1 26.1.5 26.1.5", "29.7.2", ["web"], ["problems"], id="no task would start again"),
+        pytest.param("26.1.5 27.0.1 27.0.1", "27.0.1", ["web"], ["problems"], id="the last old manager leads"),
+        pytest.param("26.1.5 26.1.5 26.1.5", "29.7.2", [], ["summary"], id="no service"),
+        pytest.param("26.1.5 26.1.5 26.1.5", "30.0.0", ["web"], ["summary"], id="a version that can have the fix"),
+        pytest.param("28.5.2 26.1.5 26.1.5", "28.5.2", ["web"], ["summary"], id="broken already"),
+        pytest.param("28.5.2 28.5.2 26.1.5", "29.7.2", ["web"], [], id="only a worker is old"),
+        pytest.param("25.0.5 25.0.5 25.0.5", "26.1.5", ["web"], [], id="below 27"),
+        pytest.param("26.1.5 26.1.5 26.1.5", "", ["web"], [], id="other packages"),
+    ],
+)
+def test_an_upgrade_names_the_networks_with_an_ipv6_subnet(current: str, new: str, services: list[str], place: list[str]) -> None:
+    plan = upgrade_with_ipv6(current, new, services)
+    assert [key for key in ("problems", "summary") if "network dual: " in " ".join(plan[key])] == place
+
+
+def test_the_outage_of_a_network_with_an_ipv6_subnet_can_be_accepted() -> None:
+    plan = upgrade_with_ipv6("26.1.5 26.1.5 26.1.5", "29.7.2", ["web"], engine_allow_incompatible=True)
+    assert plan["problems"] == [] and "no new task of web starts" in " ".join(plan["summary"])
