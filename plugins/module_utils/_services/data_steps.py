@@ -10,24 +10,30 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from .._core.item import Item
-from .._core.plan import Step
+from .._core.plan import Problem, Step
 from .._core.table import Document, dig
+from .._nodes.model import hostname
 from .._secrets.use import CAN_ROLL_BACK
-from .data_change import Change
+from .data_change import Change, requested_tasks
 from .data_rule import Verdict, judge, must_stop_first, with_order
 from .database_mounts import runs_server
-from .local_data import PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
+from .local_data import AWAITS_LABEL, PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
 from .logins import Logins, registry_for
+from .pinning import node_label
 
 
 @dataclass(frozen=True)
 class Backup:
-    """An entry of swarm_backups that names a service. `dump` is true if it dumps a database of this service."""
+    """An entry of swarm_backups that names a service. `dump` is true if it dumps a database of this service.
+
+    `needs_site` is true if it has restore_on_create, and the run is a deploy, which does not restore.
+    """
 
     name: str
     service: str
     volumes: Sequence[str] = ()
     dump: bool = False
+    needs_site: bool = False
 
 
 @dataclass(frozen=True)
@@ -71,6 +77,38 @@ def judge_steps(
         changes.append(change)
     verdict = judge(*changes)
     return Verdict(verdict.problems, (*verdict.warnings, *warnings))
+
+
+def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: Sequence[Item], backups: Sequence[Backup]) -> Verdict:
+    """Judge the steps that start a service before its restore_on_create. `known` also has the services that the run recreates.
+
+    A deploy does not open the repository. But site restores nothing after the first start, so empty data would stay.
+    """
+    unrestored = {backup.service: backup.name for backup in backups if backup.needs_site}
+    problems = []
+    warnings = []
+    for step in steps:
+        if step.name not in unrestored:
+            continue
+        where = f"service {step.name}"
+        backup = unrestored[step.name]
+        fix = "Run the playbook site. To continue without a restore, add --skip-tags volume_backups"
+        homes = [hostname(node) for node in nodes if node_label(step.name) in node.values["labels"]]
+        if step.name in known:
+            if _awaits_restore(known[step.name].document["Spec"]) and not _awaits_restore(step.call.body):
+                problems.append(Problem(where, f"it waits for the restore of backup {backup}, which site has not completed", fix))
+        elif homes and is_pinned(step.call.body):
+            warnings.append(
+                f"{where}: it returns to its data on {homes[0]}, and backup {backup} is not restored. "
+                "If that data is gone, run restore_volume."
+            )
+        else:
+            problems.append(Problem(where, f"it is new, and only site restores backup {backup} before its first start", fix))
+    return Verdict(tuple(problems), tuple(warnings))
+
+
+def _awaits_restore(spec: Document) -> bool:
+    return AWAITS_LABEL in (spec.get("Labels") or {}) and not requested_tasks(spec, ())
 
 
 def _replaces_all(service: Item, after: Document, logins: Logins) -> bool:

@@ -32,6 +32,8 @@ HOLD_LABEL = OUR_LABELS + "hold"
 """While its node is away, an operation keeps a service there with a placement of its own, and sets this label."""
 STOPPED_LABEL = OUR_LABELS + "stopped"
 """While move_volume or restore_volume replaces its data, a service has no replicas, and this label has their number."""
+AWAITS_LABEL = "meshwork.swarm.awaits-restore"
+"""Until site has restored its data, a new service has no replicas, and this label has their number."""
 NETWORK_FILESYSTEMS = frozenset(
     {"nfs", "nfs4", "cifs", "smb3", "smbfs", "ceph", "ceph-fuse", "glusterfs", "lustre", "gfs2", "ocfs2", "gpfs", "beegfs", "afs"}
     | {"sshfs", "s3fs", "rclone", "juicefs", "mfs", "moosefs", "seaweedfs", "gcsfuse", "davfs"}

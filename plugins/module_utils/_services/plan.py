@@ -18,7 +18,7 @@ from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
 from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
-from .data_steps import DataFacts, judge_steps
+from .data_steps import DataFacts, judge_first_starts, judge_steps
 from .descriptions import describe_changes
 from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .logins import Logins, NewCredentials, registry_for
@@ -199,9 +199,13 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)
         if step.impact.startswith("replaces") or step.restore:
             draft.warnings += filter(None, [traefik_gap(step.call.body)])
-    verdict = judge_steps(present, [*draft.updates, *draft.creations], by_name, found.nodes, found.data, requested.logins)
-    draft.problems += verdict.problems
-    draft.warnings += verdict.warnings
+    steps = [*draft.updates, *draft.creations]
+    for verdict in (
+        judge_steps(present, steps, by_name, found.nodes, found.data, requested.logins),
+        judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups),
+    ):
+        draft.problems += verdict.problems
+        draft.warnings += verdict.warnings
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
 

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 
 from .._core.plan import Step
 from .._core.table import Document, dig
-from .model import AWAITS_LABEL
+from .._services.local_data import AWAITS_LABEL
 from .service import read_stopped, update_step, without_label
 
 

@@ -19,10 +19,10 @@ from .._core.table import dig
 from .._maintenance.move import is_moving, replicas, with_placement
 from .._maintenance.workload import Service
 from .._nodes.model import hostname, ready, takes_tasks
-from .._services.local_data import is_pinned, local_data, written_data
+from .._services.local_data import AWAITS_LABEL, is_pinned, local_data, written_data
 from .._services.placement import meets
 from .first_start import awaits_restore
-from .model import AWAITS_LABEL, MOVE, UNCHANGED, Location, LocationRequest, Member, Use
+from .model import MOVE, UNCHANGED, Location, LocationRequest, Member, Use
 from .service import home, names_node, read_stopped, saved_replicas, user_constraints
 
 

@@ -14,8 +14,6 @@ from .._backup_program.mounts import Mount
 
 MOVE = "move"
 """A purpose, like those in _backup_program/job.py."""
-AWAITS_LABEL = "meshwork.swarm.awaits-restore"
-"""See first_start.py."""
 UNCHANGED = "Nothing was changed"
 
 

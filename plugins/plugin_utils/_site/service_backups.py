@@ -18,21 +18,22 @@ from ...module_utils._services.data_steps import Backup
 from .._inventory.variables import VARIABLES, parse_variable
 from .variables import Variables
 
-_KEYS = ("name", "service", "volumes", "command", "database")
+_KEYS = ("name", "service", "volumes", "command", "database", "restore_on_create", "state")
 _DUMP = re.compile(r"\b(pg_dump|pg_dumpall|mysqldump|mariadb-dump|mongodump)\b")
 _OTHER_HOST = re.compile(r"(\s-h|--host|://|_URL\b)(?![= ]?(localhost|127\.0\.0\.1|/))")
 
 
-def backups_option(variables: Variables) -> Json:
-    """The option `_backups` of the modules `services` and `stacks`, {} without backups."""
+def backups_option(variables: Variables, omits_restores: bool = False) -> Json:
+    """The option `_backups` of the modules `services` and `stacks`, {} without backups. A deploy `omits_restores`."""
     backups = []
     for entry in _entries(variables):
-        if not entry.get("service"):
+        if not entry.get("service") or entry.get("state") == "absent":
             continue
         command = " ".join(entry.get("command") or ())
         dumps_own_database = _DUMP.search(command) and not _OTHER_HOST.search(command)
         dump = bool(entry.get("database") or dumps_own_database)
-        backups.append(asdict(Backup(entry.get("name", ""), entry["service"], entry.get("volumes") or [], dump)))
+        needs_site = omits_restores and bool(entry.get("restore_on_create"))
+        backups.append(asdict(Backup(entry.get("name", ""), entry["service"], entry.get("volumes") or [], dump, needs_site)))
     return {"_backups": backups} if backups else {}
 
 

@@ -82,6 +82,11 @@ def _tests(run: Run) -> Json:
     return {name: value for name, value in options.items() if value}
 
 
+def _backups(run: Run) -> Json:
+    """Return what the plan must know about backups. With the tag skipped, the user wants no restore, as in site."""
+    return backups_option(run.own, omits_restores=bool(run.selection) and "volume_backups" not in run.skipped_tags)
+
+
 def contents(kind: str) -> Options:
     """Secrets or configs are created before the services change. These switch to them together with their other changes."""
 
@@ -152,7 +157,7 @@ def services(run: Run) -> Json | None:
         "planned": {**planned_objects(own), **newest},
         **_references(run, "services"),
         **_tests(run),
-        **backups_option(own),
+        **_backups(run),
         **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
     }
 
@@ -162,7 +167,7 @@ def stacks(run: Run) -> Json | None:
     if not run.own.stacks_list:
         return None
     options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run), **_tests(run)}
-    options.update(backups_option(run.own))
+    options.update(_backups(run))
     options.update({"_planned": planned_objects(run.own)} if run.check_mode or run.planning else {})
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
 

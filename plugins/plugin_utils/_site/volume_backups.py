@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from ...module_utils._core.formats import write_json
 from ...module_utils._core.table import Json
-from ...module_utils._volume_transfer.model import AWAITS_LABEL
+from ...module_utils._services.local_data import AWAITS_LABEL
 from .._stacks import load_stacks
 from . import services
 from .networks import present

@@ -13,9 +13,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.job
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import Failed
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.mounts import Mount, Replacement
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.snapshots import Snapshot
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import AWAITS_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.first_start import due_backups, release_step
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import (
-    AWAITS_LABEL,
     Location,
     Member,
     RestoreRequest,

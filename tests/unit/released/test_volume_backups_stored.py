@@ -16,9 +16,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.mod
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.records import read_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.snapshots import choose, read_snapshot
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_backups import read_backups
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import AWAITS_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.model import OPTIONS
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.apply_switch import Journal
-from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import AWAITS_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import read_stopped, saved_replicas
 
 SAMPLES = yaml.safe_load(Path(__file__).with_name("volume_backups.yml").read_text())

@@ -213,6 +213,40 @@ def test_backup_of_a_volume_that_is_no_longer_mounted_is_reported_in_each_plan(s
         assert "not mount volume uploads, which backup night saves" in swarm.deploy(WEB | mount("files", "/data"), _backups=backups)
 
 
+def test_backup_that_is_absent_says_nothing_about_its_service(swarm: Swarm) -> None:
+    entry = {"name": "night", "service": "db", "volumes": ["old"], "state": "absent"}
+    assert swarm.deploy(WEB, **backups_option(Variables({"swarm_backups": [entry]}, lambda value: value))) == "silent"
+
+
+NEEDS_SITE = [{"name": "night", "service": "db", "needs_site": True}]
+
+
+@pytest.mark.parametrize("replicas", [0, 1])
+def test_deploy_does_not_create_a_service_that_site_would_restore(swarm: Swarm, replicas: int) -> None:
+    outcome = swarm.deploy(DB | {"replicas": replicas}, _backups=NEEDS_SITE)
+    assert outcome.startswith("refused") and "only site restores backup night" in outcome
+
+
+@pytest.mark.parametrize("change", [{"replicas": 1}, {"exact": True}], ids=["entry", "stack"])
+def test_deploy_does_not_start_a_service_whose_restore_has_failed(swarm: Swarm, change: dict[str, Any]) -> None:
+    swarm.create(DB | {"replicas": 0, "labels": {"meshwork.swarm.awaits-restore": '{"replicas": 1}'}})
+    outcome = swarm.deploy(DB | change, _backups=NEEDS_SITE)
+    assert outcome.startswith("refused") and "waits for the restore of backup night" in outcome
+
+
+@pytest.mark.parametrize("change", [NEW_ENV, {"mode": "global", "recreate": True}], ids=["update", "recreation"])
+def test_deploy_changes_a_service_that_has_started(swarm: Swarm, change: dict[str, Any]) -> None:
+    swarm.create(WEB)
+    assert swarm.deploy(WEB | change, _backups=NEEDS_SITE).startswith(("silent", "warned"))
+
+
+def test_deploy_returns_a_removed_service_to_its_data(swarm: Swarm) -> None:
+    swarm.create(DB | {"pinned": True})
+    swarm.create({"name": "db", "state": "absent"})
+    outcome = swarm.deploy(FREE_DB | {"pinned": True}, _backups=NEEDS_SITE)
+    assert outcome.startswith("warned") and "returns to its data on node2" in outcome
+
+
 @pytest.mark.parametrize(("abandoned", "starts"), [("node1", ["node2"]), ("node2", [])])
 def test_user_chooses_the_copy_after_another_client_has_dropped_the_pin(swarm: Swarm, abandoned: str, starts: list[str]) -> None:
     pinned = FREE_DB | {"pinned": True, "exact": True}

@@ -65,6 +65,15 @@ def test_a_service_brings_what_it_uses_and_nothing_is_exclusive():
     assert not any(options.get("exclusive") for options in found.values())
 
 
+@pytest.mark.parametrize(("kind", "name", "plan"), [("service", "db", "services"), ("stack", "shop", "stack_services")])
+def test_a_deploy_knows_which_backups_only_site_restores(shop, kind, name, plan):
+    backups = [{"name": "night", "service": "db", "database": "postgres", "restore_on_create": True}, {"name": "day", "service": "db"}]
+    run = selected(kind, **{kind: name}, swarm_services=[DB], swarm_stacks=[shop], swarm_backups=backups)
+    assert [backup["needs_site"] for backup in planned(run)[plan]["_backups"]] == [True, False]
+    skipping = limited(replace(run, skipped_tags=("volume_backups",)))
+    assert not any(backup["needs_site"] for backup in planned(skipping)[plan]["_backups"])
+
+
 def test_the_selection_of_an_earlier_play_does_not_limit_site():
     run = limited(run_of({"m1": {SELECTION: {"service": ["web"]}, "swarm_services": [DB, WEB]}}))
     assert len(run.own.services_list) == 2
