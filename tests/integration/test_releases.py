@@ -56,6 +56,10 @@ class Shop:
         eventually(lambda: self.cluster.curl(url, self.cluster.manager) or "", lambda page: word in page.split(), 60, f"{word} at {url}")
 
 
+def assert_problem(run: Run, text: str) -> None:
+    assert run.refused() == "1 problem. Nothing was changed." and run.shows(text), run.output
+
+
 @pytest.fixture(scope="module")
 def shop(cluster: Machines, ansible: Ansible, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Shop]:
     stack = Shop(cluster, ansible, tmp_path_factory.mktemp("release"))
@@ -87,10 +91,10 @@ def test_refused_token_and_missing_tag_change_nothing(shop: Shop) -> None:
     shop.registry.push("2", "MESSAGE=v2")
     versions = "service inspect --format '{{.Version.Index}}' release_web release_api"
     before = shop.docker(versions)
-    assert "refuses the credentials" in shop.deploy("latest", token="expired").refused()
-    assert "refuses the credentials" in shop.deploy("latest", token="expired", swarm_images={"digests": True}).refused()
-    assert "refuses the credentials" in shop.deploy("2", token="expired").refused()
-    assert "does not have the image" in shop.deploy("typo").refused()
+    assert_problem(shop.deploy("latest", token="expired"), "refuses the credentials")
+    assert_problem(shop.deploy("latest", token="expired", swarm_images={"digests": True}), "refuses the credentials")
+    assert_problem(shop.deploy("2", token="expired"), "refuses the credentials")
+    assert_problem(shop.deploy("typo"), "does not have the image")
     assert shop.docker(versions) == before
 
 
@@ -135,4 +139,4 @@ def test_failed_migration_runs_once(shop: Shop) -> None:
 
 def test_renamed_service_is_pointed_to_prune(shop: Shop) -> None:
     (shop.folder / "compose.yml").write_text(COMPOSE.replace("  web:", "  front:"))
-    assert "release_web is no longer in the files of stack release. Set `prune: true`" in shop.deploy("2").refused()
+    assert_problem(shop.deploy("2"), "release_web is no longer in the files of stack release. Set `prune: true`")
