@@ -35,7 +35,7 @@ def main() -> None:
         "ansible_user": "root",
         "ansible_python_interpreter": "/usr/bin/python3",
         # Different labs have the same addresses, so each lab has its own SSH control sockets.
-        "ansible_ssh_common_args": f"-F {lab['ssh_config']} -o ControlPath={lab['folder']}/ansible-%h",
+        "ansible_ssh_common_args": f"-F {lab['ssh_config']} -o ControlPath={lab['folder']}/ansible-%r@%h",
     }
     inventory = {
         "_meta": {"hostvars": hosts},
