@@ -7,6 +7,7 @@ minor_changes:
   - doctor - sends the checks of ``swarm_checks`` (F146). Its last line says what was examined.
   - doctor - finds a virtual IP outside of the subnet of a load balancer (F147), and UDP senders that conntrack keeps from their task (F148).
   - doctor - names a damaged ``tasks.db`` with its fix, and shows the reason that the leader has logged for a network without a subnet.
+  - doctor - names an overlay network with an IPv6 subnet that is older than the upgrade of the leader to Engine 27 to 29 (F17).
 bugfixes:
   - doctor - a name that leads to several services is a hint, and no longer the finding F127.
   - doctor, mend - a paused standalone container is no fault, and stays paused.

@@ -78,7 +78,8 @@ class DataMount:
     """Why a question to the file system has failed."""
     lacks: str = ""
     deleted: bool = False
-    is_folder: bool = True
+    is_folder: bool = False
+    """False also if it is not known, as on a share."""
     is_empty: bool = False
     denied: str = ""
     """The owner, the mode and the users, if no process of the task may write."""

@@ -116,6 +116,11 @@ def is_empty(folder: str) -> bool:
         return True
 
 
+def is_full(available: int, total: int, block_size: int) -> bool:
+    """Whether a file system with these numbers of blocks has no space left."""
+    return available < FULL_SHARE * total and available * block_size < FULL_BYTES
+
+
 def lacks(path: str) -> str:
     """Return what the file system of a path has run out of: "space", "inodes" or ""."""
     try:
@@ -124,6 +129,6 @@ def lacks(path: str) -> str:
         return ""
     if state.f_flag & os.ST_RDONLY:
         return ""
-    if state.f_bavail < FULL_SHARE * state.f_blocks and state.f_bavail * state.f_frsize < FULL_BYTES:
+    if is_full(state.f_bavail, state.f_blocks, state.f_frsize):
         return "space"
     return "inodes" if state.f_files and not state.f_favail else ""

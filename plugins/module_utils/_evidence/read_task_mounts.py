@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import os
+import re
 import stat
 import subprocess
 import time
@@ -19,7 +20,7 @@ from .._core.table import Document
 from .._system.host import SEARCH_PATH
 from .activity import DataMount
 from .read_host import text_of
-from .read_mounts import LOCAL, Mount, is_empty, is_remote, lacks, read_mounts
+from .read_mounts import LOCAL, Mount, is_empty, is_full, is_remote, lacks, read_mounts
 from .read_processes import User
 
 ANSWER_SECONDS = 5.0
@@ -38,6 +39,8 @@ class Questions:
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         self._failures: dict[str, str] = {}
         self._deadline = 0.0
+        self.full: set[str] = set()
+        """The devices without free space, among those whose `failure` was read."""
 
     def ask(self, device: str, path: str) -> None:
         """Start the question. The process gets no stream of the module, for which SSH would wait."""
@@ -45,9 +48,9 @@ class Questions:
             return
         self._deadline = time.monotonic() + ANSWER_SECONDS
         self._running[device] = subprocess.Popen(
-            ("stat", "-f", path),
+            ("stat", "-f", "-c", "%a %b %S", path),
             stdin=subprocess.DEVNULL,
-            stdout=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
             env={"PATH": SEARCH_PATH, "LC_ALL": "C"},
             start_new_session=True,
@@ -58,8 +61,11 @@ class Questions:
         process = self._running.pop(device, None)
         if process:
             try:
-                _output, error = process.communicate(timeout=max(self._deadline - time.monotonic(), 0.1))
+                output, error = process.communicate(timeout=max(self._deadline - time.monotonic(), 0.1))
                 reason = error.decode(errors="replace").strip().rpartition(": ")[2]
+                size = re.fullmatch(rb"(\d+) (\d+) (\d+)\n", output)
+                if size and is_full(*map(int, size.groups())):
+                    self.full.add(device)
             except subprocess.TimeoutExpired:
                 _abandon(process)
                 reason = f"no answer in {ANSWER_SECONDS:g} s"
@@ -74,8 +80,9 @@ class Questions:
 
 def _abandon(process: subprocess.Popen[bytes]) -> None:
     process.kill()
-    if process.stderr:
-        process.stderr.close()
+    for stream in (process.stdout, process.stderr):
+        if stream:
+            stream.close()
     with suppress(subprocess.TimeoutExpired):
         process.wait(0.1)
 
@@ -117,6 +124,8 @@ class MountWatch:
                 state = replace(state, target="/", deleted=False)
             elif not any(PurePosixPath(mount.point).is_relative_to(point) for point in self._remote):
                 state = examine_folder(state, self._root + mount.point, users)
+            elif mount.device in self._questions.full and not state.read_only:
+                state = replace(state, lacks="space")
             states.append(state)
         return states
 

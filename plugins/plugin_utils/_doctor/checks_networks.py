@@ -11,11 +11,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ...module_utils._core.table import Document
-from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
+from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState, engine_version
 from ...module_utils._ingress.names import NAME as BYPASS
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._membership.leftovers import leftovers
 from ...module_utils._networks.address_plan import collect_host_addresses
+from ...module_utils._networks.ipv6 import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
 from ...module_utils._networks.model import container_mtu, underlay_mtu
 from ...module_utils._networks.pools import DefaultPools
 from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NAMES, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
@@ -41,6 +42,8 @@ def check_allocation(cluster: Cluster) -> Iterator[Case]:
             seen, expected = "the swarm has not allocated a subnet or VNI", "it does so within seconds"
             impact = f"tasks on network {name} do not start"
             yield _case(Finding(identity, SWARM, f"network {name}", seen, expected, cause, impact, fix), name, TASKS, NETWORK)
+        elif any(":" in subnet for subnet in network["subnets"]) and _leader_lacks_ipv6(cluster):
+            yield _stranded(network)
     waiting = {task["service"] for task in cluster.tasks if task["wanted"] == "running" and task["state"] in ("new", "pending")}
     rejected = {task["service"] for task in cluster.tasks if "exhausted" in task["error"] or "available IP" in task["error"]}
     for network in overlays:
@@ -58,6 +61,26 @@ def check_allocation(cluster: Cluster) -> Iterator[Case]:
                 fix="Recreate the network with a larger subnet: set `subnets` and `replace: rolling` in swarm_networks, or run fewer tasks",
             )
             yield _case(finding, network["name"], TASKS)
+
+
+def _leader_lacks_ipv6(cluster: Cluster) -> bool:
+    versions = [engine_version(node.get("engine_version") or "") for node in cluster.nodes if node["leader"]]
+    return any(version and FIRST_WITHOUT_SUBNETS <= version[0] <= LAST_KNOWN for version in versions)
+
+
+def _stranded(network: Document) -> Case:
+    """The API still shows the subnets that an older leader has allocated, and the running tasks work."""
+    finding = Finding(
+        id="F17",
+        host=SWARM,
+        subject=f"network {network['name']}",
+        seen=f"it has the IPv6 subnet {', '.join(subnet for subnet in network['subnets'] if ':' in subnet)}",
+        expected="",
+        cause=f"the leader runs a version from Docker {FIRST_WITHOUT_SUBNETS} to {LAST_KNOWN}, which cannot allocate it (moby/moby#52469)",
+        impact=f"new tasks on network {network['name']} do not start",
+        fix="Move its services to a network without an IPv6 subnet, and remove this one",
+    )
+    return _case(finding, network["name"], TASKS)
 
 
 def _allocation_fault(network: Document, others: Sequence[Document], cluster: Cluster) -> tuple[str, str, str]:
@@ -129,6 +152,8 @@ def check_names(cluster: Cluster) -> Iterator[Case]:
         if network["ipv6"] and not any(":" in subnet for subnet in network["subnets"]):
             seen, cause = "IPv6 is on, but the network has no IPv6 subnet", "the swarm does not allocate IPv6 subnets automatically"
             fix = "Recreate the network with an IPv6 subnet, or without IPv6"
+            if _leader_lacks_ipv6(cluster):
+                fix = "Recreate the network with `enable_ipv6: false`. The Engine of the leader cannot allocate IPv6 subnets"
             finding = Finding("F75", SWARM, f"network {network['name']}", seen, "a subnet", cause, "containers have no IPv6 address", fix)
             yield _case(finding, network["name"], TASKS)
     yield from _ingress(cluster)

@@ -43,9 +43,14 @@ class Peer:
         return any(name in other.names.get(network, ()) for network in self.names)
 
     @property
+    def ports_known(self) -> bool:
+        """Whether its tasks were watched, and have had the time to open their ports."""
+        return bool(self.watched) and all(task.age >= SETTLED_SECONDS for task in self.watched)
+
+    @property
     def listening(self) -> dict[str, Sequence[str]]:
         """The ports of its programs with their addresses. Empty while a task may still open one."""
-        if any(task.age < SETTLED_SECONDS for task in self.watched):
+        if not self.ports_known:
             return {}
         return {port: addresses for task in self.watched for port, addresses in task.listening.items()}
 

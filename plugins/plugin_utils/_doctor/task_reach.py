@@ -173,11 +173,14 @@ def _peer_address(client: Peer, peer: Peer, failed: FailedConnection, network: s
 
 def _closed_port(peer: Peer, port: int, seen: str, weight: Weight) -> Iterator[Observation]:
     """Say why no program of a peer gets the connections to a port. Nothing if one does."""
-    if not peer.listening:
+    if not peer.ports_known:
         yield Observation(ADDRESS, Weight.DETAIL, seen, f"no open port of {peer.name} is known", "")
         return
     addresses = peer.listening.get(f"{port}/tcp")
-    if addresses is None:
+    if not peer.listening:
+        cause = f"{peer.name} listens on no port"
+        fix = f"Read `docker service logs {peer.name}`. Its server has not started, has ended, or listens only on a Unix socket"
+    elif addresses is None:
         cause = f"{peer.name} listens on {listed(list(peer.listening))}, not on {port}/tcp"
         fix = "Correct the port"
         if peer.published.get(port, port) != port:

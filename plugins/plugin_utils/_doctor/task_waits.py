@@ -46,7 +46,8 @@ def _cpu(task: Activity, has_clients: bool) -> Iterator[Observation]:
     if has_clients and usage.throttled_periods >= usage.periods / 2:
         weight = Weight.LIKELY
         if stopped >= MOSTLY:
-            weight = Weight.FAULT if stopped >= NEARLY_ALWAYS else Weight.SUSPECT
+            # the kernel adds up the waits on all CPUs, so a task with many threads reaches this share also with a generous limit
+            weight = Weight.FAULT if stopped >= NEARLY_ALWAYS and usage.cpu_limit < 1 else Weight.SUSPECT
     yield Observation(
         LIMIT,
         weight,
@@ -146,7 +147,7 @@ def _mounts(host: HostState, task: Activity) -> Iterator[Observation]:
     if any(disk["read_only"] for disk in host.evidence["disks"]):
         return
     for mount in task.mounts:
-        observation = _file_system(task, mount) or _folder(task, mount)
+        observation = _file_system(task, mount) or _folder(task, mount, host.evidence["full"])
         if observation:
             yield observation
 
@@ -174,7 +175,7 @@ def _file_system(task: Activity, mount: DataMount) -> Observation | None:
     return Observation(MOUNT, Weight.FAULT, seen, cause, f"{fix}. {_replace_tasks(task)}", impact, subject)
 
 
-def _folder(task: Activity, mount: DataMount) -> Observation | None:
+def _folder(task: Activity, mount: DataMount, full_on_host: Container[str]) -> Observation | None:
     if mount.deleted:
         weight = Weight.FAULT if mount.is_folder else Weight.SUSPECT
         cause = f"the source of {mount.target} was deleted or replaced on the host after the start"
@@ -182,9 +183,11 @@ def _folder(task: Activity, mount: DataMount) -> Observation | None:
     if not mount.writable:
         return None
     seen = f"a task cannot write to {mount.target}"
-    # a full file system of the host has its own finding
-    if mount.lacks and not mount.point:
+    # a full file system of the host has its own finding. Shares and the quotas of folders are not among these
+    if mount.lacks and mount.point not in full_on_host:
         fix = "Give the service a larger tmpfs mount there, or let the program remove its files"
+        if mount.point:
+            fix = f"Remove files from {mount.point} on the host, or raise its size or quota"
         return Observation(MOUNT, Weight.FAULT, seen, f"its {mount.kind} at {mount.target} has no free {mount.lacks}", fix)
     # many tasks only read a mount that is not defined as read-only. But none needs an empty folder for that
     if mount.read_only:

@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._evidence import re
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.journal import failed_lookups
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_attempts import failed_names
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_cgroups import CgroupWatch
-from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_mounts import FileSystems
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_mounts import FileSystems, Mount
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_tasks import read_troubled
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.references import references
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe import dns
@@ -26,7 +26,7 @@ from fakes.evidence import RECORDED
 
 def test_a_mount_that_hangs_does_not_stop_the_reading(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     program = tmp_path / "stat"
-    program.write_text('#!/bin/sh\ncase $2 in /hangs) exec /bin/sleep 60;; /stale) echo "stat: $2: Stale file handle" >&2;; esac\n')
+    program.write_text('#!/bin/sh\ncase $4 in /hangs) exec /bin/sleep 60;; /stale) echo "stat: $4: Stale file handle" >&2;; esac\n')
     program.chmod(0o755)
     monkeypatch.setattr(read_task_mounts, "SEARCH_PATH", str(tmp_path))
     questions = read_task_mounts.Questions()
@@ -38,6 +38,29 @@ def test_a_mount_that_hangs_does_not_stop_the_reading(tmp_path: Path, monkeypatc
     questions.ask("0:3", "/hangs")
     assert questions.failure("0:3") == "no answer in 0.2 s"
     assert time.monotonic() - began < 30
+
+
+@pytest.mark.parametrize(
+    ("answer", "lacks"),
+    [("0 262144 4096", "space"), ("9000 262144 4096", ""), ("0 0 512", ""), ("", "")],
+    ids=["full", "room", "object storage without a size", "no answer"],
+)
+def test_a_share_reports_that_it_is_full(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, answer: str, lacks: str) -> None:
+    program = tmp_path / "stat"
+    program.write_text(f"#!/bin/sh\necho {answer}\n")
+    program.chmod(0o755)
+    monkeypatch.setattr(read_task_mounts, "SEARCH_PATH", str(tmp_path))
+    monkeypatch.setattr(read_task_mounts, "read_mounts", lambda _pid: [Mount("0:99", "/", "/data", "nfs4", ("rw",))])
+    container = {"State": {"Pid": 0}, "HostConfig": {}, "Mounts": [{"Destination": "/data", "RW": True}]}
+    (mount,) = read_task_mounts.MountWatch(container, read_task_mounts.Questions()).mounts([], [])
+    assert (mount.failure, mount.lacks) == ("", lacks)
+
+
+def test_the_real_program_stat_answers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(read_task_mounts, "is_full", lambda _available, _total, block_size: block_size > 0)
+    questions = read_task_mounts.Questions()
+    questions.ask("0:1", str(tmp_path))
+    assert (questions.failure("0:1"), questions.full) == ("", {"0:1"})
 
 
 def test_a_local_disk_below_a_share_can_hang() -> None:

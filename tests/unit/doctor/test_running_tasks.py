@@ -108,10 +108,11 @@ def test_a_lock_is_a_hint_until_a_check_fails() -> None:
     [
         {"cpu_seconds": 11.0, "throttled_seconds": 11.0},
         {"throttled_periods": 0, "throttled_seconds": 0, "pressure": {"cpu": 0.99, "memory": 0.5, "io": 0.9}},
+        {"cpu_limit": 2.0, "cpu_seconds": 6.0, "throttled_seconds": 42.0},
         {"periods": 4, "throttled_periods": 4},
         {"throttled_seconds": 0, "memory_limit": 1 << 26, "memory_limit_hits": 900, "pressure": {"memory": 0.5}},
     ],
-    ids=["busy at its limit", "busy node", "short burst", "page cache at the limit"],
+    ids=["busy at its limit", "busy node", "16 threads on two CPUs", "short burst", "page cache at the limit"],
 )
 def test_load_is_no_fault(hosts: Hosts, usage: dict[str, Any]) -> None:
     task(hosts, "slow")["usage"].update(usage)
@@ -185,3 +186,51 @@ def test_connections_without_an_answer(hosts: Hosts, connection: dict[str, Any],
 def test_a_translated_udp_flow_must_lead_to_a_container(hosts: Hosts, receiver: str, count: int) -> None:
     hosts["node12"]["udp_flows"][0]["receiver"] = receiver
     assert len(findings(hosts, "syslog")) == count
+
+
+@pytest.mark.parametrize(("age", "causes"), [(200, ["server listens on no port"]), (5, [])], ids=["program has ended", "it starts"])
+def test_connections_to_a_task_without_any_port(hosts: Hosts, age: int, causes: list[str]) -> None:
+    task(hosts, "server").update(listening={}, age=age)
+    assert [finding.cause for finding in findings(hosts, "wrongport")] == causes
+
+
+def test_the_ports_of_a_task_that_was_not_watched_are_not_known(hosts: Hosts) -> None:
+    hosts["node11"]["activities"].remove(task(hosts, "server"))
+    assert findings(hosts, "wrongport") == []
+
+
+@pytest.mark.parametrize(
+    ("kind", "full", "count"),
+    [("nfs4", {}, 1), ("xfs", {}, 1), ("xfs", {"/srv/shop": "space"}, 0)],
+    ids=["share", "quota of a folder", "file system with its own finding"],
+)
+def test_a_full_mount_that_the_host_does_not_list(hosts: Hosts, kind: str, full: dict[str, str], count: int) -> None:
+    task(hosts, "api")["mounts"].append({"target": "/data", "point": "/srv/shop", "kind": kind, "lacks": "space"})
+    hosts["node11"]["full"] = full
+    assert [finding.cause for finding in findings(hosts, "api")] == [f"its {kind} at /data has no free space"] * count
+
+
+def test_a_replaced_source_on_a_share_can_be_a_file(hosts: Hosts) -> None:
+    task(hosts, "api")["mounts"].append({"target": "/app.conf", "point": "/mnt/nas", "kind": "ceph", "deleted": True})
+    assert findings(hosts, "api") == []
+    assert "the source of /app.conf was deleted or replaced" in notes(hosts)
+
+
+def back(hosts: Hosts, leader_version: str) -> Any:
+    """Return the network back, in a swarm whose leader has this version."""
+    swarm = hosts["node11"]["swarm"]
+    next(node for node in swarm["nodes"] if node["leader"])["engine_version"] = leader_version
+    return next(network for network in swarm["networks"] if network["name"] == "back")
+
+
+@pytest.mark.parametrize(("version", "identities"), [("26.1.5", []), ("27.0.1", ["F17"]), ("29.7.2", ["F17"]), ("30.0.0", [])])
+def test_an_ipv6_subnet_from_before_an_upgrade(hosts: Hosts, version: str, identities: list[str]) -> None:
+    back(hosts, version)["subnets"].append("fd00:21::/64")
+    assert [finding.id for finding in findings(hosts, "back")] == identities
+
+
+@pytest.mark.parametrize(("version", "advised"), [("26.1.5", True), ("29.7.2", False)])
+def test_an_ipv6_subnet_is_no_fix_where_the_leader_cannot_allocate_it(hosts: Hosts, version: str, advised: bool) -> None:
+    back(hosts, version)["ipv6"] = True
+    (finding,) = findings(hosts, "back")
+    assert (finding.id, "with an IPv6 subnet" in finding.fix) == ("F75", advised)
