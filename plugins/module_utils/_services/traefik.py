@@ -48,7 +48,8 @@ def unreachable_by_traefik(services: Mapping[str, Item], changed: Container[str]
         return []
     reached: set[str] = set()
     for proxy in proxies:
-        reached |= _networks(proxy)
+        # the host has no route to an overlay network
+        reached |= _networks(proxy) - {"host"}
     proxy_changes = any(proxy.name in changed for proxy in proxies)
     proxy_names = " and ".join(proxy.name for proxy in proxies)
 

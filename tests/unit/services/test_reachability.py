@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.traefik import unreachable_by_traefik
 from fakes.engine import FakeEngine
 
 ROUTED = {"traefik.http.routers.app.rule": "Host(`app`)"}
@@ -44,6 +46,13 @@ def test_a_routed_service_without_a_network_of_traefik(deploy):
     assert deploy(TRAEFIK) == (
         "service app: it has labels for Traefik, but shares no network with edge, so Traefik cannot reach it. Add it to the network proxy."
     )
+
+
+def test_the_network_of_the_host_is_no_fix():
+    proxy = Item("edge", {"image": "traefik:3", "labels": {}, "networks": [{"name": "host"}]})
+    routed = Item("app", app("back", labels=ROUTED))
+    (warning,) = unreachable_by_traefik({"edge": proxy, "app": routed}, {"app"})
+    assert warning.endswith("Add both to one overlay network.")
 
 
 def test_a_label_that_chooses_a_network_without_traefik(deploy):
