@@ -59,6 +59,8 @@ def swarm(machines: Machines, bare: None, figures: list[str]) -> Iterator[Produc
             figures.append(f"site creates inventories/production in {production.play('site').succeeded().seconds:.0f} s")
         for address in (ADDRESS, *machines.addresses.values()):
             eventually(lambda at=address: production.answers(at), bool, 300, f"{address} has a valid certificate")
+        # the backup of an empty volume fails
+        eventually(lambda: production.upload("first", "the first upload"), bool, 120, "the application stores a file")
         yield production
 
 

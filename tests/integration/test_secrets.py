@@ -146,7 +146,8 @@ def test_image_of_a_private_registry_is_pulled_with_credentials(cluster: Machine
     service["check_image"] = False
     refused = play(wait_timeout=10)
     del service["check_image"]
-    assert refused.returncode != 0 and f"No such image: {PRIVATE}" in refused.only.message
+    before_29, since_29 = f"No such image: {PRIVATE}", f'failed to resolve reference "{PRIVATE}": pull access denied'
+    assert refused.returncode != 0 and (before_29 in refused.only.message or since_29 in refused.only.message)
     assert not play("token-1", wait=False).succeeded().only.changed, "credentials are not in the spec"
     play("token-1", force=True).succeeded()
     assert cluster.tasks("story-private")
