@@ -11,6 +11,7 @@ minor_changes:
   - site, doctor - report a service that runs on new data beside the snapshots of its earlier data.
 bugfixes:
   - move_volume, restore_volume - reach volumes on block devices, on NFS and of plugins, and create a missing volume with its options.
+  - swarm_backups - a new snapshot of a volume that binds a folder can be restored on a node that does not have this volume yet.
   - restore_volume - checks the free space, and restores a crashed database in place.
   - restore_volume - refuses while a lost node still runs the service. To leave other volumes behind on a working node, it needs ``restore_volume_leave_data``.
   - swarm_backups - a manual backup and an abandoned node no longer displace good snapshots.

@@ -197,8 +197,8 @@ def _tags(backup: Backup, lineage: Lineage, sources: Mapping[str, str], manual: 
     paths = sorted(set(sources.values()))
     for name, path in sources.items():
         volume = storage.volume(name)
-        if volume and volume.driver != "local":
-            # a plugin has another path on each host
+        if volume and (volume.driver != "local" or not path.endswith(f"/volumes/{name}/_data")):
+            # a plugin has another path on each host, and a new host does not know which folder a volume binds
             tags.append(f"volume.{name}={paths.index(path)}")
     return tags
 

@@ -62,7 +62,7 @@ def make_plan(module: Any) -> Json:
     snapshots = Backup(backup.settings, REPOSITORY_SECONDS).snapshots()
     occupied = _occupied_sources(builder, location) if request.keeps_data else []
     if occupied:
-        return {"lines": [_kept_line(location.target.host, occupied, backup.name)]}
+        return _kept_data(builder, location, occupied)
     try:
         snapshot = choose(snapshots, request.snapshot, os.uname().nodename, backup.status().restored)
     except Failed as error:
@@ -95,6 +95,14 @@ def _occupied_sources(builder: Builder, location: Location) -> list[str]:
     finally:
         builder.storage.release()
     return occupied if has_restored_data or len(occupied) == len(sources) else []
+
+
+def _kept_data(builder: Builder, location: Location, occupied: Sequence[str]) -> Json:
+    """Say that the data stays. Without a pin, Docker could start the service on another node, where it has none."""
+    result: Json = {"lines": [_kept_line(location.target.host, occupied, builder.backup.name)]}
+    if location.moves and any(is_local(builder.storage, source) for source in occupied):
+        result["pin"] = asdict(Switch(location.service, location.service, location.target, stops=True, pins=True))
+    return result
 
 
 def _has_started(backup: Backup) -> bool:
@@ -205,8 +213,9 @@ def prove(module: Any) -> Json:
             lines.append(_kept_line(plan.switch.target.host, occupied, backup.name))
             sources = [source for source in sources if source not in occupied]
         # the folders of one database belong together
-        if occupied and (job.method != FILES or not sources):
-            return {"is_restored": False, "lines": lines}
+        blocks_dump = job.method != FILES and not all(_has_only_logs(job, source) for source in occupied)
+        if occupied and (blocks_dump or not sources):
+            return _nothing_restored(module, plan, sources, lines)
     switch = replace(plan.switch, sources=tuple(sources))
     for warning in _unchanged_warnings(job, switch):
         module.warn(warning)
@@ -219,6 +228,23 @@ def prove(module: Any) -> Json:
     if job.method == INTO_SERVICE and not switch.moves:
         return {"is_restored": True, "lines": lines}
     return {"is_restored": True, "lines": lines, "switch": asdict(switch)}
+
+
+def _has_only_logs(job: Job, source: str) -> bool:
+    return all(within(mount.target, "/var/log") for mount in job.mounts if within(mount.source, source))
+
+
+def _nothing_restored(module: Any, plan: RestorePlan, empty: Sequence[str], lines: Sequence[str]) -> Json:
+    """End a restore of site that has found data. A switch without sources only pins the service to it."""
+    if empty:
+        module.warn(
+            f"service {plan.switch.service}: it starts without the dump, although {', '.join(empty)} is empty. "
+            "If it lacks its data, run restore_volume."
+        )
+    result: Json = {"is_restored": False, "lines": lines}
+    if plan.switch.moves:
+        result["switch"] = asdict(replace(plan.switch, sources=()))
+    return result
 
 
 def _carry_settings(builder: Builder, sources: Sequence[str]) -> bool:

@@ -11,3 +11,11 @@
   ansible.builtin.import_tasks: restore.yml
   run_once: true
   when: restore_volume_planned.plan is defined
+
+- name: Pin the service to the node that has its data
+  meshwork.swarm._switch_service:
+    state: new
+    switch: "{{ restore_volume_planned.pin }}"
+  delegate_to: "{{ live_manager_host }}"
+  run_once: true
+  when: restore_volume_planned.pin is defined

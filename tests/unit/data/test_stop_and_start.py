@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.workload import Service
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import read_node
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import PINNED_LABEL
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import AWAITS_LABEL, PINNED_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.pinning import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.location import locate, problems
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import LocationRequest
@@ -46,6 +46,12 @@ def test_the_pin_names_the_node_with_the_valid_data_after_each_step(before):
     assert start.call.body == spec("node.hostname == node2", pinned=True)
     assert [step.call.body["Labels"] for step in labels] == [{}, {node_label("db"): "true"}]
     assert [step.item for step in start_steps(service(start.call.body, n2=2), NODES, TWO)] == ["node node1", "node node2"]
+
+
+def test_a_pin_does_not_start_a_service_that_awaits_its_restore():
+    awaiting = spec() | {"Labels": {AWAITS_LABEL: '{"replicas": 1}'}, "Mode": {"Replicated": {"Replicas": 0}}}
+    pinned = start_steps(service(awaiting), NODES, TWO)[0].call.body
+    assert home(service(pinned), NODES) == TWO and pinned["Mode"] == awaiting["Mode"] and AWAITS_LABEL in pinned["Labels"]
 
 
 def test_a_service_that_has_run_since_its_stop_does_not_move():

@@ -11,13 +11,17 @@ import os
 import shutil
 import time
 import tracemalloc
+from dataclasses import asdict
 from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_files, apply_programs, apply_state, apply_timer
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import Failed
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.mounts import Mount
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer import apply_restore
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.apply_switch import Journal
-from fakes.backup_node import BackupNode, restic_programs
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import Location, Member, RestoreRequest
+from fakes.backup_node import HERE, BackupNode, restic_programs
 
 DUMP = {"folders": [], "command": ["cat", "rows"], "restore_command": ["sh", "-c", "cat >rows"]}
 
@@ -203,6 +207,52 @@ def test_site_restores_only_onto_a_node_without_data(node):
     node.renew()
     node.restore(keeps_data=True)
     assert contents(node.data) == {"rows": "saved"} and not beside(node)
+
+
+def awaiting(*mounts):
+    """The location of a service that site has created for a restore."""
+    local = tuple(mount.source for mount in mounts)
+    return asdict(Location("db", HERE, Member(), exists=True, is_movable=True, moves=True, awaits_restore=True, mounts=mounts, local=local))
+
+
+def first_plan(node, location):
+    return node.call(apply_restore.make_plan, request=asdict(RestoreRequest("db", "restore", "latest", keeps_data=True)), location=location)
+
+
+def test_site_pins_a_service_to_the_data_that_an_interrupted_run_has_restored(node):
+    node.install()
+    node.save("restored")
+    node.stop()
+    result = first_plan(node, awaiting(Mount(str(node.data), "/data")))
+    assert "plan" not in result and result["pin"]["pins"] and result["pin"]["target"]["id"] == HERE.id
+
+
+@pytest.mark.parametrize(("target", "is_restored"), [("/var/log/postgresql", True), ("/wal", False)])
+def test_old_logs_do_not_keep_site_from_restoring_a_dump(node, target, is_restored):
+    other = node.folder / "other"
+    other.mkdir()
+    (other / "old").write_text("old")
+    node.install(**DUMP | {"restore_command": ["sh", "-c", f"cat >rows; touch {other}.meshwork-new/ready/new"]})
+    node.save("saved")
+    node.stop()
+    node.renew()
+    node.restore(keeps_data=True, params={"location": awaiting(Mount(str(node.data), "/data"), Mount(str(other), target))})
+    assert contents(node.data) == ({"rows": "saved"} if is_restored else {}) and contents(other) == {"old": "old"}
+    assert any("starts without the dump" in warning for warning in node.warnings) != is_restored
+
+
+def test_a_volume_that_binds_a_folder_is_found_on_a_node_that_lacks_it(node):
+    plain = node.folder / "docker-root/volumes/plain/_data"
+    plain.mkdir(parents=True)
+    node.add_volume("plain", Mountpoint=str(plain))
+    node.add_volume("uploads", Options={"type": "none", "o": "bind", "device": str(node.data)})
+    node.install(folders=[], volumes=["plain", "uploads"])
+    node.save("saved")
+    node.stop()
+    for name in ("plain", "uploads"):
+        (node.folder / "volumes" / name).unlink()
+    plan = first_plan(node, awaiting(Mount("plain", "/plain"), Mount("uploads", "/data", has_options=True)))["plan"]
+    assert {part["source"]: part["stored"] for part in plan["job"]["parts"]} == {"plain": str(plain), "uploads": str(node.data)}
 
 
 def test_a_restore_needs_room_for_the_files_of_all_folders(node, monkeypatch):
