@@ -78,6 +78,11 @@ def test_each_fault_of_the_lab_has_one_finding_with_its_cause(folder: str) -> No
         assert expected[2] in entry[2]
 
 
+def test_a_damaged_tasks_db_is_deleted_before_a_forced_leave() -> None:
+    (finding,) = diagnose(recorded("damaged-tasks-db"))
+    assert finding.fix.index("rm $root/swarm/worker/tasks.db") < finding.fix.index("force")
+
+
 def test_a_cause_explains_the_failed_check_of_its_own_service_only(hosts: Hosts) -> None:
     answers = (answer("proxy"), answer("web"))
     (proxy,) = findings(hosts, "proxy", *answers)
