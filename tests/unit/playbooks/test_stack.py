@@ -54,6 +54,14 @@ def test_a_service_is_deployed_also_if_the_limit_excludes_the_managers(play: Pla
     assert (done.of("services")["m2"]["services"], done.of("services")["m2"]["exclusive"]) == (services[1:], False)
 
 
+def test_a_deploy_that_skips_the_backups_does_not_ask_for_a_restore(play: Play) -> None:
+    backups = [{"name": "night", "service": "db", "restore_on_create": True}]
+    variables = {"swarm_services": [{"name": "db", "image": "db:1"}], "swarm_backups": backups}
+    done = play("service", HOSTS, "--skip-tags", "volume_backups", service="db", **variables)
+    assert (done.returncode, done.changes) == (0, [("m2", "services")]), done.output
+    assert [backup["needs_site"] for backup in done.of("services")["m2"]["_backups"]] == [False]
+
+
 def test_without_a_live_manager_nothing_is_deployed(play: Play) -> None:
     done = play("stack", {**HOSTS, "m2": Node("manager", leader=False)}, stack="shop", swarm_stacks=[SHOP])
     assert (done.returncode, done.changes) == (2, []), done.output
