@@ -7,5 +7,5 @@ known_issues:
   - After demotions to one manager, each restart of this manager can leave it outside of the gossip, until Docker has restarted on a worker.
     The playbook ``mend`` repairs this.
   - Checks begin when a rolling update is complete, so clients reach a bad release until its rollback. Only a health check stops it earlier.
-  - Engines 27 to 29 cannot allocate an overlay network with an IPv6 subnet. The playbook ``upgrade`` does not look for such networks.
+  - Engines 27 to 29 cannot allocate an overlay network with an IPv6 subnet.
   - A share that hangs at boot delays Docker if a standalone container mounts it.

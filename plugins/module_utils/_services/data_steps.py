@@ -82,7 +82,8 @@ def judge_steps(
 def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: Sequence[Item], backups: Sequence[Backup]) -> Verdict:
     """Judge the steps that start a service before its restore_on_create. `known` also has the services that the run recreates.
 
-    A deploy does not open the repository. But site restores nothing after the first start, so empty data would stay.
+    site restores nothing after the first start, so empty data would stay. A deploy does not open the repository,
+    which has no snapshot before the very first one. So only an incomplete restore makes the harm certain.
     """
     unrestored = {backup.service: backup.name for backup in backups if backup.needs_site}
     problems = []
@@ -92,10 +93,10 @@ def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: 
             continue
         where = f"service {step.name}"
         backup = unrestored[step.name]
-        fix = "Run the playbook site. To continue without a restore, add --skip-tags volume_backups"
         homes = [hostname(node) for node in nodes if node_label(step.name) in node.values["labels"]]
         if step.name in known:
             if _awaits_restore(known[step.name].document["Spec"]) and not _awaits_restore(step.call.body):
+                fix = "Run the playbook site. To continue without a restore, add --skip-tags volume_backups"
                 problems.append(Problem(where, f"it waits for the restore of backup {backup}, which site has not completed", fix))
         elif homes and is_pinned(step.call.body):
             warnings.append(
@@ -103,7 +104,10 @@ def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: 
                 "If that data is gone, run restore_volume."
             )
         else:
-            problems.append(Problem(where, f"it is new, and only site restores backup {backup} before its first start", fix))
+            warnings.append(
+                f"{where}: it starts without its data, because only site restores backup {backup} before a first start. "
+                f"If this backup has snapshots, run `restore_volume -e restore_volume_backup={backup}`."
+            )
     return Verdict(tuple(problems), tuple(warnings))
 
 

@@ -222,9 +222,9 @@ NEEDS_SITE = [{"name": "night", "service": "db", "needs_site": True}]
 
 
 @pytest.mark.parametrize("replicas", [0, 1])
-def test_deploy_does_not_create_a_service_that_site_would_restore(swarm: Swarm, replicas: int) -> None:
+def test_deploy_warns_about_a_new_service_that_site_would_restore(swarm: Swarm, replicas: int) -> None:
     outcome = swarm.deploy(DB | {"replicas": replicas}, _backups=NEEDS_SITE)
-    assert outcome.startswith("refused") and "only site restores backup night" in outcome
+    assert outcome.startswith("warned") and "only site restores backup night" in outcome
 
 
 @pytest.mark.parametrize("change", [{"replicas": 1}, {"exact": True}], ids=["entry", "stack"])
