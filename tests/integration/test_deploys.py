@@ -106,7 +106,9 @@ def test_crashing_program_fails_soon_and_a_one_shot_service_completes(cluster: M
     soon = {"failure_timeout": 40}
     run = deploy(cluster, ansible, once, {**crash, **soon}, {**sick, **soon, "placement": {"constraints": ["node.role == manager"]}})
     figures.append(f"a crashing and an unhealthy program fail their deploy after {run.seconds:.0f} s")
-    assert "non-zero exit (3)" in run.refused() and "Timed out" not in run.refused() and "deploy-once" not in run.refused()
+    failure, staying = run.refused().splitlines()
+    assert "non-zero exit (3)" in failure and "Timed out" not in failure and "deploy-once" not in failure
+    assert staying == "These services stay on the new release: deploy-once."
     assert run.shows("Service deploy-crash has failed.") and run.shows("docker service logs --tail 20 deploy-crash")
     assert run.shows("Output: exit code 1: no database")
     assert not deploy(cluster, ansible, once).succeeded().only.changed
