@@ -225,6 +225,18 @@ def test_a_volume_on_a_disk_is_moved_and_site_restores_it_after_its_loss(lab: Ma
     assert rows(lab, OLD, DISK) == ["on-disk"] and not leftovers(lab)
 
 
+def test_site_keeps_the_data_that_a_node_has_and_pins_the_service_there(lab: Machines, ansible: Ansible) -> None:
+    lab.shell(lab.manager, f"docker service rm {DISK}; docker node update --label-rm io.meshwork.swarm.pinned.{DISK} {OLD}")
+    eventually(lambda: lab.shell(OLD, "grep loop7 /proc/mounts", check=False), "".__eq__, 60, "Docker unmounts the disk")
+    lab.everywhere("mount /dev/loop7 /mnt && hostname >/mnt/rows && umount /mnt")
+    free = {option: value for option, value in ON_DISK["swarm_services"][0].items() if option != "pinned"}
+    play(ansible, "site", "--tags", "services", variables={**ON_DISK, "swarm_services": [free]}, timeout=600).succeeded()
+    (node,) = lab.tasks(DISK).values()
+    assert rows(lab, node, DISK) == [node]
+    (constraint,) = lab.inspect("service", DISK)["Spec"]["TaskTemplate"]["Placement"]["Constraints"]
+    assert constraint.replace(" ", "") == f"node.hostname=={node}"
+
+
 def test_a_removal_leaves_the_snapshots_and_no_credentials(lab: Machines, ansible: Ansible) -> None:
     absent = [{"name": each["name"], "state": "absent"} for each in (*BACKUPS, *ON_DISK["swarm_backups"])]
     play(ansible, "site", "--tags", "volume_backups", variables={"swarm_backups": absent}).succeeded()
