@@ -3,7 +3,7 @@ major_changes:
   - restore_volume - builds the new data beside the old, loads a dump in a temporary task, and only then stops the service.
     If the switch or the start fails, the service returns to its old data. ``move_volume`` ends in the same way.
   - swarm_backups - with ``restore_on_create``, ``site`` restores the latest snapshot before a service first starts.
-    The playbooks ``stack`` and ``service`` do not restore. They warn about such a first start, and refuse it after an incomplete restore.
+    The playbooks ``stack`` and ``service`` do not restore. They warn about such a first start, and refuse it after an incomplete restore, as ``scale`` does.
 minor_changes:
   - swarm_backups - ``database`` saves all databases and roles of PostgreSQL or MariaDB.
   - Drills rehearse a restore and check the repository (``restore_volume_test``, ``test_schedule``). ``doctor``, the report and the metrics show their result.

@@ -58,7 +58,8 @@ def scale(run: Run) -> Json:
         example = """-e '{"scale_services": {"web": 5}}'"""
         raise SwarmError(f"scale_services: no services are given. Set the services and their replicas, for example {example}.")
     services = [{"name": name, "replicas": count} for name, count in replicas.items()]
-    return {"services": services, **backups_option(run.own), **run.own.options("services", "wait_timeout")}
+    backups = backups_option(run.own, omits_restores="volume_backups" not in run.skipped_tags)
+    return {"services": services, **backups, **run.own.options("services", "wait_timeout")}
 
 
 def _variable(run: Run, name: str, convert: Callable[[Any], Any]) -> Any:

@@ -182,6 +182,12 @@ def test_services_are_scaled_from_a_dictionary_or_its_text(services: Any) -> Non
     assert commands.scale(run(scale_services=services)) == {"services": [{"name": "web", "replicas": 5}], "wait_timeout": 300}
 
 
+def test_scale_says_that_it_does_not_restore_before_a_first_start() -> None:
+    backups = [{"name": "night", "service": "db", "restore_on_create": True}]
+    (backup,) = commands.scale(run(scale_services={"db": 1}, swarm_backups=backups))["_backups"]
+    assert backup["needs_site"]
+
+
 @pytest.mark.parametrize("variables", [{}, {"scale_services": "web"}, {"scale_services": ["web"]}])
 def test_scale_shows_the_form_to_write(variables: dict[str, Any]) -> None:
     with pytest.raises(SwarmError, match="Set the services and their replicas"):
