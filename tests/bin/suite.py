@@ -36,10 +36,12 @@ HELPER = re.compile(r"tests/integration/(?:stories/(?!machines|playing|__)(\w+)\
 """Files that only some parts use. These parts have the name in their command or in one of their files."""
 LAB_NAME = os.environ.get("LAB_NAME") or "test"
 STORIES = CHECKOUT / "tests" / "integration"
+REMOVES_THE_CLUSTER = re.compile(r'\b(bare: None|building: list)|"(bare|building)"')
+"""The fixtures of a story after which the next one must build the cluster again."""
 SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs")
 
-# The longest files run first, so that all labs finish at about the same time. The others follow.
+# The longest files run early, so that all labs finish at about the same time.
 LONGEST_STORIES = (
     "test_backup",
     "test_engine",
@@ -82,6 +84,8 @@ def everything() -> list[Phase]:
     """All phases of ``test-all``. Each one creates what it needs on its lab."""
     files = [path.stem for path in sorted(STORIES.glob("test_*.py"))]
     files.sort(key=lambda name: LONGEST_STORIES.index(name) if name in LONGEST_STORIES else len(LONGEST_STORIES))
+    # so each lab builds the cluster once for all stories that keep it
+    files.sort(key=lambda name: not REMOVES_THE_CLUSTER.search((STORIES / f"{name}.py").read_text()))
     return [
         make("firewall-matrix"),
         make("molecule-ha"),
