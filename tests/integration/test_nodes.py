@@ -129,11 +129,12 @@ def test_a_last_manager_that_the_workers_do_not_call_is_mended(cluster: Machines
         cluster.shell(node, "systemctl restart docker", timeout=180)
         eventually(lambda: peers() == set(cluster.addresses.values()), bool, 180, "all nodes are in the gossip")
 
-    ansible.playbook("site.yml", managers=3).succeeded()
+    # Engine 29 calls each manager that it knew at its start. So the later workers must start while the first node is none.
+    ansible.playbook("site.yml", managers=",".join(cluster.workers)).succeeded()
     for node in cluster.workers:
         restart(node)
         line = "docker node ls --format '{{.ManagerStatus}}' | grep -c 'Leader\\|Reachable'"
-        eventually(partial(cluster.shell, node, line, check=False), "3\n".__eq__, 120, "all managers are reachable")
+        eventually(partial(cluster.shell, node, line, check=False), "2\n".__eq__, 120, "all managers are reachable")
     assert ansible.playbook("site.yml").succeeded().shows("restart Docker on one worker")
 
     backup = ("backup.yml", "-e", json.dumps({"backup_folder": str(tmp_path), "backup_allow_interruption": True}))
