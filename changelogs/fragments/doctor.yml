@@ -5,6 +5,8 @@ minor_changes:
   - doctor - compares the names and connections that fail in a task with the services and networks that exist (F144, F145).
     ``doctor_watch_seconds`` sets how long it watches.
   - doctor - sends the checks of ``swarm_checks`` (F146). Its last line says what was examined.
+  - doctor - explains a failed check with a hostname, an extra host or an alias that hides a service, with a network that is only internal,
+    and with source ports that are used up.
   - doctor - finds a virtual IP outside of the subnet of a load balancer (F147), and UDP senders that conntrack keeps from their task (F148).
   - doctor - names a damaged ``tasks.db`` with its fix, and shows the reason that the leader has logged for a network without a subnet.
   - doctor - names an overlay network with an IPv6 subnet that is older than the upgrade of the leader to Engine 27 to 29 (F17).

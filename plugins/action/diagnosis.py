@@ -15,12 +15,14 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import Answer, read_answers
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster, read_cluster
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import TASKS, Case
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import checks_to_repeat
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_floating import check_floating
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
@@ -77,6 +79,7 @@ class ActionModule(ActionBase):
                 "notes": [],
                 "confirmed": False,
                 "_count": plan_counts(cluster, cases),
+                "_repeat": checks_to_repeat(cluster, planned.get("checks", ()), answers),
             }
         notes += find_notes(cluster, repeated, answers)
         for case in cases:
@@ -95,10 +98,13 @@ class ActionModule(ActionBase):
             run = current_run(self, variables)
             settings = run.site[cluster.live or run.host]
             problems = settings.problems_of(*VARIABLES)
-            exist = bool(settings.value("swarm_checks")) or any(service["has_check"] for service in cluster.services)
+            entries = settings.value("swarm_checks") or ()
+            exist = bool(entries) or any(service["has_check"] for service in cluster.services)
+            checks = () if problems else collect_checks(entries, {}).by_name.values()
         except (SwarmError, AnsibleError) as error:
             return {"send": False, "problems": [str(error)]}
-        return {"send": exist and not problems, "manager": cluster.live, "problems": problems}
+        of_services = [check.without_secrets() for check in checks if check.service]
+        return {"send": exist and not problems, "manager": cluster.live, "problems": problems, "checks": of_services}
 
     def _against_inventory(self, cluster: Cluster, variables: dict[str, Any]) -> tuple[list[Case], list[Note]]:
         """The checks that need the inventory. A mistake there must not stop a diagnosis."""

@@ -46,6 +46,12 @@ options:
     type: int
     default: 0
     version_added: 1.4.0
+  _repeat:
+    description: Private. The checks to send to the tasks of this host during the watch.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.4.0
 notes:
   - The module must run as root.
 """
@@ -82,6 +88,7 @@ def main() -> None:
             "reference_clock": {"type": "float"},
             "_details": {"type": "bool", "default": False},
             "_watch": {"type": "int", "default": 0},
+            "_repeat": {"type": "list", "elements": "dict", "default": []},
         },
         supports_check_mode=True,
     )

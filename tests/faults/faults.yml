@@ -1196,3 +1196,27 @@ F147-virtual-ip-in-another-subnet:
     on node1 'docker network create -d overlay --subnet 10.26.0.0/29 --subnet 10.26.1.0/24 two
       start victim --stop-grace-period 1s --replicas 5 --network two meshwork-lab:1; wait_for replicas victim 5/5'
   undo: on node1 'docker service rm victim; remove_network two'
+
+F144-hostname-hides-a-service:
+  # nothing calls the task but its check
+  says: [its hostname is api]
+  inject: |
+    on node1 'start_proxy http://api:8081/ --network back --hostname api; sleep 30'
+  undo: on node1 'docker service rm victim; docker config rm page'
+
+F146-extra-host-hides-a-service:
+  says: [its extra host api leads to 10.97.0.99]
+  inject: on node1 start_proxy http://api:8080/ --network back --host api:10.97.0.99
+  undo: on node1 'docker service rm victim; docker config rm page'
+
+F146-only-on-an-internal-network:
+  says: [only on internal networks]
+  inject: on node1 'docker network create -d overlay --internal inner; start_proxy http://10.97.0.11:8080/ --network inner'
+  undo: on node1 'docker service rm victim; docker config rm page; remove_network inner'
+
+F146-source-ports-used-up:
+  says: [use up its 10 source ports]
+  inject: |
+    on node1 'start_proxy http://api:8080/ --network back --sysctl "net.ipv4.ip_local_port_range=40000 40009"
+      docker exec --detach $(container victim) sh -c "for i in \$(seq 10); do sleep 1d | nc api 8080 & done; wait"'
+  undo: on node1 'docker service rm victim; docker config rm page'

@@ -81,6 +81,15 @@ start() {
     docker service create --quiet --detach --no-resolve-image --name "$@"
 }
 
+# start_proxy URL OPTIONS: the service victim with a check, on this node. It answers 502 if it cannot get the URL
+start_proxy() {
+    printf '%s\n' '#!/bin/sh' "if timeout 3 wget -qO /dev/null $1; then printf '\r\n'; else printf 'Status: 502 Bad Gateway\r\n\r\n'; fi" |
+        docker config create page -
+    start victim --stop-grace-period 1s --constraint "node.hostname==$(hostname)" --label 'meshwork.swarm.check={"port": 8080}' \
+        --config src=page,target=/www/cgi-bin/index.cgi,mode=0755 "${@:2}" meshwork-lab:1 httpd -f -p 8080 -h /www
+    wait_for replicas victim 1/1
+}
+
 # leave: leave the swarm. The Engine can need longer than it allows itself, and the second try then succeeds
 leave() {
     docker swarm leave --force || docker swarm leave --force

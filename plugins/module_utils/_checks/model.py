@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 from .._core.errors import SwarmError
-from .._core.table import Document, dig
+from .._core.table import Document, Json, dig
 
 LABEL = "meshwork.swarm.check"
 OPTIONS: Mapping[str, Document] = {
@@ -72,6 +72,10 @@ class Check:
         if self.port != DEFAULT_PORTS[self.scheme]:
             host += f":{self.port}"
         return f"check {self.scheme}://{host}{path}"
+
+    def without_secrets(self) -> Json:
+        """Return the check of a service as an entry of `swarm_checks`, without its query and headers."""
+        return {"service": self.service, "port": self.port, "path": self.path.partition("?")[0], "scheme": self.scheme}
 
     def status_problem(self, status: int) -> str:
         """Say what is wrong with the status of a response; "" if nothing is."""

@@ -128,6 +128,10 @@ class Activity:
     unaccepted: Mapping[str, int] = field(default_factory=dict)
     """How many connections wait for the program, by port."""
     has_gateway: bool = True
+    unroutable: int = 0
+    """How often it has found no route to an address."""
+    exhausted: Mapping[str, int] = field(default_factory=dict)
+    """The servers for which it has used up its source ports, with the number of these."""
     failed_names: Sequence[str] = ()
     failed_connections: Sequence[FailedConnection] = ()
 

@@ -83,7 +83,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
         evidence["details"] = read_details(host, evidence)
     evidence["allocation_errors"] = _allocation_errors(evidence["swarm"] or {})
     evidence["udp_flows"] = _udp_flows(evidence)
-    evidence["activities"] = [asdict(activity) for activity in watch.finish()]
+    evidence["activities"] = [asdict(activity) for activity in watch.finish(params.get("_repeat") or ())]
     evidence["seconds"] = round(time.monotonic() - began, 1)
     return evidence
 

@@ -12,10 +12,13 @@ import os
 import re
 import time
 from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from typing import Any
 
+from .._checks.model import Check, parse_check
+from .._checks.send_http import send_check
 from .._core.errors import EngineError, EngineUnreachable, SwarmError
 from .._core.reconcile import look_until
 from .._core.table import Document
@@ -25,7 +28,7 @@ from .._kernel.ports import unaccepted
 from .._membership.model import instant
 from .activity import Activity, Image, Usage
 from .cluster import DEFAULT_ROUTE
-from .read_attempts import MAX_SHOWN, AnswerWatch, read_unanswered
+from .read_attempts import MAX_SHOWN, AnswerWatch, count_unroutable, read_exhausted, read_unanswered
 from .read_cgroups import CgroupWatch, cgroup_members, find_cgroup
 from .read_engine import SERVICE
 from .read_host import text_of
@@ -39,6 +42,8 @@ MAX_TASKS = 200
 """Each needs three open files, of usually 1024."""
 MAX_THREADS = 500
 """Of each task."""
+MAX_REQUESTS = 16
+LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "127.0.0.1"}
 BEHAVIOR = ("Env", "Entrypoint", "Cmd", "User", "WorkingDir")
 
 
@@ -77,10 +82,14 @@ class Watch:
                 self._note(container, error)
         self._end = time.monotonic() + self._seconds
 
-    def finish(self) -> list[Activity]:
-        """Wait for the end of the watch, and return what each task has done."""
+    def finish(self, failed_checks: Sequence[Document] = ()) -> list[Activity]:
+        """Wait for the end of the watch, and return what each task has done.
+
+        An idle task tries to reach nobody. So those with `failed_checks` get these requests again.
+        """
         activities = []
         with self._opened:
+            self._repeat([parse_check(entry, "_repeat") for entry in failed_checks])
             if self._tasks:
                 look_until(time.monotonic, lambda now: now >= self._end, self._seconds)
             host_mounts = read_mounts()
@@ -93,6 +102,13 @@ class Watch:
                     self._note(task.container, error)
         return activities
 
+    def _repeat(self, checks: Sequence[Check]) -> None:
+        requests = [(task, check) for task in self._tasks for check in checks if check.service == task.service]
+        with ThreadPoolExecutor(MAX_REQUESTS) as pool:
+            for task, check in requests[:MAX_REQUESTS]:
+                # it has no effect but the request, so the error of a task that has ended does not matter
+                pool.submit(task.ask, check)
+
     def _note(self, container: Document, error: Exception) -> None:
         """Keep the error, unless the task has ended."""
         if os.path.exists(f"/proc/{container['State']['Pid']}/ns/net"):
@@ -102,6 +118,7 @@ class Watch:
 class _TaskWatch:
     def __init__(self, container: Document, image: Image, questions: Questions, holders: Mapping[int, int], opened: ExitStack) -> None:
         self.container = container
+        self.service = container["Config"]["Labels"].get(SERVICE, "")
         self._image = image
         self._pid = container["State"]["Pid"]
         self.cgroup = find_cgroup(self._pid, container["Id"])
@@ -116,17 +133,26 @@ class _TaskWatch:
             self._answers = AnswerWatch(self._namespace, opened)
             with self._namespace.entered():
                 self._unaccepted = unaccepted()
+                self._unroutable = count_unroutable()
+
+    def ask(self, check: Check) -> None:
+        """Send a check to this task. A refusal would look like its own attempt, so the port must be open."""
+        if not self._answers:
+            return
+        with self._namespace.entered():
+            addresses = program_ports().get(f"{check.port}/tcp")
+            if addresses:
+                send_check(check, LOOPBACK.get(addresses[0], addresses[0]), check.port)
 
     def _members(self, file: str) -> list[int]:
         return cgroup_members(self.cgroup, file)[:MAX_THREADS] if self.cgroup else [self._pid]
 
     def activity(self, host_mounts: Sequence[Mount]) -> Activity:
-        labels = self.container["Config"]["Labels"]
         processes = self._members("cgroup.procs")
         blocked = still_blocked(self._sleeps)[:MAX_SHOWN]
         activity = Activity(
-            task=labels[TASK_ID],
-            service=labels.get(SERVICE, ""),
+            task=self.container["Config"]["Labels"][TASK_ID],
+            service=self.service,
             container=self.container["Id"][:12],
             age=round(time.time() - (instant(self.container["State"]["StartedAt"]) or 0.0), 1),
             image=self._image,
@@ -145,6 +171,8 @@ class _TaskWatch:
                 listening=program_ports(),
                 unaccepted={port: queues[port] for port, count in self._unaccepted.items() if queues.get(port, 0) >= count},
                 has_gateway=DEFAULT_ROUTE in host_network.gateways(),
+                unroutable=count_unroutable() - self._unroutable,
+                exhausted=read_exhausted(),
                 failed_names=self._answers.failed_names(" ".join(search).split()),
                 failed_connections=[*self._answers.refusals(), *read_unanswered()],
             )

@@ -19,6 +19,7 @@ from contextlib import ExitStack, suppress
 from .._host.read import read_parameter
 from .._kernel import netlink
 from .._kernel.namespaces import Namespace
+from .._kernel.ports import SOCKETS, used_source_ports
 from .._probe import dns
 from .._probe.read_capture import SO_RCVBUFFORCE, attach_filter
 from .._probe.send_requests import CONTAINED_PORTS
@@ -30,6 +31,7 @@ from .references import is_host_name
 MAX_PACKETS = 2000
 MAX_SHOWN = 20
 BUFFER_BYTES = 1 << 20
+NEARLY_ALL = 0.9
 UDP_HEADER = 8
 RESET_AND_ACK = 0x14
 REFUSALS = (
@@ -120,6 +122,20 @@ def read_unanswered() -> list[FailedConnection]:
             ages.setdefault((flow.address, flow.port), []).append(lifetime - flow.seconds_left)
     failed = [FailedConnection(*target, len(times), min(times), max(times) - min(times)) for target, times in ages.items()]
     return sorted(failed, key=lambda connection: connection.age)[:MAX_SHOWN]
+
+
+def count_unroutable() -> int:
+    """Return how often a program in the namespace of this thread has found no route. Raises OSError."""
+    names, values = (SOCKETS / "snmp").read_text().splitlines()[:2]
+    return int(dict(zip(names.split(), values.split()))["OutNoRoutes"])
+
+
+def read_exhausted() -> dict[str, int]:
+    """Return the servers for which the namespace of this thread has hardly a source port left."""
+    first, last = map(int, (read_parameter("net/ipv4/ip_local_port_range") or "1 65535").split())
+    ports = range(first, last + 1)
+    used = used_source_ports(ports, at_least=int(NEARLY_ALL * len(ports)))
+    return dict.fromkeys(used, len(ports))
 
 
 def read_udp_flows(ports: Collection[int]) -> list[UdpFlow]:

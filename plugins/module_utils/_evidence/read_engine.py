@@ -13,7 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from .._checks.model import LABEL as CHECK_LABEL
+from .._checks.model import check_labels, collect_checks
 from .._core.errors import EngineError
 from .._core.item import STACK_LABEL, Item
 from .._core.table import Document, dig
@@ -36,7 +36,7 @@ from .errors import without_credentials
 from .read_host import STOPPED, process_state
 from .read_mounts import FileSystems
 from .read_tasks import TASK, covered_mounts, full_mounts, read_program_ports
-from .references import references
+from .references import hosts_entries, references
 
 Shown = dict[str, Any]
 SERVICE = "com.docker.swarm.service.name"
@@ -264,7 +264,7 @@ def _swarm_network(document: Document, listing: Listing) -> Shown:
 
 
 def _services(engine: Any, services: Sequence[Document], networks: Mapping[str, str], nodes: Sequence[Item]) -> list[Shown]:
-    """Return the services, each with the names of those that it `refers_to`."""
+    """Return the services, each with the names of those that it `refers_to`, and that its /etc/hosts `overrides`."""
     shown = [_service(document, networks, nodes) for document in services]
     names = set()
     for service in shown:
@@ -277,6 +277,7 @@ def _services(engine: Any, services: Sequence[Document], networks: Mapping[str, 
             configs = {config["ID"]: config["Spec"].get("Data") or "" for config in engine.get("/configs") or ()}
     for service, document in zip(shown, services):
         service["refers_to"] = references(document["Spec"], configs, names)
+        service["overrides"] = {name: address for name, address in hosts_entries(document["Spec"]).items() if name in names}
     return shown
 
 
@@ -291,6 +292,7 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
     endpoint: Document = document.get("Endpoint") or {}
     constraints = (template.get("Placement") or {}).get("Constraints") or ()
     aliases = aliases_of(spec, networks)
+    labels = check_labels([document])
     return {
         "name": str(spec["Name"]),
         "updated": instant(str(document.get("UpdatedAt") or "")) or 0.0,
@@ -305,7 +307,8 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "networks": list(aliases),
         "aliases": aliases,
         "vips": [_host(vip["Addr"]) for vip in endpoint.get("VirtualIPs") or () if vip.get("Addr")],
-        "has_check": CHECK_LABEL in (spec.get("Labels") or {}),
+        "has_check": bool(labels),
+        "checks": [check.without_secrets() for check in collect_checks((), labels).by_name.values()],
         "held": HOLD_LABEL in (spec.get("Labels") or {}),
         "data": [each.target for each in local_data(spec) if each.kind == "volume"],
         "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),

@@ -42,6 +42,18 @@ def bare_name(name: str, networks: Iterable[str]) -> str:
     return name
 
 
+def hosts_entries(spec: Document) -> dict[str, str]:
+    """Return the names that /etc/hosts answers in place of DNS, with their addresses. That of the hostname is ""."""
+    container = dig(spec, ("TaskTemplate", "ContainerSpec")) or {}
+    entries = {}
+    for line in container.get("Hosts") or ():
+        address, _space, names = line.strip().partition(" ")
+        entries.update(dict.fromkeys(names.lower().split(), address))
+    if container.get("Hostname"):
+        entries.setdefault(container["Hostname"].lower(), "")
+    return entries
+
+
 def references(spec: Document, configs: Mapping[str, str], names: Container[str]) -> dict[str, list[int]]:
     """Return those `names` that a service refers to, with the ports. `configs` has base64 by ID."""
     container = dig(spec, ("TaskTemplate", "ContainerSpec")) or {}
@@ -50,8 +62,7 @@ def references(spec: Document, configs: Mapping[str, str], names: Container[str]
     for config in container.get("Configs") or ():
         texts.append(base64.b64decode(configs.get(config["ConfigID"], "")).decode(errors="replace"))
     text = _LOGIN.sub("", _COMMENT.sub("", "\n".join(texts).lower()))
-    # /etc/hosts answers for these names
-    fixed = " ".join([container.get("Hostname") or "", *(container.get("Hosts") or ())]).lower().split()
+    fixed = hosts_entries(spec)
     ports: dict[str, set[int]] = {}
     for place in _PLACES:
         for host, port in place.findall(text):

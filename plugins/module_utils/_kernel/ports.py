@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 import itertools
+import re
 import socket
 import struct
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -72,13 +74,40 @@ def _sockets(name: str, state: str) -> Iterator[tuple[str, int, list[str]]]:
                     if name.startswith("tcp"):
                         return
                     continue
-                address, _colon, port = columns[1].partition(":")
-                words = struct.unpack(f">{len(address) // 8}I", bytes.fromhex(address))
-                packed = struct.pack(f"={len(words)}I", *words)
-                yield socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed), int(port, 16), columns
+                yield (*_endpoint(columns[1]), columns)
     except (OSError, StopIteration):
         # the kernel has no IPv6
         return
+
+
+def _endpoint(column: str) -> tuple[str, int]:
+    address, _colon, port = column.partition(":")
+    words = struct.unpack(f">{len(address) // 8}I", bytes.fromhex(address))
+    packed = struct.pack(f"={len(words)}I", *words)
+    return socket.inet_ntop(socket.AF_INET if len(packed) == 4 else socket.AF_INET6, packed), int(port, 16)
+
+
+def used_source_ports(ports: range, at_least: int) -> list[str]:
+    """Return the servers to which this namespace has that many TCP connections from `ports`, also closed ones in TIME_WAIT."""
+    # the lists of sockets are slow to read, and these sums are not
+    sums = re.findall(r"^TCP6?: inuse (\d+)(?: .*\btw (\d+))?", _read("sockstat") + _read("sockstat6"), re.M)
+    if sum(int(opened) + int(closed or 0) for opened, closed in sums) < at_least:
+        return []
+    counts: Counter[str] = Counter()
+    for name in ("tcp", "tcp6"):
+        for line in _read(name).splitlines()[1:]:
+            _number, local, remote, _rest = line.split(maxsplit=3)
+            if int(local.partition(":")[2], 16) in ports:
+                counts[remote] += 1
+    servers = [_endpoint(remote) for remote, count in counts.items() if count >= at_least]
+    return [f"{address.removeprefix('::ffff:')}:{port}" for address, port in servers if port]
+
+
+def _read(name: str) -> str:
+    """Return a file about sockets. Those of IPv6 can be missing."""
+    with suppress(OSError):
+        return (SOCKETS / name).read_text()
+    return ""
 
 
 def tcp_port_free(port: int) -> bool:

@@ -122,4 +122,6 @@ def find_causes(cluster: Cluster, answers: Sequence[Answer] = ()) -> tuple[Case,
     observed = observe_tasks(cluster, answers)
     symptoms = [*checks_published.check_requests(cluster), *check_answers(cluster, answers)]
     cases = fold([*causes, *lost, *states, *faults(observed), *run(CONSEQUENCES), *underlay, *overlay, *symptoms])
-    return tuple(with_observations(case, observed) for case in cases if case.finding.id)
+    named = [case for case in cases if case.finding.id]
+    troubled = {service for case in named for service in case.services}
+    return tuple(with_observations(case, observed, troubled) for case in named)

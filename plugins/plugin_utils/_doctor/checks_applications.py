@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from ...module_utils._checks.answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, describe
+from ...module_utils._core.table import Document, Json
 from ...module_utils._evidence.cluster import Cluster
 from .cases import CHECK, Case
 from .model import FAILED_CHECK, NOT_CHECKED, UNKNOWN, Finding, Note
@@ -32,6 +33,20 @@ def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]
         tasks = cluster.running(service) if service in cluster.tasks_of else []
         hosts = frozenset(cluster.host_name(task["node"]) for task in tasks)
         yield Case(finding, CHECK, suspects=hosts, services=frozenset({service} - {""}))
+
+
+def checks_to_repeat(cluster: Cluster, of_inventory: Sequence[Document], answers: Sequence[Answer]) -> list[Json]:
+    """Return the checks of the services that have failed one, each with the port of the containers."""
+    failing = {answer.service for answer in answers if answer.state == FAILED}
+    checks = []
+    for service in cluster.services:
+        if service["name"] not in failing:
+            continue
+        targets = {port["published"]: port["target"] for port in service["ports"] if port["protocol"] == "tcp"}
+        for check in (*of_inventory, *service.get("checks", ())):
+            if check["service"] == service["name"]:
+                checks.append({**check, "port": targets.get(check["port"], check["port"])})
+    return checks
 
 
 def untested_checks(answers: Sequence[Answer]) -> Iterator[Note]:

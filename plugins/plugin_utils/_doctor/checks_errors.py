@@ -181,7 +181,7 @@ def _full(cluster: Cluster, task: Document, ending: Document) -> Cause | None:
     if ending.get("full") and ending["exit_code"]:
         path, place = min(ending["full"].items())
         text = f"the program ends with exit code {ending['exit_code']}, and {lacking(place, full)} (its mount {path})"
-        return Cause("F104", text, free(place), True)
+        return Cause("F104", text, free(place, full), True)
     if "no space left on device" not in task["error"]:
         return None
     paths = re.findall(r"(?<![\w.])/[^\s:\"',]+", task["error"])
@@ -189,7 +189,7 @@ def _full(cluster: Cluster, task: Document, ending: Document) -> Cause | None:
     volume = re.search(_VOLUME, task["error"])
     if places:
         place = max(places, key=len)
-        return Cause("F104", lacking(place, full), free(place), True)
+        return Cause("F104", lacking(place, full), free(place, full), True)
     if volume:
         return Cause("F104", f"volume {volume[1]} has no free space", f"Run `docker volume inspect {volume[1]}`, and enlarge it", True)
     text = f"there was no space for {paths[-1]}" if paths else f"{UNKNOWN}. The error does not name a path"
@@ -202,9 +202,10 @@ def lacking(place: str, full: Mapping[str, str]) -> str:
     return f"the file system {place} has no free {full.get(place, 'space')}"
 
 
-def free(place: str) -> str:
+def free(place: str, full: Mapping[str, str]) -> str:
     """The fix for a full file system."""
-    return f"Delete files in {place} on the node, or enlarge it. `du -xh {place} | sort -h | tail` shows the largest folders"
+    option = "--inodes " if full.get(place) == "inodes" else ""
+    return f"Delete files in {place} on the node, or enlarge it. `du {option}-xh {place} | sort -h | tail` shows the largest folders"
 
 
 def _error(error: str) -> Cause | None:

@@ -151,10 +151,11 @@ def check_names(cluster: Cluster) -> Iterator[Case]:
     for network in cluster.networks:
         if network["ipv6"] and not any(":" in subnet for subnet in network["subnets"]):
             seen, cause = "IPv6 is on, but the network has no IPv6 subnet", "the swarm does not allocate IPv6 subnets automatically"
+            impact = "containers on different nodes reach each other only over IPv4"
             fix = "Recreate the network with an IPv6 subnet, or without IPv6"
             if _leader_lacks_ipv6(cluster):
                 fix = "Recreate the network with `enable_ipv6: false`. The Engine of the leader cannot allocate IPv6 subnets"
-            finding = Finding("F75", SWARM, f"network {network['name']}", seen, "a subnet", cause, "containers have no IPv6 address", fix)
+            finding = Finding("F75", SWARM, f"network {network['name']}", seen, "a subnet", cause, impact, fix)
             yield _case(finding, network["name"], TASKS)
     yield from _ingress(cluster)
 

@@ -227,14 +227,18 @@ def _case(cluster: Cluster, service: Document, cause: Cause, seen: str, nodes: S
 def check_mounts(cluster: Cluster) -> Iterator[Case]:
     """Running tasks that write to a full file system."""
     for host in cluster.active:
-        users: dict[str, set[str]] = {}
+        users: dict[str, set[tuple[str, str]]] = {}
         for container in host.evidence["containers"]:
             for path, place in (container.get("full") or {}).items() if container["service"] else ():
-                users.setdefault(place, set()).add(f"service {container['service']} mounts it at {path}")
-        yield from (_full_mount(host, place, sorted(texts)) for place, texts in users.items())
+                users.setdefault(place, set()).add((container["service"], path))
+        yield from (_full_mount(host, place, sorted(mounts)) for place, mounts in users.items())
 
 
-def _full_mount(host: HostState, place: str, users: Sequence[str]) -> Case:
-    seen, cause = f"it is full, and {', '.join(users)}", lacking(place, host.evidence["full"])
-    finding = Finding("F104", host.name, f"file system {place}", seen, "free space", cause, "the programs cannot write there", free(place))
-    return Case(finding, TASKS, frozenset((host.name,)), proven=not has_full_disk(host))
+def _full_mount(host: HostState, place: str, users: Sequence[tuple[str, str]]) -> Case:
+    """`users` are the services with their paths."""
+    full = host.evidence["full"]
+    seen = "it is full, and " + ", ".join(f"service {service} mounts it at {path}" for service, path in users)
+    impact = "the programs cannot add data there"
+    finding = Finding("F104", host.name, f"file system {place}", seen, "free space", lacking(place, full), impact, free(place, full))
+    services = frozenset(service for service, _path in users)
+    return Case(finding, TASKS, frozenset((host.name,)), causes=frozenset((CHECK,)), proven=not has_full_disk(host), services=services)

@@ -33,6 +33,8 @@ class Peer:
     """For how many seconds a task has waited for its first health check."""
     published: Mapping[int, int] = field(default_factory=dict)
     refers_to: Mapping[str, Sequence[int]] = field(default_factory=dict)
+    overrides: Mapping[str, str] = field(default_factory=dict)
+    """The names of services that its /etc/hosts answers, with their addresses. That of its hostname is ""."""
     watched: Sequence[Activity] = ()
 
     def shares_network(self, other: Peer) -> bool:
@@ -94,6 +96,7 @@ class Directory:
             starting=max((task["age"] for task in tasks if task["state"] == "starting"), default=0.0),
             published={port["published"]: port["target"] for port in service["ports"]},
             refers_to=service.get("refers_to") or {},
+            overrides=service.get("overrides") or {},
             watched=watched,
         )
         addresses = [address for task in tasks for address in task["addresses"].values()]
@@ -120,6 +123,14 @@ class Directory:
     def listeners(self, port: int) -> list[str]:
         """Return the services that listen on a TCP port."""
         return [name for name, peer in self.services.items() if f"{port}/tcp" in peer.listening]
+
+    def called(self) -> set[str]:
+        """Return the services that publish a port, or to which the definition of another one refers."""
+        names = {name for name, peer in self.services.items() if peer.published}
+        for client in self.services.values():
+            for name in client.refers_to:
+                names.update(peer.name for peer in self.by_name.get(name, ()) if peer is not client)
+        return names
 
     def quiet_seconds(self, network: str) -> float:
         """Return the seconds since a service or a task on a network has changed."""

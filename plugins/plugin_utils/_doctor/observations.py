@@ -10,7 +10,7 @@ limit. So only a FAULT is always a finding. The rest counts when the service has
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass, replace
 from enum import IntEnum
 
@@ -104,15 +104,18 @@ def faults(groups: Iterable[Group]) -> Iterator[Case]:
         )
 
 
-def with_observations(case: Case, groups: Sequence[Group]) -> Case:
-    """Add the observations about the services of a case. A suspect can be a cause that is not known."""
+def with_observations(case: Case, groups: Sequence[Group], troubled: Set[str]) -> Case:
+    """Add the observations about the services of a case. A suspect can be a cause that is not known.
+
+    The `troubled` services have cases of their own, which show their observations.
+    """
     weights = (Weight.SUSPECT,) if case.proven else (Weight.SUSPECT, Weight.LIKELY, Weight.DETAIL)
     related = []
     others = []
     for group in groups:
-        if case.services.isdisjoint(group.services):
+        if troubled.isdisjoint(group.services):
             others.append(group)
-        elif group.first.weight in weights:
+        elif case.services.intersection(group.services) and group.first.weight in weights:
             related.append(group)
     finding = case.finding
     if related and related[0].first.weight != Weight.DETAIL and finding.cause.startswith(UNKNOWN):

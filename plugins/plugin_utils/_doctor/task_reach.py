@@ -15,7 +15,7 @@ from ...module_utils._evidence.activity import Activity, FailedConnection
 from ...module_utils._evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from .checks_tasks import RECENT_SECONDS, STARTING_SECONDS
 from .directory import Directory, Peer
-from .model import ADDRESS, HINT, NAME, Note, duration, listed
+from .model import ADDRESS, HINT, LIMIT, NAME, Note, duration, listed
 from .observations import Observation, Weight
 
 
@@ -30,12 +30,13 @@ def observe_reach(cluster: Cluster) -> Iterator[Observation]:
             if task.task not in current or task.service not in directory.services:
                 continue
             client = directory.services[task.service]
-            for observation in (*_names(directory, client, task, logged), *_connections(directory, client, task)):
+            attempts = (*_names(directory, client, task, logged), *_connections(directory, client, task))
+            for observation in (*attempts, *_unsent(directory, client, task)):
                 yield replace(observation, service=client.name, host=host.name)
     for client in directory.services.values():
         # also for a program that ends at once, because it does not find its server
         nodes = {task["node"] for task in cluster.tasks_of[client.name] if task["wanted"] in ("ready", "running")}
-        for observation in _references(directory, client):
+        for observation in (*_references(directory, client), *_overridden(directory, client).values()):
             for node in nodes - {""}:
                 yield replace(observation, service=client.name, host=cluster.host_name(node))
 
@@ -73,9 +74,30 @@ def _references(directory: Directory, client: Peer) -> Iterator[Observation]:
         for observation in _name(directory, client, name):
             weight = Weight.LIKELY if visible else Weight.SUSPECT
             yield replace(observation, weight=weight, seen=f"its definition refers to {name}")
+        running = [peer.name for peer in visible if peer.runs]
+        if len(running) > 1:
+            cause = f"this name leads to {listed(running)} in turn"
+            yield Observation(NAME, Weight.LIKELY, f"its definition refers to {name}", cause, "Use a name that only one service has")
         for port in ports:
             if len(visible) == 1 and f"{port}/udp" not in visible[0].listening:
                 yield from _closed_port(visible[0], port, f"its definition refers to port {port} of {name}", Weight.SUSPECT)
+
+
+def _overridden(directory: Directory, client: Peer) -> dict[str, Observation]:
+    """Judge the names of other services that /etc/hosts leads elsewhere. The keys are their addresses."""
+    observations = {}
+    for name, address in client.overrides.items():
+        peers = [peer for peer in directory.by_name.get(name, ()) if client.knows(peer, name)]
+        if not peers or client in peers:
+            continue
+        cause = f"its hostname is {name}, so this name leads to itself, and not to service {peers[0].name}"
+        fix = f"Give {client.name} another hostname"
+        if address:
+            cause = f"its extra host {name} leads to {address}, and not to service {peers[0].name}"
+            fix = f"Remove this extra host from {client.name}"
+        seen = f"its /etc/hosts has the name {name}"
+        observations[address] = Observation(NAME, Weight.LIKELY, seen, cause, fix, f"it does not reach {peers[0].name}")
+    return observations
 
 
 def _name(directory: Directory, client: Peer, asked: str, has_gateway: bool = True) -> Iterator[Observation]:
@@ -94,8 +116,7 @@ def _name(directory: Directory, client: Peer, asked: str, has_gateway: bool = Tr
 
 def _unknown_name(directory: Directory, client: Peer, name: str, seen: str, has_gateway: bool) -> Observation:
     if "." in name and not has_gateway:
-        fix = f"If it must reach other hosts, add a network that is not internal to {client.name}"
-        return Observation(NAME, Weight.SUSPECT, seen, f"{client.name} is only on internal networks", fix)
+        return _only_internal(client, NAME, Weight.SUSPECT, seen)
     if "." in name:
         return Observation(NAME, Weight.LIKELY, seen, f"no nameserver resolves {name}", "Correct the name or the nameservers")
     similar = [known for known in directory.by_name if known.endswith(f"_{name}") or name.endswith(f"_{known}")]
@@ -135,12 +156,18 @@ def _without_tasks(client: Peer, peer: Peer, seen: str) -> Observation:
 
 
 def _connections(directory: Directory, client: Peer, task: Activity) -> Iterator[Observation]:
+    overridden = _overridden(directory, client)
     for failed in task.failed_connections:
         outcome = "are refused" if failed.refused else "get no answer"
         seen = f"its connections to {failed.address}:{failed.port} {outcome}"
         network = directory.network_of(failed.address)
         peer = directory.by_address.get(failed.address)
-        if ip_address(failed.address).is_loopback:
+        if failed.address in overridden:
+            yield replace(overridden[failed.address], weight=Weight.SUSPECT, seen=seen)
+        elif peer is client and "" in overridden:
+            weight = Weight.FAULT if client.ports_known else Weight.SUSPECT
+            yield replace(overridden[""], weight=weight, seen=seen)
+        elif ip_address(failed.address).is_loopback:
             yield from _loopback(directory, client, task, failed.port, seen)
         elif not network:
             weight = Weight.SUSPECT if failed.count > 1 else Weight.LIKELY
@@ -151,6 +178,23 @@ def _connections(directory: Directory, client: Peer, task: Activity) -> Iterator
         # what has failed before a change, or during it, says nothing about now
         elif failed.age + SETTLED_SECONDS < min(peer.unchanged, client.unchanged):
             yield from _peer_address(client, peer, failed, network, seen)
+
+
+def _unsent(directory: Directory, client: Peer, task: Activity) -> Iterator[Observation]:
+    """Judge the connections that fail before their first packet."""
+    if task.unroutable and not task.has_gateway:
+        yield _only_internal(client, ADDRESS, Weight.LIKELY, "it has no route to an address that it tries")
+    for server, ports in task.exhausted.items():
+        peer = directory.by_address.get(server.rpartition(":")[0])
+        seen = f"it can hardly open another connection to {server}" + (f" ({peer.name})" if peer else "")
+        cause = f"its open and recently closed connections use up its {ports} source ports"
+        fix = "Let the program reuse and close its connections, or widen the sysctl net.ipv4.ip_local_port_range of the service"
+        yield Observation(LIMIT, Weight.SUSPECT, seen, cause, fix)
+
+
+def _only_internal(client: Peer, identity: str, weight: Weight, seen: str) -> Observation:
+    fix = f"If it must reach other hosts, add a network that is not internal to {client.name}"
+    return Observation(identity, weight, seen, f"{client.name} is only on internal networks", fix)
 
 
 def _peer_address(client: Peer, peer: Peer, failed: FailedConnection, network: str, seen: str) -> Iterator[Observation]:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from ...module_utils._evidence.activity import LOCK, OUTPUT, Activity, Blocked, DataMount, Image
 from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._secrets.use import IN_PROGRESS
+from .directory import Directory
 from .model import BLOCKED, IMAGE, LIMIT, MOUNT, listed
 from .observations import Observation, Weight
 
@@ -26,11 +27,15 @@ RESOURCES = {"cpu": "the CPU", "memory": "memory", "io": "its disks"}
 
 def observe_waits(cluster: Cluster, working: Container[str]) -> Iterator[Observation]:
     """Return the observations about all running tasks. The `working` services have passed their checks."""
+    called = Directory(cluster).called()
     for host in cluster.active:
         for task in host.activities:
             # a limit that slows a task down does what it is for, unless a client waits too long
             has_clients = bool(task.listening) and task.service not in working
-            slowed = (*_cpu(task, has_clients), *_memory(task, has_clients))
+            slowed = [*_cpu(task, has_clients), *_memory(task, has_clients)]
+            if task.service not in called:
+                # the port of a worker can be for its metrics only
+                slowed = [replace(each, weight=max(each.weight, Weight.SUSPECT)) for each in slowed]
             for observation in (*_mounts(host, task), *slowed, *_counts(task), *_waits(task)):
                 yield replace(observation, service=task.service, host=host.name)
     yield from _images(cluster)

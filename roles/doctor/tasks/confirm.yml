@@ -19,6 +19,7 @@
   vars:
     __doctor_details: true
     __doctor_watch: "{{ doctor_watch_seconds | int and doctor_watch_seconds | int + 5 }}"
+    __doctor_repeat: "{{ doctor_diagnosis._repeat | default([]) }}"
 
 - name: Send the checks
   ansible.builtin.import_tasks: checks.yml

@@ -26,6 +26,7 @@
     timeout: 20
     _details: "{{ __doctor_details | default(false) }}"
     _watch: "{{ __doctor_watch | default(0) }}"
+    _repeat: "{{ __doctor_repeat | default([]) }}"
   register: doctor_evidence
   # the diagnosis reports hosts that do not answer
   ignore_unreachable: true

@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 import base64
+import socket
 import time
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 from unittest.mock import MagicMock
@@ -20,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_cgro
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_mounts import FileSystems, Mount
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_tasks import read_troubled
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.references import references
+from ansible_collections.meshwork.swarm.plugins.module_utils._kernel.ports import used_source_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe import dns
 from fakes.evidence import RECORDED
 
@@ -112,6 +115,16 @@ def test_the_journal_has_the_names_that_dockerd_has_forwarded_in_vain() -> None:
 def test_only_services_in_the_place_of_a_host_are_references(container: dict[str, Any], expected: dict[str, list[int]]) -> None:
     configs = {"nginx": base64.b64encode(b"# server db:80;\nproxy_pass http://api:8080;").decode()}
     assert references({"TaskTemplate": {"ContainerSpec": container}}, configs, {"api", "db"}) == expected
+
+
+def test_the_source_ports_to_one_server_are_counted() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as server, ExitStack() as clients:
+        for _number in range(5):
+            clients.enter_context(socket.create_connection(server.getsockname()))
+        name = f"127.0.0.1:{server.getsockname()[1]}"
+        assert name in used_source_ports(range(65536), at_least=5)
+        assert name not in used_source_ports(range(65536), at_least=6)
+        assert name not in used_source_ports(range(10), at_least=5)
 
 
 def test_the_rules_of_engine_29_for_single_containers_are_not_compared() -> None:

@@ -9,8 +9,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import BLOCKED, FAILED, PASSED, Answer
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose, find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import checks_to_repeat
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
@@ -128,6 +130,14 @@ def test_throttling_is_no_fault_if_the_checks_pass(hosts: Hosts) -> None:
     assert findings(hosts, "slow", answer("slow", PASSED)) == []
 
 
+def test_a_throttled_worker_with_a_port_is_a_hint_until_a_service_refers_to_it(hosts: Hosts) -> None:
+    definition(hosts, "slow")["ports"] = []
+    assert findings(hosts, "slow") == []
+    assert "CPU limit of 0.05" in notes(hosts)
+    definition(hosts, "web")["refers_to"] = {"slow": []}
+    assert [finding.id for finding in findings(hosts, "slow")] == ["F140"]
+
+
 def test_a_long_wait_for_a_busy_disk_is_no_fault(hosts: Hosts) -> None:
     task(hosts, "frozen")["blocked"][0]["disk_is_busy"] = True
     assert findings(hosts, "frozen") == []
@@ -185,6 +195,69 @@ def test_an_alias_exists_on_one_network_only(hosts: Hosts) -> None:
 def test_connections_without_an_answer(hosts: Hosts, connection: dict[str, Any], identities: list[str]) -> None:
     task(hosts, "byaddress")["failed_connections"][0].update(connection)
     assert [finding.id for finding in findings(hosts, "byaddress")] == identities
+
+
+@pytest.mark.parametrize(
+    ("defined", "done", "cause"),
+    [
+        ({"overrides": {"web": "192.0.2.1"}}, {}, "its extra host web leads to 192.0.2.1, and not to service web"),
+        ({"overrides": {"web": ""}}, {}, "its hostname is web, so this name leads to itself"),
+        ({}, {"has_gateway": False, "unroutable": 2}, "api is only on internal networks"),
+    ],
+    ids=["extra host", "hostname", "internal network"],
+)
+def test_what_is_silent_until_a_check_fails(hosts: Hosts, defined: dict[str, Any], done: dict[str, Any], cause: str) -> None:
+    definition(hosts, "api").update(defined)
+    task(hosts, "api").update(done)
+    assert findings(hosts, "api") == [] and cause not in notes(hosts)
+    (finding,) = findings(hosts, "api", answer("api"))
+    assert cause in finding.cause
+
+
+def test_a_hostname_may_be_the_own_name_of_a_service(hosts: Hosts) -> None:
+    definition(hosts, "api")["overrides"] = {"api": ""}
+    assert findings(hosts, "api", answer("api"))[0].cause == "not known"
+
+
+def test_a_task_that_calls_itself_by_the_name_of_another_service(hosts: Hosts) -> None:
+    definition(hosts, "api").update(overrides={"web": ""}, vips=["10.20.2.99"])
+    task(hosts, "api")["failed_connections"] = [{"address": "10.20.2.99", "port": 81, "count": 1, "refused": True}]
+    (finding,) = findings(hosts, "api")
+    assert (finding.id, finding.fix) == ("F144", "Give api another hostname")
+
+
+def test_a_name_of_two_services_explains_the_failed_check_of_its_client(hosts: Hosts) -> None:
+    definition(hosts, "api")["refers_to"] = {"web": []}
+    definition(hosts, "server").update(networks=["back"], aliases={"back": ["web"]})
+    assert findings(hosts, "api") == []
+    assert "this name leads to " in findings(hosts, "api", answer("api"))[0].cause
+
+
+def test_source_ports_that_are_used_up(hosts: Hosts) -> None:
+    server = definition(hosts, "web")["vips"][0]
+    task(hosts, "api")["exhausted"] = {f"{server}:8080": 20}
+    assert f"another connection to {server}:8080 (web)" in notes(hosts)
+    assert "use up its 20 source ports" in findings(hosts, "api", answer("api"))[0].cause
+
+
+def test_a_failed_check_does_not_repeat_what_another_finding_says(hosts: Hosts) -> None:
+    task(hosts, "api")["exhausted"] = {"192.0.2.1:80": 20}
+    assert "source ports" in " ".join(findings(hosts, "web", answer("web"))[0].evidence)
+    assert "source ports" not in " ".join(findings(hosts, "web", answer("web"), answer("api"))[0].evidence)
+
+
+def test_a_full_file_system_explains_the_failed_check_of_its_user(hosts: Hosts) -> None:
+    hosts["node11"]["full"] = {"/srv/shop": "inodes"}
+    next(each for each in hosts["node11"]["containers"] if each["service"] == "api")["full"] = {"/data": "/srv/shop"}
+    assert findings(hosts, "api", answer("api")) == []
+    assert "`du --inodes -xh /srv/shop" in findings(hosts, "/srv/shop", answer("api"))[0].fix
+
+
+def test_failed_checks_are_repeated_at_the_port_of_the_containers(hosts: Hosts) -> None:
+    entries = [{"service": "server", "port": 8086, "path": "/up?token=x", "headers": {"Key": "x"}}, {"service": "api", "port": 8080}]
+    checks = [check.without_secrets() for check in collect_checks(entries, {}).by_name.values()]
+    repeated = checks_to_repeat(read_cluster(hosts), checks, [answer("server"), answer("api", PASSED)])
+    assert repeated == [{"service": "server", "port": 8080, "path": "/up", "scheme": "http"}]
 
 
 @pytest.mark.parametrize(("receiver", "count"), [("172.18.0.2", 0), ("172.18.0.99", 1)], ids=["routing mesh", "removed task"])
