@@ -168,11 +168,11 @@ def check_capacity(
         elif needed >= size * NEARLY_FULL:
             warnings.append(f"network {name}: {shown}. It is nearly full: use a larger network before you add tasks.")
         if changed_names.intersection(demand.services):
-            warnings += _several_subnets(name, networks[name], demand)
+            warnings += _several_subnets(name, networks[name], demand, needed)
     return problems, warnings
 
 
-def _several_subnets(name: str, space: NetworkSpace, demand: Demand) -> list[str]:
+def _several_subnets(name: str, space: NetworkSpace, demand: Demand, needed: int) -> list[str]:
     """A warning for virtual IPs on a network with several subnets.
 
     A virtual IP answers on a node only if it is in the subnet of that node's load balancer. Docker takes each address from any subnet
@@ -181,9 +181,11 @@ def _several_subnets(name: str, space: NetworkSpace, demand: Demand) -> list[str
     subnets = [pool for pool in space.pools if ipaddress.ip_network(pool[0]).version == 4]
     if len(subnets) < 2 or not demand.with_vip:
         return []
+    smallest = min(count_addresses([pool]) for pool in subnets)
+    spill = f" Its services need {needed} addresses, and one subnet has only {smallest}, so expect this now." if needed > smallest else ""
     return [
         f"network {name}: it has several subnets, so the virtual IP of {list_names(demand.with_vip)} does not answer on a node whose "
-        "load balancer gets an address in another subnet. Use one larger subnet, or set `endpoint_mode: dnsrr`."
+        f"load balancer gets an address in another subnet.{spill} Use one larger subnet, or set `endpoint_mode: dnsrr`."
     ]
 
 

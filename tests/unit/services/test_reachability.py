@@ -77,6 +77,8 @@ def test_a_virtual_ip_on_a_network_with_several_subnets(deploy):
     warning = deploy(app("two", replicas=5))
     assert warning.startswith("network two: it has several subnets, so the virtual IP of app ")
     assert "one larger subnet" in warning and "dnsrr" in warning
+    assert "one subnet has only 6, so expect this now" in warning
+    assert "expect this now" not in deploy(app("two", replicas=1))
 
 
 def test_dns_round_robin_works_with_several_subnets(deploy):
