@@ -12,6 +12,7 @@ minor_changes:
   - doctor - names an overlay network with an IPv6 subnet that is older than the upgrade of the leader to Engine 27 to 29 (F17).
 bugfixes:
   - doctor - a name that leads to several services is a hint, and no longer the finding F127.
+  - doctor - a network with IPv6 and without an IPv6 subnet works with IPv4. It is a hint, and no longer the finding F75.
   - doctor, mend - a paused standalone container is no fault, and stays paused.
   - doctor - failed lookups of the names of services are no longer blamed on the router.
   - doctor - the rules that Engine 28 and newer adds for each container are no difference between nodes.

@@ -803,7 +803,7 @@ F73-ipsec-policies-flushed:
 
 # --- names and options of networks ---
 
-F75-ipv6-without-subnet:
+healthy-with-ipv6-without-a-subnet:
   inject: on node1 docker network create -d overlay --ipv6 six
   undo: on node1 remove_network six
 

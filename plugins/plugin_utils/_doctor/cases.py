@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
@@ -64,6 +65,8 @@ class Case:
     age: float | None = None
     services: frozenset[str] = frozenset()
     symptoms: tuple[Finding, ...] = ()
+    running_for: float = math.inf
+    """The seconds since its tasks have started. An error that had ended before is no evidence."""
 
     def explains(self, other: Case) -> bool:
         """Whether this case is the cause of another one."""

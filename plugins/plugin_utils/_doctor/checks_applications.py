@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Sequence
 
 from ...module_utils._checks.answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, describe
@@ -32,7 +33,8 @@ def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]
         finding = Finding(FAILED_CHECK, "swarm", subject, "; ".join(describe(failed)), "", UNKNOWN, impact, fix)
         tasks = cluster.running(service) if service in cluster.tasks_of else []
         hosts = frozenset(cluster.host_name(task["node"]) for task in tasks)
-        yield Case(finding, CHECK, suspects=hosts, services=frozenset({service} - {""}))
+        running_for = max((task["age"] for task in tasks), default=math.inf)
+        yield Case(finding, CHECK, suspects=hosts, services=frozenset({service} - {""}), running_for=running_for)
 
 
 def checks_to_repeat(cluster: Cluster, of_inventory: Sequence[Document], answers: Sequence[Answer]) -> list[Json]:

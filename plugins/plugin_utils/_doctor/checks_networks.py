@@ -20,7 +20,7 @@ from ...module_utils._networks.ipv6 import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
 from ...module_utils._networks.model import container_mtu, underlay_mtu
 from ...module_utils._networks.pools import DefaultPools
 from .cases import BALANCER, CONNECT, ESP, EVERYTHING, NAMES, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
-from .model import UNKNOWN, Finding, observed
+from .model import HINT, UNKNOWN, Finding, Note, observed
 from .repairs import RESTART, RESTART_FIX
 
 SWARM = "swarm"
@@ -148,16 +148,18 @@ def check_names(cluster: Cluster) -> Iterator[Case]:
             seen, impact = f"{count} networks have this name ({ids})", "services can use different networks, and do not reach each other"
             fix = "Remove the unused one by its ID: `docker network rm ID`"
             yield _case(Finding("F82", SWARM, f"network {name}", seen, "one network", "it was created twice", impact, fix), name, TASKS)
+    yield from _ingress(cluster)
+
+
+def ipv6_hints(cluster: Cluster) -> Iterator[Note]:
+    """Name the networks whose IPv6 has no effect between nodes. They work with IPv4."""
+    fix = "Recreate the network with an IPv6 subnet, or without IPv6"
     for network in cluster.networks:
         if network["ipv6"] and not any(":" in subnet for subnet in network["subnets"]):
-            seen, cause = "IPv6 is on, but the network has no IPv6 subnet", "the swarm does not allocate IPv6 subnets automatically"
-            impact = "containers on different nodes reach each other only over IPv4"
-            fix = "Recreate the network with an IPv6 subnet, or without IPv6"
             if _leader_lacks_ipv6(cluster):
                 fix = "Recreate the network with `enable_ipv6: false`. The Engine of the leader cannot allocate IPv6 subnets"
-            finding = Finding("F75", SWARM, f"network {network['name']}", seen, "a subnet", cause, impact, fix)
-            yield _case(finding, network["name"], TASKS)
-    yield from _ingress(cluster)
+            text = f"IPv6 is on without a subnet, so containers on different nodes reach each other only over IPv4. {fix}"
+            yield Note(HINT, SWARM, f"network {network['name']}", text)
 
 
 def _ingress(cluster: Cluster) -> Iterator[Case]:

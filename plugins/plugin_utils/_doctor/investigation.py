@@ -83,7 +83,7 @@ def _errors(host: HostState, healthy: Sequence[HostState], case: Case) -> Iterat
     known = [{pattern_of(error["text"]) for error in _journal(other)} for other in healthy]
     own = [error for error in _journal(host) if not known or not all(pattern_of(error["text"]) in each for each in known)]
     now = float(host.evidence["clock"])
-    since = now - (RECENT_SECONDS if case.age is None else case.age + BEFORE_SECONDS)
+    since = now - min(RECENT_SECONDS if case.age is None else case.age + BEFORE_SECONDS, case.running_for)
     if host.engine.get("error"):
         # the last words of the Engine, however old they are
         since = max((error["last"] for error in own if error["source"] != "kernel"), default=now) - BEFORE_SECONDS

@@ -18,6 +18,7 @@ from .checks import observe_tasks
 from .checks_applications import untested_checks
 from .checks_backups import backup_notes
 from .checks_nameservers import nameserver_hints
+from .checks_networks import ipv6_hints
 from .checks_published import untested_ports
 from .checks_tasks import accepts, is_paused, runs_as_defined
 from .model import HINT, NOT_CHECKED, Note, listed
@@ -27,7 +28,18 @@ from .task_reach import lookup_hints
 
 def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[Answer] = ()) -> tuple[Note, ...]:
     """All notes, from those about what was not checked. They do not repeat the `cases`."""
-    sources = (_nodes, _unread, untested_ports, backup_notes, nameserver_hints, lookup_hints, _shared_names, _updates, _empty_nodes)
+    sources = (
+        _nodes,
+        _unread,
+        untested_ports,
+        backup_notes,
+        nameserver_hints,
+        lookup_hints,
+        ipv6_hints,
+        _shared_names,
+        _updates,
+        _empty_nodes,
+    )
     notes = [note for source in sources for note in source(cluster)]
     return (*untested_checks(answers), *notes, *hints(observe_tasks(cluster, answers), cases))
 

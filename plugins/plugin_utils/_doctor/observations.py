@@ -120,7 +120,8 @@ def with_observations(case: Case, groups: Sequence[Group], troubled: Set[str]) -
     finding = case.finding
     if related and related[0].first.weight != Weight.DETAIL and finding.cause.startswith(UNKNOWN):
         suspect = related.pop(0)
-        finding = replace(finding, cause=f"{UNKNOWN} for certain. {suspect.line}", fix=suspect.first.fix)
+        fix = f"{suspect.first.fix}. If that is not the cause: {finding.fix}"
+        finding = replace(finding, cause=f"{UNKNOWN} for certain. {suspect.line}", fix=fix)
     if case.kind == CHECK:
         # a request can pass a proxy, and need a database
         related += [group for group in others if group.first.weight in (Weight.SUSPECT, Weight.LIKELY)]

@@ -13,6 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model impor
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose, find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import checks_to_repeat
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
@@ -107,7 +108,19 @@ def test_a_lock_is_a_hint_until_a_check_fails() -> None:
     assert "waits for a lock on /www/l" in notes(hosts)
     (finding,) = findings(hosts, "locked", answer("locked"))
     assert "waits for a lock on /www/l" in finding.cause
+    assert "If that is not the cause: Read `docker service logs locked`" in finding.fix
     assert "lock" not in notes(hosts, answer("locked"))
+
+
+@pytest.mark.parametrize(("seconds_before_start", "shown"), [(5, False), (-5, True)])
+def test_errors_from_before_the_start_of_a_task_are_no_evidence(hosts: Hosts, seconds_before_start: int, shown: bool) -> None:
+    age = max(task["age"] for task in read_cluster(hosts).running("server"))
+    at = hosts["node11"]["clock"] - age - seconds_before_start
+    error = {"source": "dockerd", "text": "pull failed", "count": 1, "first": at, "last": at}
+    hosts["node11"]["details"] = {"state": {"modules": {}}, "errors": [error]}
+    cluster = read_cluster(hosts)
+    (finding,) = investigate(cluster, [case for case in find_causes(cluster, [answer("server")]) if case.finding.id == "F146"])
+    assert ("pull failed" in " ".join(finding.evidence)) == shown
 
 
 @pytest.mark.parametrize(
@@ -310,5 +323,6 @@ def test_an_ipv6_subnet_from_before_an_upgrade(hosts: Hosts, version: str, ident
 @pytest.mark.parametrize(("version", "advised"), [("26.1.5", True), ("29.7.2", False)])
 def test_an_ipv6_subnet_is_no_fix_where_the_leader_cannot_allocate_it(hosts: Hosts, version: str, advised: bool) -> None:
     back(hosts, version)["ipv6"] = True
-    (finding,) = findings(hosts, "back")
-    assert (finding.id, "with an IPv6 subnet" in finding.fix) == ("F75", advised)
+    assert findings(hosts, "back") == []
+    assert "IPv6 is on without a subnet" in notes(hosts)
+    assert ("Recreate the network with an IPv6 subnet" in notes(hosts)) == advised
