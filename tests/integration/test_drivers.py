@@ -203,10 +203,12 @@ def wires(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
 
 def test_a_second_run_changes_nothing_and_each_host_has_its_own_range(wires: Machines, ansible: Ansible) -> None:
     assert not changes(networks(ansible, CONFIGS, SWARM_WIDE).succeeded())
+    # Engine 29 shows no subnets for a config-only network
+    assigned = addresses(wires, "on-wire")
     for node in wires.nodes:
         existing = wires.inspect("network", "wire-config", node)
-        assert (existing["ConfigOnly"], existing["IPAM"]["Config"][0]["IPRange"]) == (True, RANGES[node])
-        assert existing["Options"] == {"parent": "eth1"}
+        assert (existing["ConfigOnly"], existing["Options"]) == (True, {"parent": "eth1"})
+        assert ipaddress.ip_address(assigned[node]) in ipaddress.ip_network(RANGES[node])
     created = wires.inspect("network", "wire")
     assert (created["Scope"], created["Driver"], created["ConfigFrom"]["Network"]) == ("swarm", "macvlan", "wire-config")
 
