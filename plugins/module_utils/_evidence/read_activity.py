@@ -85,7 +85,7 @@ class Watch:
     def finish(self, failed_checks: Sequence[Document] = ()) -> list[Activity]:
         """Wait for the end of the watch, and return what each task has done.
 
-        An idle task tries to reach nobody. So those with `failed_checks` get these requests again.
+        An idle task makes no attempt. So those with `failed_checks` get these requests again.
         """
         activities = []
         with self._opened:
