@@ -371,6 +371,12 @@ class FirewalldIptables(FirewalldHost, LabNode):
             )
         return done
 
+    def add_foreign_rules(self) -> None:
+        """After the reload, Docker needs a moment to add its bridge to its zone again."""
+        super().add_foreign_rules()
+        eventually(lambda: self.firewall("--zone=docker --list-interfaces"), lambda listed: "docker0" in listed, 180, "Docker's zone")
+        self.wait_for_container()
+
     def settle(self) -> None:
         super().settle()
         self.wait_for_container()
