@@ -16,6 +16,7 @@ import pytest
 from stories.datagrams import Datagrams, echoed
 from stories.machines import Machines, eventually
 from stories.missed_stops import MissedStops
+from stories.packages import offer
 from stories.playing import Ansible, Run
 from stories.watching import Answers, polled
 
@@ -69,10 +70,11 @@ while True:
 TCP, UDP = 8088, 8007
 # For each network that a node joins, Engines before 28 delete their jump and insert it again, and drop what arrives in between
 SECOND_JUMP = "FORWARD -m comment --comment story -j DOCKER-INGRESS"
+UNPACKED = "/var/tmp/story-nftables"
 OF_INVENTORY = "10.20.0.0/24"
 # The last line finds addresses of the temporary networks, which are at the end of the default address pool
 LEFT = """
-iptables-save | grep -i -e bypass -e meshwork-ingress
+{ iptables-save; nft list tables 2>/dev/null; } | grep -i -e bypass -e meshwork-ingress
 { docker ps --all; docker image ls --all; docker network ls; systemctl list-units --all; } | grep -e bypass -e '<none>'
 links=$(ip -o link show master docker_gwbridge | wc -l)
 [ $links = $(docker network inspect docker_gwbridge --format '{{len .Containers}}') ] || echo "$links links on docker_gwbridge"
@@ -87,6 +89,10 @@ def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
     Both can update without lost requests. web cannot: it has no health check, so its new tasks get requests before they listen.
     story-echo has two tasks: in any update, a busy node can hear of the end of the old task before it hears of the new one.
     """
+    # as Docker's packages of Engine 29 do
+    offer(cluster, "nftables")
+    cluster.everywhere(f"mkdir -p {UNPACKED}; cd {UNPACKED}; apt-get -qq update; apt-get -qq download nftables; dpkg -x nftables_*.deb .")
+    cluster.everywhere(f"ln -sf {UNPACKED}/usr/sbin/nft /usr/local/sbin/nft; nft --version")
     mounts = " ".join(f"--mount type=bind,src={folder},dst={folder},ro" for folder in ("/usr", "/lib", "/lib64"))
     create = (
         "docker service create --quiet --no-resolve-image --update-order start-first --update-monitor 1s"
@@ -103,7 +109,7 @@ def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
     # Engine 29.8 has no such chain, and does not need the jump
     cluster.everywhere(f"iptables -A {SECOND_JUMP}", check=False)
     yield cluster
-    cluster.everywhere(f"iptables -D {SECOND_JUMP}", check=False)
+    cluster.everywhere(f"iptables -D {SECOND_JUMP}; rm -r /usr/local/sbin/nft {UNPACKED}", check=False)
     cluster.shell(cluster.manager, "docker service rm story-shop story-echo")
     if ingress_subnet(cluster) != OF_INVENTORY:
         replace_by_role(ansible, OF_INVENTORY, ingress_bypass=False).succeeded()

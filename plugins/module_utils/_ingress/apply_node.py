@@ -16,7 +16,7 @@ from typing import Any
 
 from .._attachments.apply import clear_attempt, is_temporary
 from .._core.commands import Command
-from .._core.errors import EngineError, NotReady, SwarmError, sentence
+from .._core.errors import CommandFailed, EngineError, NotReady, SwarmError, sentence
 from .._core.plan import Call, Plan, Step
 from .._core.reconcile import look_until
 from .._core.work import Reconciliation
@@ -27,7 +27,7 @@ from .._membership.apply_manager import apply_call
 from .._networks.read_overlays import NOT_FOUND, read_endpoints
 from .._system.host import Host
 from . import node
-from .names import CHAIN, COMMENT, NAME
+from .names import CHAIN, COMMENT, NAME, TABLE
 from .node import Node, Route
 
 CONNECT_SECONDS = 2.0
@@ -42,6 +42,7 @@ class BypassWork(Reconciliation[Node]):
     def __init__(self, module: Any) -> None:
         self._engine = client.connect(module.params)
         self._host = Host()
+        self._warn = module.warn
         self.deadline = float(module.params["wait_timeout"])
         self._present = module.params["state"] == "present"
         self._routes = [route for route in (Route(**each) for each in module.params["routes"]) if route.vip or not self._present]
@@ -116,10 +117,27 @@ class BypassWork(Reconciliation[Node]):
             raise NotReady(f"Timed out after {self.deadline:g} s: container {NAME} does not reach the tasks of {', '.join(silent)}")
         self._guard(container["State"]["Pid"])
         self._restore(node.host_rules(self._routes, found, address))
+        if node.overtakes_chain(str(self._engine.get("/info").get("ServerVersion") or "")):
+            self._add_early_table(address)
         mesh = node.mesh_targets(found.nat)
         for sandbox in {mesh.get((route.protocol, route.published)) for route in self._routes if route.protocol == "udp"}:
             if sandbox:
                 _move_udp_flows(sandbox)
+
+    def _add_early_table(self, address: str) -> None:
+        """Docker's packages of Engine 29 depend on nftables. Without it, the gap is too short to stop the run."""
+        reason = "Install the package nftables"
+        if self._host.has("nft"):
+            try:
+                self._host.output(Command(("nft", "-f", "-"), node.early_table(self._routes, address)))
+                return
+            except CommandFailed as error:
+                reason = sentence(str(error)).rstrip(".")
+        self._warn(f"Without nftables, each port can refuse requests for a moment when this Engine publishes it again. {reason}.")
+
+    def _remove_early_table(self) -> None:
+        if self._host.has("nft") and self._host.run(Command(("nft", "list", "table", "ip", TABLE))).status == 0:
+            self._host.output(Command(("nft", "delete", "table", "ip", TABLE)))
 
     def _reaches(self, route: Route, namespace: str) -> bool:
         """A node that joins a network learns its tasks from the gossip, and the other nodes learn its load balancer."""
@@ -133,7 +151,8 @@ class BypassWork(Reconciliation[Node]):
     def _guard(self, process: int) -> None:
         """If the container ends after an interrupted run, as in a restart of Docker, the ports must return to the routing mesh."""
         if self._host.exists("/run/systemd/system"):
-            script = f"tail --pid={process} --sleep-interval=0.2 -f /dev/null; iptables -w -t nat -F {CHAIN} 2>/dev/null; true"
+            remove = f"nft delete table ip {TABLE}; iptables -w -t nat -F {CHAIN}"
+            script = f"tail --pid={process} --sleep-interval=0.2 -f /dev/null; ({remove}) 2>/dev/null; true"
             self._host.output(Command(("systemd-run", "--quiet", "--collect", f"--description={COMMENT}", "/bin/sh", "-c", script)))
 
     def _release(self, found: Node) -> None:
@@ -144,6 +163,7 @@ class BypassWork(Reconciliation[Node]):
                     f"Timed out after {self.deadline:g} s: the routing mesh of this node does not answer on {', '.join(silent)}. "
                     "The bypass still forwards these ports. Restart Docker on this node, and run again"
                 )
+        self._remove_early_table()
         self._restore(node.without_nat_rules(found))
         if found.started:
             address = self._container()[1]

@@ -14,5 +14,7 @@ LABEL = BYPASS_LABEL
 """The label of the container and of the temporary networks."""
 CHAIN = "MESHWORK-INGRESS"
 """The chain in the table nat of each node."""
+TABLE = "meshwork_ingress_bypass"
+"""The table of nftables, on the nodes whose Engine overtakes the chain."""
 COMMENT = "meshwork.swarm: ingress bypass"
 """The start of the comment of each rule on a node."""

@@ -19,7 +19,7 @@ from dataclasses import dataclass
 
 from .._core.plan import Call, Plan, Problem, Step
 from .._core.table import Json
-from .names import CHAIN, COMMENT, LABEL, NAME
+from .names import CHAIN, COMMENT, LABEL, NAME, TABLE
 
 PROGRAM_FOLDERS = ("/bin", "/lib", "/lib64", "/usr")
 IMPORT, FORWARD, RELEASE = "import", "forward", "release"
@@ -160,6 +160,25 @@ def host_rules(routes: Sequence[Route], found: Node, address: str) -> str:
         *(f"-I {hook} 1 -m addrtype --dst-type LOCAL {comment} -j {CHAIN}" for hook in ("PREROUTING", "OUTPUT")),
         "COMMIT",
     )
+
+
+def overtakes_chain(engine_version: str) -> bool:
+    """Whether an Engine moves its own jump to the top of the table nat whenever it publishes a port.
+
+    The port then returns to the routing mesh before its load balancer exists (moby initIngressConfiguration, also in late 25.0.x).
+    """
+    major = engine_version.partition(".")[0]
+    return major.isdigit() and (int(major) == 25 or int(major) >= 29)
+
+
+def early_table(routes: Sequence[Route], address: str) -> str:
+    """The input of nft that sends the ports to the container. Its priority is before that of iptables, and the first NAT counts."""
+    lines = [f"add table ip {TABLE}", f"delete table ip {TABLE}", f"add table ip {TABLE}"]
+    for hook in ("prerouting", "output"):
+        lines.append(f"add chain ip {TABLE} {hook} {{ type nat hook {hook} priority -101; }}")
+        for route in routes:
+            lines.append(f"add rule ip {TABLE} {hook} fib daddr type local {route.protocol} dport {route.published} dnat to {address}")
+    return _text(*lines)
 
 
 def without_nat_rules(found: Node) -> str:

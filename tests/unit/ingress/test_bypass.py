@@ -241,6 +241,19 @@ def test_the_rules_of_users_come_before_the_bypass_and_no_rule_is_added_twice() 
     assert [line.split()[1] for line in lines if line.startswith("-D")] == ["FORWARD", "PREROUTING", "OUTPUT"]
 
 
+@pytest.mark.parametrize(("version", "overtakes"), [("26.1.5+dfsg1", False), ("28.5.2", False), ("25.0.13", True), ("29.7.2", True)])
+def test_the_engines_that_move_their_jump_before_ours(version: str, overtakes: bool) -> None:
+    assert node.overtakes_chain(version) == overtakes
+
+
+def test_the_table_of_nftables_comes_before_iptables_and_has_each_port() -> None:
+    lines = node.early_table(ROUTES, "172.18.0.9").splitlines()
+    assert lines[1] == "delete table ip meshwork_ingress_bypass"
+    assert sum("priority -101" in line for line in lines) == 2
+    for route in ROUTES:
+        assert sum(line.endswith(f"local {route.protocol} dport {route.published} dnat to 172.18.0.9") for line in lines) == 2
+
+
 def test_a_node_with_the_firewall_backend_nftables_is_not_changed() -> None:
     plan = node.plan_start(ROUTES, Node(nftables=True))
     assert not plan.steps and "ingress_bypass: false" in str(plan.problems[0])
