@@ -1218,5 +1218,8 @@ F146-source-ports-used-up:
   says: [use up its 10 source ports]
   inject: |
     on node1 'start_proxy http://api:8080/ --network back --sysctl "net.ipv4.ip_local_port_range=40000 40009"
-      docker exec --detach $(container victim) sh -c "for i in \$(seq 10); do sleep 1d | nc api 8080 & done; wait"'
-  undo: on node1 'docker service rm victim; docker config rm page'
+      api=$(docker service inspect -f "{{(index .Endpoint.VirtualIPs 0).Addr}}" api)
+      printf "%s\n" "import socket, time" "held = []" "while True:" "    client = socket.socket()" \
+        "    if client.connect_ex((\"${api%/*}\", 8080)): time.sleep(0.2)" "    else: held.append(client)" >$saved/leak.py
+      systemd-run -q --unit meshlab-leak nsenter -n -t $(docker inspect -f {{.State.Pid}} $(container victim)) python3 $saved/leak.py'
+  undo: on node1 'systemctl stop meshlab-leak; docker service rm victim; docker config rm page'
