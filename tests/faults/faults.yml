@@ -1217,9 +1217,8 @@ F146-only-on-an-internal-network:
 F146-source-ports-used-up:
   says: [use up its 10 source ports]
   inject: |
-    on node1 'start_proxy http://api:8080/ --network back --sysctl "net.ipv4.ip_local_port_range=40000 40009"
-      api=$(docker service inspect -f "{{(index .Endpoint.VirtualIPs 0).Addr}}" api)
+    on node1 'start_proxy http://10.97.0.11:8080/ --network back --sysctl "net.ipv4.ip_local_port_range=40000 40009"
       printf "%s\n" "import socket, time" "held = []" "while True:" "    client = socket.socket()" \
-        "    if client.connect_ex((\"${api%/*}\", 8080)): time.sleep(0.2)" "    else: held.append(client)" >$saved/leak.py
+        "    if client.connect_ex((\"10.97.0.11\", 8080)): time.sleep(0.2)" "    else: held.append(client)" >$saved/leak.py
       systemd-run -q --unit meshlab-leak nsenter -n -t $(docker inspect -f {{.State.Pid}} $(container victim)) python3 $saved/leak.py'
   undo: on node1 'systemctl stop meshlab-leak; docker service rm victim; docker config rm page'
