@@ -349,6 +349,8 @@ def replayed(file: Path) -> list[Finding]:
 def replay(faults: Sequence[Fault]) -> int:
     """Judge the faults that have saved evidence. Returns the exit status."""
     files = [(fault, EVIDENCE / f"{fault.name}.json") for fault in faults]
+    # the evidence does not have the answers of checks, which F146 reports
+    files = [(fault, file) for fault, file in files if "F146" not in fault.ids]
     judged = [(fault.name, *judge(fault, replayed(file))) for fault, file in files if file.exists()]
     outcomes = [Outcome(name, named, "-", false) for name, named, false in judged]
     print(*outcomes, totals(outcomes), sep="\n")
