@@ -132,7 +132,7 @@ class BypassWork(Reconciliation[Node]):
                 self._host.output(Command(("nft", "-f", "-"), node.early_table(self._routes, address)))
                 return
             except CommandFailed as error:
-                reason = sentence(str(error)).rstrip(".")
+                reason = f"{sentence(str(error))} Check that the kernel has nf_tables with NAT"
         self._warn(f"Without nftables, each port can refuse requests for a moment when this Engine publishes it again. {reason}.")
 
     def _remove_early_table(self) -> None:
