@@ -96,7 +96,9 @@ def _overridden(directory: Directory, client: Peer) -> dict[str, Observation]:
             cause = f"its extra host {name} leads to {address}, and not to service {peers[0].name}"
             fix = f"Remove this extra host from {client.name}"
         seen = f"its /etc/hosts has the name {name}"
-        observations[address] = Observation(NAME, Weight.LIKELY, seen, cause, fix, f"it does not reach {peers[0].name}")
+        # it does no harm to a task that never uses this name
+        weight = Weight.LIKELY if name in client.refers_to else Weight.DETAIL
+        observations[address] = Observation(NAME, weight, seen, cause, fix, f"it does not reach {peers[0].name}")
     return observations
 
 

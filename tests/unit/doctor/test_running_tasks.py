@@ -213,8 +213,8 @@ def test_connections_without_an_answer(hosts: Hosts, connection: dict[str, Any],
 @pytest.mark.parametrize(
     ("defined", "done", "cause"),
     [
-        ({"overrides": {"web": "192.0.2.1"}}, {}, "its extra host web leads to 192.0.2.1, and not to service web"),
-        ({"overrides": {"web": ""}}, {}, "its hostname is web, so this name leads to itself"),
+        ({"overrides": {"web": "192.0.2.1"}, "refers_to": {"web": []}}, {}, "web leads to 192.0.2.1, and not to service web"),
+        ({"overrides": {"web": ""}, "refers_to": {"web": []}}, {}, "its hostname is web, so this name leads to itself"),
         ({}, {"has_gateway": False, "unroutable": 2}, "api is only on internal networks"),
     ],
     ids=["extra host", "hostname", "internal network"],
@@ -225,6 +225,14 @@ def test_what_is_silent_until_a_check_fails(hosts: Hosts, defined: dict[str, Any
     assert findings(hosts, "api") == [] and cause not in notes(hosts)
     (finding,) = findings(hosts, "api", answer("api"))
     assert cause in finding.cause
+
+
+@pytest.mark.parametrize("address", ["", "192.0.2.1"], ids=["hostname", "extra host"])
+def test_a_hidden_name_that_nothing_uses_is_only_evidence(hosts: Hosts, address: str) -> None:
+    definition(hosts, "api").update(overrides={"web": address}, refers_to={})
+    (finding,) = findings(hosts, "api", answer("api"))
+    assert finding.cause == "not known" and finding.fix.startswith("Read `docker service logs api`")
+    assert any("its /etc/hosts has the name web" in line for line in finding.evidence)
 
 
 def test_a_hostname_may_be_the_own_name_of_a_service(hosts: Hosts) -> None:
