@@ -91,7 +91,7 @@ def changes(played: Run) -> list[str]:
 def test_the_services_use_every_option_of_the_docker_cli(swarm: Machines) -> None:
     options = re.findall(r"^ +(?:-\w, )?(--[a-z-]+)", swarm.shell("node1", "docker service create --help"), re.MULTILINE)
     assert len(options) > 60
-    assert set(options) - set((FILES / "create.sh").read_text().split()) == set()
+    assert set(options) - set(re.findall(r"--[a-z-]+", (FILES / "create.sh").read_text())) == set()
 
 
 def test_adopt_needs_one_manager_and_changes_nothing(swarm: Machines, adopted: Adopted, figures: list[str]) -> None:

@@ -53,8 +53,12 @@ create --name healthy --health-cmd 'true || exit 1' --health-interval 5m --healt
     --health-start-period 1m --health-timeout 20s --restart-condition on-failure --restart-delay 1s --restart-max-attempts 3 \
     --restart-window 1m30s --log-driver json-file --log-opt max-size=1m --log-opt 'tag={{.Name}}' \
     --placement-pref spread=node.labels.zone --with-registry-auth $image
+newer=()
+for option in '--oom-score-adj 100' '--memory-swap 16777216' '--memory-swappiness 10'; do
+    if docker service create --help | grep -q -e "${option% *} "; then newer+=("${option% *}" "${option#* }"); fi
+done
 create --name windows --replicas 0 --credential-spec config://credentials --isolation process --generic-resource gpu=2 \
-    --limit-cpu 0.5 --limit-memory 64M --limit-pids 100 --reserve-cpu 0.25 --reserve-memory 16M --network host $image
+    --limit-cpu 0.5 --limit-memory 64M --limit-pids 100 --reserve-cpu 0.25 --reserve-memory 16M --network host "${newer[@]}" $image
 create --name batch --mode replicated-job --replicas 2 --max-concurrent 1 --entrypoint true $image
 create --name sweep --mode global-job --constraint node.hostname==node2 --restart-condition none --entrypoint true $image
 
