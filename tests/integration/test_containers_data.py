@@ -69,7 +69,7 @@ def test_a_service_without_a_running_task_keeps_its_volume(lab: Machines, ansibl
 
 
 def test_the_plan_names_the_anonymous_volume_below_a_new_mount(lab: Machines, ansible: Ansible) -> None:
-    lab.shell(NODE, f"docker create --name kept-base {IMAGE} && docker commit -c 'VOLUME /imgvol' kept-base kept-image:1")
+    lab.shell(NODE, "docker import -c 'CMD [\"/serve\"]' -c 'VOLUME /imgvol' /usr/share/meshlab/container.tar kept-image:1")
     db = {**QUICK, "name": "kept-db", "image": "kept-image:1"}
     containers(ansible, db).succeeded()
     lab.shell(NODE, "docker exec kept-db sh -c 'echo kept >/imgvol/m'")

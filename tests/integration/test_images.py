@@ -19,7 +19,8 @@ def build(cluster: Machines, version: str) -> str:
     """Build the image on a worker, always with the same tag. Returns its reference in services."""
     node = cluster.workers[0]
     cluster.shell(node, f"docker run --name story-build --entrypoint sh meshwork-lab:1 -c 'echo {version} > /version'")
-    cluster.shell(node, f"docker commit --change 'ENTRYPOINT [\"/serve\"]' story-build {IMAGE} && docker rm story-build")
+    # with the image store of containerd, `docker commit` needs the attributes security.*, which the kernel of the lab does not have
+    cluster.shell(node, f"docker export story-build | docker import --change 'CMD [\"/serve\"]' - {IMAGE} && docker rm story-build")
     return f"{IMAGE}-{cluster.inspect('image', IMAGE, node)['Id'].removeprefix('sha256:')[:12]}"
 
 
