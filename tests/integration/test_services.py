@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -17,6 +18,8 @@ from stories.watching import polled
 
 PROGRAM = Path(__file__).parent / "stories" / "caller.py"
 IMAGE = "meshwork-lab:1"
+NOT_PULLED = re.compile('No such image: meshwork-lab:absent|failed to resolve reference "docker.io/library/meshwork-lab:absent"')
+"""The error of a task before Engine 29, and since."""
 
 
 @pytest.fixture
@@ -75,7 +78,7 @@ def test_failure_shows_the_error_and_the_node_of_the_task(cluster: Machines, ans
     parts = {name: part for part in run.only.message.split("; ") for name in ("story-missing", "story-exits") if name in part}
     assert len(parts) == 2, run.only.message
     missing, exits = parts["story-missing"], parts["story-exits"]
-    assert "No such image: meshwork-lab:absent" in missing
+    assert NOT_PULLED.search(missing), missing
     assert "non-zero exit (3)" in exits
     assert all(any(f"({node}: " in part for node in cluster.nodes) for part in (missing, exits))
     assert "0 of 1 tasks running" in missing and "0 of 1 tasks running" in exits
@@ -119,11 +122,11 @@ def test_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
     assert forced.only.description == ["force an update of service story-moves"] and "story-moves 2/2 running" in forced.output
     # Docker pauses an update after the first failed task, and the run ends before the timeout
     message = run("meshwork-lab:absent", terminal=False).refused()
-    assert message.startswith("The update failed: service story-moves: ") and "No such image: meshwork-lab:absent" in message
+    assert message.startswith("The update failed: service story-moves: ") and NOT_PULLED.search(message)
     # Docker creates the tasks of a new service again and again. The run ends when each node has refused them
     cluster.shell(cluster.manager, "docker service rm story-moves")
-    message = run("meshwork-lab:absent", terminal=False).refused()
-    assert message.startswith("The tasks cannot run: service story-moves: ") and "No such image: meshwork-lab:absent" in message
+    message = run(IMAGE, terminal=False, command=["absent"]).refused()
+    assert message.startswith("The tasks cannot run: service story-moves: ") and "executable file not found" in message
 
 
 @pytest.mark.usefixtures("removed")
@@ -135,7 +138,7 @@ def test_failed_update_is_rolled_back_with_on_failure(cluster: Machines, ansible
     run(image=IMAGE).succeeded()
     failed = run(image="meshwork-lab:absent")
     assert failed.returncode != 0
-    assert "No such image: meshwork-lab:absent" in failed.only.message
+    assert NOT_PULLED.search(failed.only.message), failed.only.message
     assert failed.only.message.endswith("The run then applied this step: roll back service story-back to its previous version.")
     found = cluster.inspect("service", "story-back")
     assert found["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == IMAGE
