@@ -13,6 +13,7 @@ minor_changes:
 bugfixes:
   - doctor - a name that leads to several services is a hint, and no longer the finding F127.
   - doctor - a network with IPv6 and without an IPv6 subnet works with IPv4. It is a hint, and no longer the finding F75.
+  - doctor - knows the words of Engine 29 for a failed pull and for a port that is in use.
   - doctor, mend - a paused standalone container is no fault, and stays paused.
   - doctor - failed lookups of the names of services are no longer blamed on the router.
   - doctor - the rules that Engine 28 and newer adds for each container are no difference between nodes.

@@ -13,5 +13,6 @@ bugfixes:
   - services, stacks - a token that the registry refuses replaced the working one.
   - services - a failure said that the previous version serves although no task ran.
   - services, stacks - ``failure_timeout`` no longer has a default for failing tasks. It failed programs that wait more than 40 seconds for their database.
+  - services, stacks - on Engine 29, a task whose node did not reach the registry kept the run waiting until its timeout, and delayed the rollback.
   - stacks - a failed job ran without end in spite of its option ``restart``.
   - site, stack - a service of a stack gets a new content of ``swarm_secrets`` or ``swarm_configs`` and its other changes in one update.

@@ -120,13 +120,13 @@ def test_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
     # the run that continues the wait does not force another update
     forced = run(IMAGE, terminal=True, force=True).succeeded()
     assert forced.only.description == ["force an update of service story-moves"] and "story-moves 2/2 running" in forced.output
-    # Docker pauses an update after the first failed task, and the run ends before the timeout
+    # The run ends before the timeout. Engine 29 does not pause the update, since the task neither starts nor fails
     message = run("meshwork-lab:absent", terminal=False).refused()
-    assert message.startswith("The update failed: service story-moves: ") and NOT_PULLED.search(message)
+    assert message.startswith(("The update failed: service story-moves: ", "The tasks cannot run: ")) and NOT_PULLED.search(message)
     # Docker creates the tasks of a new service again and again. The run ends when each node has refused them
     cluster.shell(cluster.manager, "docker service rm story-moves")
-    message = run(IMAGE, terminal=False, command=["absent"]).refused()
-    assert message.startswith("The tasks cannot run: service story-moves: ") and "executable file not found" in message
+    message = run("meshwork-lab:absent", terminal=False).refused()
+    assert message.startswith("The tasks cannot run: service story-moves: ") and NOT_PULLED.search(message)
 
 
 @pytest.mark.usefixtures("removed")
@@ -138,7 +138,7 @@ def test_failed_update_is_rolled_back_with_on_failure(cluster: Machines, ansible
     run(image=IMAGE).succeeded()
     failed = run(image="meshwork-lab:absent")
     assert failed.returncode != 0
-    assert NOT_PULLED.search(failed.only.message), failed.only.message
+    assert NOT_PULLED.search(failed.only.message) and "Timed out" not in failed.only.message, failed.only.message
     assert failed.only.message.endswith("The run then applied this step: roll back service story-back to its previous version.")
     found = cluster.inspect("service", "story-back")
     assert found["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == IMAGE

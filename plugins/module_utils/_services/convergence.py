@@ -29,6 +29,7 @@ from .tasks import (
     health_check,
     is_global,
     is_running,
+    is_stuck_in_pull,
     last_created,
     moved_tasks,
     of_iteration,
@@ -103,6 +104,8 @@ class Progress:
     """Whether `closed` is about a check of the user."""
     stalled: bool = False
     retries: bool = False
+    stuck: bool = False
+    """Whether a task waits for a pull that Docker does not repeat."""
 
     @property
     def done(self) -> bool:
@@ -212,6 +215,8 @@ def progress(
     requested = _requested(service, sum(task not in newest for task in tasks_on_paused_nodes(service, tasks, paused)), eligible_nodes)
     updating = str((service.get("UpdateStatus") or {}).get("State") or "")
     ends = _ends(service, tasks if updating.startswith("rollback") else newest, completed)
+    stuck = _has_stuck_task(newest, clock)
+    given_up = updating not in IN_PROGRESS and _given_up(service, newest, running, clock)
     return Progress(
         name=str(service["Spec"]["Name"]),
         running=len(running),
@@ -222,7 +227,8 @@ def progress(
         failed=len(slots(service, (task for task in ends if task in newest)) - slots(service, running)),
         monitored=len(up) + len(completed) - len(running),
         monitor_left=max(left, default=0),
-        ended=len(running) < requested and updating not in IN_PROGRESS and _given_up(service, newest, running, clock),
+        ended=len(running) < requested and (stuck or given_up),
+        stuck=stuck,
         completed=len(completed),
         moved=len(moved_tasks(service, tasks)),
         old=sum(1 for task in tasks if is_running(task) and task not in up),
@@ -258,6 +264,13 @@ def _attempts(
         "active": frozenset(str(task.get("ID")) for task in own if _stage(task)),
         "failures": frozenset(str(task.get("ID")) for task in ends) & frozenset(tasks),
     }
+
+
+def _has_stuck_task(tasks: Sequence[Document], clock: float | None) -> bool:
+    """Whether a task waits for a failed pull, and no other task on its node still pulls the image."""
+    preparing = [task for task in tasks if _stage(task) == "preparing"]
+    pulling = {task.get("NodeID") for task in preparing if not task["Status"].get("Err")}
+    return any(is_stuck_in_pull(task, clock) and task.get("NodeID") not in pulling for task in preparing)
 
 
 def _refused(task: Document) -> bool:
@@ -316,6 +329,7 @@ def _job_progress(
     active = [task for task in own if task["Status"]["State"] not in ENDED_STATES]
     failed = slots(service, filter(has_failed, own)) - completed - slots(service, active)
     endless = _beyond_policy(service, filter(has_failed, own)) - completed
+    stuck = _has_stuck_task(own, clock)
     requested = max(eligible_nodes, len(slots(service, own)))
     if job is not None:
         requested = next((int(job[key]) for key in ("TotalCompletions", "MaxConcurrent") if job.get(key) is not None), 1)
@@ -328,7 +342,8 @@ def _job_progress(
         failed=len(failed),
         job=True,
         retries=bool(active or endless) or any(has_failed(task) and task.get("DesiredState") == "complete" for task in own),
-        ended=bool(endless) or (bool(failed) and not active and not any(_monitor_left(task, service, clock) for task in own)),
+        ended=stuck or bool(endless) or (bool(failed) and not active and not any(_monitor_left(task, service, clock) for task in own)),
+        stuck=stuck,
         **_attempts(service, own, ends, hostnames, eligible_nodes),
     )
 

@@ -130,6 +130,8 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool) -> list[st
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
     elif found.exited:
         steps = [f"docker service logs --tail 20 {found.name}   (or run again with -e swarm_task_logs=true)"]
+    if found.stuck and not rolled_back:
+        steps.append(f"Docker does not repeat this pull. When the node reaches the registry: docker service update --force {found.name}")
     if "unhealthy" in found.failure and not has_health:
         steps.append("the playbook meshwork.swarm.doctor shows the output of the health check")
     elif found.exited and found.exited["Status"]["State"] == "complete" and not has_health:

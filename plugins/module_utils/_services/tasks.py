@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
@@ -13,6 +14,10 @@ from .._core.table import Document, dig
 from .._membership.model import instant
 
 FAILED_STATES = frozenset({"failed", "rejected", "orphaned"})
+UNREACHED_REGISTRY = r'failed to do request|(?:Get|Head) "https?://[^"]+": (?:dial|net/http|context deadline)'
+"""The error of a pull that has no answer of its registry, with the image store of containerd and with the older one."""
+PULL_GRACE = 20
+"""Seconds in which the pull of another task can still bring the image to the node."""
 
 
 def is_running(task: Document) -> bool:
@@ -22,6 +27,19 @@ def is_running(task: Document) -> bool:
 
 def has_failed(task: Document) -> bool:
     return task["Status"]["State"] in FAILED_STATES
+
+
+def is_stuck_in_pull(task: Document, clock: float | None) -> bool:
+    """Return whether a task waits for a pull that has failed.
+
+    Engine 29 takes a timeout or an error of DNS for temporary, but only repeats the error and not the pull (moby: controller.Prepare).
+    So the task neither starts nor fails, and Docker neither pauses its update nor rolls it back.
+    """
+    status = task["Status"]
+    if status["State"] != "preparing" or not re.search(UNREACHED_REGISTRY, str(status.get("Err") or "")):
+        return False
+    since = instant(str(task.get("UpdatedAt") or ""))
+    return clock is not None and since is not None and clock - since >= PULL_GRACE
 
 
 def created(task: Document) -> float:

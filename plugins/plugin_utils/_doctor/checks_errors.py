@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import Cluster
+from ...module_utils._services.tasks import UNREACHED_REGISTRY
 from .model import UNKNOWN
 
 MOVED = "assigned node no longer meets constraints"
@@ -59,7 +60,7 @@ ERRORS: Mapping[str, Cause] = {
     r"vxlan interface: operation not supported": Cause(
         "F24", "the kernel does not support VXLAN", "Run the playbook site with `--tags host`, which names the missing package"
     ),
-    r"non-overlapping IPv4 address pool|error creating external connectivity": Cause(
+    r"non-overlapping IPv4 address pool|pools have been fully subnetted|error creating external connectivity": Cause(
         "F21", "docker_gwbridge cannot be created", "Set `swarm_gwbridge` with a free subnet"
     ),
     r"addresses may be exhausted|could not find an available IP": Cause(
@@ -73,7 +74,7 @@ ERRORS: Mapping[str, Cause] = {
         "the Engine of the node does not have network {0}",
         "If it is a local or config-only network, define it in swarm_local_networks. Otherwise restart Docker on the host",
     ),
-    r"port is already allocated|bind: address already in use": Cause(
+    r"port is already allocated|(?:bind|failed to bind host port .*): address already in use": Cause(
         "F55", "another program on the host uses the published port", "Stop the program that `ss -ltnp` shows, or publish another port"
     ),
     r"encryption keys not present|modules to install IPSEC": Cause(
@@ -100,7 +101,12 @@ ERRORS: Mapping[str, Cause] = {
     r"(/[^\s:\"]+): read-only file system": Cause(
         "F104", "{0} is on a read-only file system", "Correct the mount. If the disk has failed, `dmesg` shows it"
     ),
-    r"[Nn]o such image|pull access denied|manifest unknown|manifest for|repository does not exist": Cause(
+    UNREACHED_REGISTRY: Cause(
+        "F111",
+        "the node does not have the image, and does not reach its registry",
+        "Check the registry, and the DNS, the proxy and the firewall of the node. Then run `docker service update --force SERVICE`",
+    ),
+    r"[Nn]o such image|pull access denied|manifest unknown|manifest for|repository does not exist|failed to resolve reference": Cause(
         "F111", "the node does not have the image, and cannot pull it", "Correct the image. For a private registry, set `swarm_registries`"
     ),
     rf"{_IN_CONTAINER}{_MISSING}": Cause("F110", "the image has no program {0}", PROGRAM, True),

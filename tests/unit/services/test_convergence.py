@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import NotReady
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.model import instant
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.convergence import Progress, progress, unfinished, with_attempts
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.failures import failure_report
 
 NODES = {"n1": "node1", "n2": "node2"}
 STARTED, NOW = "2026-11-28T19:01:33.789448635Z", instant("2026-11-28T19:01:36.844174267Z")
@@ -220,6 +221,37 @@ def refusals(*nodes: str, error: str = "No such image: shop:2") -> list[dict[str
 def after_polls(found: dict[str, Any], *polls: list[dict[str, Any]], nodes: int = 2) -> Progress:
     attempts: dict[str, dict[str, str]] = {}
     return [with_attempts(progress(found, tasks, NODES, eligible_nodes=nodes), attempts) for tasks in polls][-1]
+
+
+NO_ANSWER = 'failed to resolve reference "r.test/shop:2": failed to do request: Head "https://r.test/v2/shop/manifests/2": i/o timeout'
+STUCK = task("preparing", 1, requested="ready", error=NO_ANSWER)
+
+
+@pytest.mark.parametrize("error", [NO_ANSWER, 'Get "https://r.test/v2/": dial tcp: lookup r.test: i/o timeout'])
+@pytest.mark.parametrize("mode", [None, {"Global": {}}, {"ReplicatedJob": {}}])
+def test_wait_ends_when_engine_29_does_not_repeat_a_failed_pull(mode: dict[str, Any] | None, error: str) -> None:
+    found = service(mode, UpdateStatus={"State": "updating"})
+    tasks = [task("preparing", 1, error=error)]
+    assert not progress(found, tasks, NODES, clock=NOW).stopped
+    stuck = progress(found, tasks, NODES, clock=(NOW or 0) + 20)
+    with pytest.raises(NotReady, match=r"^The (tasks cannot run|job failed): service web: .*i/o timeout"):
+        unfinished([stuck])
+    assert "When the node reaches the registry: docker service update --force web" in failure_report(stuck, "", None)[-1]
+
+
+@pytest.mark.parametrize(
+    "tasks",
+    [
+        [task("preparing", 1)],
+        [STUCK, task("preparing", 2)],
+        [{**STUCK, "DesiredState": "shutdown"}],
+        [task("preparing", 1, error="network front not found")],
+        [task("rejected", 1, requested="ready", error=NO_ANSWER)],
+    ],
+    ids=["a slow pull", "another task of the node pulls", "replaced", "another error", "Docker tries again"],
+)
+def test_wait_continues_while_the_image_can_arrive(tasks: list[dict[str, Any]]) -> None:
+    assert not progress(service(), tasks, NODES, clock=(NOW or 0) + 200).stopped
 
 
 def test_wait_ends_when_no_node_can_start_the_task() -> None:
