@@ -7,6 +7,7 @@ bugfixes:
     allocate a network for another reason, a run on the leader shows the reason from its journal.
   - upgrade, engine - the plan refuses to take the managers to Engine 27 to 29 while a service uses an overlay network with an IPv6 subnet,
     because none of its tasks would start again. ``engine_allow_incompatible`` accepts this.
+  - networks - on Engine 29, a replacement lost single requests to aliases, such as the short names in a stack.
   - ingress - on Engine 29, the bypass lost single requests when the ports were published again.
   - site - the plan does not warn about a missing config-only network that the same run creates.
   - recover, readdress - if ``swarm_address`` is an interface, they accept the host that holds a floating address. ``cluster_info`` leaves

@@ -178,6 +178,6 @@ def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNet
         raise OutOfSequence(str(move), 404, f"service {move.service} no longer exists")
     if not is_possible(document, move, ids):
         raise OutOfSequence(str(move), 409, f"the networks of service {move.service} have changed")
-    hosts = service_addresses(documents, ids[move.joins], move.service) if move.add_hosts else ()
+    hosts = service_addresses(documents, ids[move.known_on], move.known) if move.known else ()
     query = {"version": document["Version"]["Index"]}
     apply_call(engine, replace(step, call=Call("POST", f"/services/{move.id}/update", query, moved_spec(document, move, ids, hosts))))

@@ -42,6 +42,7 @@ from .stages import (
     Action,
     ServiceNetworks,
     Stage,
+    known_after_join,
     parallel_name,
     remaining_actions,
 )
@@ -163,6 +164,7 @@ def _service_networks(service: NetworkService, replacement: Replacement) -> Serv
         settings_saved=has_saved_settings(spec),
         suitable=update_settings_for_move(spec) is None,
         vip=(spec.get("EndpointSpec") or {}).get("Mode") != "dnsrr",
+        has_aliases=any(each.get("Aliases") for each in networks_of(spec) if each["Target"] in replacement.ids),
     )
 
 
@@ -294,9 +296,9 @@ def _update_step(stage: Stage, action: Action, service: NetworkService, network:
     to_parallel = stage.network == OLD
     if action.kind == JOIN:
         joins, other = (parallel, network) if to_parallel else (network, parallel)
-        with_hosts = not to_parallel and any(each.on_network and each.vip for each in stage.services)
-        description = f"connect to network {joins}" + (", with the addresses of the other services in its hosts file" if with_hosts else "")
-        move = ServiceMove(name, identity, joins=joins, other=other, add_hosts=not to_parallel)
+        known = known_after_join(name, stage)
+        description = f"connect to network {joins}" + (", with the addresses of the other services in its hosts file" if known else "")
+        move = ServiceMove(name, identity, joins=joins, other=other, known=known, known_on=network)
     elif action.kind == LEAVE:
         leaves, other = (network, parallel) if to_parallel else (parallel, network)
         description = f"disconnect from network {leaves}"

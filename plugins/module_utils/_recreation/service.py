@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -31,8 +31,8 @@ class ServiceMove:
     """One update of a service: it `joins` a network, or it `leaves` one. Both are names, or "".
 
     `other` is the second network of the move. A service that joins copies its attachment to `other`, and it only leaves a network while
-    it is on `other`. With `add_hosts`, its hosts file gets the names of the services on the joined network. Without it, these entries are
-    removed. `restores_settings` gives the service its own update settings again. An update without any of these sends the unchanged spec,
+    it is on `other`. Its hosts file gets the addresses of the `known` services on the network `known_on`, in place of those of an earlier
+    move. `restores_settings` gives the service its own update settings again. An update without any of these sends the unchanged spec,
     so that Docker retries an update that it has paused.
     """
 
@@ -41,21 +41,22 @@ class ServiceMove:
     joins: str = ""
     other: str = ""
     leaves: str = ""
-    add_hosts: bool = False
+    known: frozenset[str] = frozenset()
+    known_on: str = ""
     restores_settings: bool = False
 
     def __str__(self) -> str:
         return f"POST /services/{self.id}/update"
 
 
-def service_addresses(services: Iterable[Mapping[str, Any]], network: str, moving: str) -> list[tuple[str, str]]:
-    """The (name, address) of each name and alias on a network, given by its ID. The service `moving` is left out."""
+def service_addresses(services: Iterable[Mapping[str, Any]], network: str, known: Container[str]) -> list[tuple[str, str]]:
+    """The (name, address) of each name and alias of the `known` services on a network, given by its ID."""
     found = []
     for service in services:
         spec = service["Spec"]
         address = next((each["Addr"] for each in _virtual_ips(service) if each["NetworkID"] == network and each.get("Addr")), "")
         attachment = next((each for each in networks_of(spec) if each["Target"] == network), None)
-        if attachment and address and spec["Name"] != moving:
+        if attachment and address and spec["Name"] in known:
             found += [(name, address.partition("/")[0]) for name in (spec["Name"], *(attachment.get("Aliases") or ()))]
     return found
 
@@ -121,7 +122,7 @@ def is_possible(document: Mapping[str, Any], move: ServiceMove, ids: Mapping[str
 
 
 def moved_spec(document: Mapping[str, Any], move: ServiceMove, ids: Mapping[str, str], hosts: Iterable[tuple[str, str]]) -> Json:
-    """The new spec of a service. `ids` has the IDs of networks by name, `hosts` the (name, address) for `move.add_hosts`."""
+    """The new spec of a service. `ids` has the IDs of networks by name, `hosts` the (name, address) for `move.known`."""
     spec: Json = copy.deepcopy(dict(document["Spec"]))
     if move.restores_settings:
         _restore_settings(spec)
@@ -135,7 +136,7 @@ def moved_spec(document: Mapping[str, Any], move: ServiceMove, ids: Mapping[str,
         networks.insert(index + 1, {**networks[index], "Target": ids[move.joins]})
     if move.leaves:
         networks[:] = [each for each in networks if each["Target"] != ids[move.leaves]]
-    _write_hosts(spec, hosts if move.add_hosts else ())
+    _write_hosts(spec, hosts)
     _save_settings(spec)
     return spec
 

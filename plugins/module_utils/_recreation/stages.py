@@ -12,7 +12,8 @@ first answer. A virtual IP is in the answers of a network until the last task of
 stopping gets no new connections. So a service can leave a network only if no client would still use its address there:
 
 - On the way to the parallel network: this network is the first one by name, and all services join it before the first one leaves the old
-  one.
+  one. Engine 29 publishes an alias a moment before its load balancer works. So a service that joins gets the old addresses of the services
+  with aliases that join after it in its hosts file, and leaves before them.
 - On the way back: when a service joins the new network, its hosts file gets the addresses of the services that have joined before it. The
   services leave the parallel network in the same order. So a client that could still resolve a name there has the new address already.
 - All four passes have the same order. So a client that resolves a name only when it starts never has an address that disappears before the
@@ -37,7 +38,7 @@ CONNECT, DISCONNECT = "connect", "disconnect"
 class ServiceNetworks:
     """The networks of one service: whether it is on the old or new network (`on_network`), and on the parallel one (`on_parallel`).
 
-    `known` are the services whose addresses on the new network are in its hosts file. If its own update settings are not `suitable` for the
+    `known` are the services whose addresses on that network are in its hosts file. If its own update settings are not `suitable` for the
     move, they are saved until the end (`settings_saved`). `vip` is false if its name resolves to the addresses of its tasks (dnsrr).
     """
 
@@ -48,6 +49,7 @@ class ServiceNetworks:
     settings_saved: bool = False
     suitable: bool = True
     vip: bool = True
+    has_aliases: bool = False
 
 
 @dataclass(frozen=True)
@@ -92,7 +94,8 @@ def _move_away(stage: Stage) -> Action:
         return Action(JOIN, joining[0].name)
     if stage.on_network:
         return Action(CONNECT if stage.on_network - stage.on_parallel else DISCONNECT)
-    return Action(LEAVE, remaining[0].name)
+    unknown = [service for service in remaining if not any(service.name in other.known for other in remaining)]
+    return Action(LEAVE, (unknown or remaining)[0].name)
 
 
 def _move_back(stage: Stage) -> Action | None:
@@ -138,12 +141,18 @@ def _changed(service: ServiceNetworks, kind: str, stage: Stage) -> ServiceNetwor
     if kind == RESTORE_SETTINGS:
         return replace(service, settings_saved=False)
     settings_saved = service.settings_saved or not service.suitable
-    if stage.network == OLD:
-        return replace(service, on_parallel=True, settings_saved=settings_saved) if kind == JOIN else replace(service, on_network=False)
     if kind == LEAVE:
-        return replace(service, on_parallel=False, known=frozenset())
-    known = frozenset(other.name for other in stage.services if other.on_network and other.vip)
-    return replace(service, on_network=True, known=known, settings_saved=settings_saved)
+        return replace(service, on_network=stage.network != OLD, on_parallel=stage.network == OLD, known=frozenset())
+    known = known_after_join(service.name, stage)
+    return replace(service, on_network=True, on_parallel=True, known=known, settings_saved=settings_saved)
+
+
+def known_after_join(name: str, stage: Stage) -> frozenset[str]:
+    """The services whose addresses on the old or new network a service gets in its hosts file when it joins its second network."""
+    others = [other for other in stage.services if other.name != name and other.on_network and other.vip]
+    if stage.network == OLD:
+        others = [other for other in others if other.has_aliases and not other.on_parallel]
+    return frozenset(other.name for other in others)
 
 
 def remaining_actions(stage: Stage) -> Iterator[tuple[Stage, Action]]:

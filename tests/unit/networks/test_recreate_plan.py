@@ -126,6 +126,17 @@ def test_services_that_return_later_get_the_addresses_of_the_earlier_ones(run_mo
     assert alias == api.replace("shop_api", "api")
 
 
+def test_a_client_keeps_the_old_address_of_an_alias_until_it_leaves_the_old_network(run_module: Runner) -> None:
+    engine = with_services()
+    old = engine.get("/networks/back")["Id"]
+    (api,) = (each for each in engine.get("/services") if each["Spec"]["Name"] == "shop_api")
+    (address,) = (each["Addr"].partition("/")[0] for each in api["Endpoint"]["VirtualIPs"] if each["NetworkID"] == old)
+    run_module("networks", engine, {"networks": [{**REQUESTED, "replace_order": ["web", "shop_api"]}]})
+    joined, *later = (body["TaskTemplate"]["ContainerSpec"].get("Hosts") for body in updates(engine, "web"))
+    assert [entry.split()[:2] for entry in joined] == [[address, "shop_api"], [address, "api"]]
+    assert later and not any(later)
+
+
 def test_updates_are_start_first_during_the_replacement(run_module: Runner) -> None:
     engine = with_services()
     run_module("networks", engine, {"networks": [REQUESTED]})

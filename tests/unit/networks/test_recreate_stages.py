@@ -106,6 +106,22 @@ def test_no_request_is_lost_with_dnsrr_services(names: list[str], dnsrr: set[str
         assert lost_requests(stage, after_action(stage, action)) == [], f"{action} in {stage}"
 
 
+@given(services, st.sets(st.sampled_from("abcdef")), st.data())
+def test_no_client_resolves_an_alias_on_a_network_while_its_service_joins(names: list[str], aliased: set[str], data: st.DataObject) -> None:
+    """Engine 29 publishes the alias before the load balancer. The order can change between two runs."""
+    stage = Stage(OLD, False, tuple(replace(each, has_aliases=each.name in aliased) for each in on_network(names)))
+    for before, action in all_actions(stage):
+        after = after_action(before, action)
+        assert lost_requests(before, after) == [], f"{action} in {before}"
+        if action.kind == JOIN and action.service in aliased:
+            (server,) = (each for each in after.services if each.name == action.service)
+            joined = PARALLEL if before.network == OLD else NETWORK
+            assert joined not in [resolves_on(client, server) for client in before.services if client.name != server.name]
+    leaving = next(before for before, action in all_actions(stage) if action.kind == LEAVE)
+    reordered = replace(leaving, services=tuple(data.draw(st.permutations(leaving.services))))
+    assert not any(lost_requests(before, after_action(before, action)) for before, action in all_actions(reordered))
+
+
 @given(services, st.data())
 def test_an_interrupted_replacement_has_the_same_result(names: list[str], data: st.DataObject) -> None:
     stage = Stage(OLD, False, on_network(names, suitable=False))

@@ -21,7 +21,7 @@ steps:
     impact: '8 rolling updates follow, 4 for each service: api (3 tasks), web (2 tasks)'
     awaits: allocated:0-parallel-to-back
   - action: update
-    description: 'update service api: connect to network 0-parallel-to-back'
+    description: 'update service api: connect to network 0-parallel-to-back, with the addresses of the other services in its hosts file'
     call: POST /services/al2pywqu6fcjqdect8be9dwz8/update
     impact: replaces 3 tasks, start-first
     awaits: updated:api
