@@ -128,7 +128,7 @@ def test_services_that_return_later_get_the_addresses_of_the_earlier_ones(run_mo
 
 def test_a_client_keeps_the_old_address_of_an_alias_until_it_leaves_the_old_network(run_module: Runner) -> None:
     engine = with_services()
-    old = engine.get("/networks/back")["Id"]
+    (old,) = (each["Id"] for each in engine.get("/networks") if each["Name"] == "back")
     (api,) = (each for each in engine.get("/services") if each["Spec"]["Name"] == "shop_api")
     (address,) = (each["Addr"].partition("/")[0] for each in api["Endpoint"]["VirtualIPs"] if each["NetworkID"] == old)
     run_module("networks", engine, {"networks": [{**REQUESTED, "replace_order": ["web", "shop_api"]}]})
