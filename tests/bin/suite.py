@@ -38,6 +38,8 @@ LAB_NAME = os.environ.get("LAB_NAME") or "test"
 STORIES = CHECKOUT / "tests" / "integration"
 REMOVES_THE_CLUSTER = re.compile(r'\b(bare: None|building: list)|"(bare|building)"')
 """The fixtures of a story after which the next one must build the cluster again."""
+STARTS_A_LAB = '"up",'
+"""What the file of a story has if it starts a lab of its own."""
 SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs")
 
@@ -86,10 +88,13 @@ def everything() -> list[Phase]:
     files.sort(key=lambda name: LONGEST_STORIES.index(name) if name in LONGEST_STORIES else len(LONGEST_STORIES))
     # so each lab builds the cluster once for all stories that keep it
     files.sort(key=lambda name: not REMOVES_THE_CLUSTER.search((STORIES / f"{name}.py").read_text()))
+    # these run first, so that the nodes of an idle lab do not take their time
+    own_labs = [name for name in files if STARTS_A_LAB in (STORIES / f"{name}.py").read_text()]
     return [
-        make("firewall-matrix"),
+        *(stories(name, f"tests/integration/{name}.py") for name in own_labs),
         make("molecule-ha"),
-        *(stories(name, f"tests/integration/{name}.py") for name in files),
+        make("firewall-matrix"),
+        *(stories(name, f"tests/integration/{name}.py") for name in files if name not in own_labs),
         stories("contract", "tests/integration/contract", "-m", "lab"),
         stories("firewall-nftables", "tests/integration/firewall/test_nftables.py"),
         make("molecule"),
