@@ -100,6 +100,10 @@ def test_a_change_of_one_option_keeps_all_others(name: str, data: st.DataObject)
     if "mode" in changed:
         # these options depend on the mode
         allowed |= {each for each in after if each.startswith(("replicas", "total", "max_concurrent", "update_config", "rollback_config"))}
+    if row.option == "credential_spec" and "configs" in changed:
+        # its config joins the list, which is then sorted as `docker stack deploy` sorts it
+        assert after["configs"] == tuple(sorted(before["configs"], key=lambda entry: entry["source"]))
+        allowed.add("configs")
     assert changed <= allowed
     assert _foreign(name, write(table, value, document)) == _foreign(name, BASE[name])
 
