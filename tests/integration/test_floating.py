@@ -12,6 +12,7 @@ from collections.abc import Iterator
 
 import pytest
 from stories.machines import Machines, eventually, run
+from stories.maintenance import PORT, create_single
 from stories.packages import offer
 from stories.playing import LOGS, Ansible, Run
 from stories.watching import polled
@@ -72,8 +73,16 @@ def test_site_adds_the_addresses_beside_the_keepalived_of_a_user(swarm: Machines
     assert set(swarm.everywhere_stripped("systemctl is-active keepalived || true", swarm.workers).values()) == {"inactive"}
 
 
-def test_a_reboot_of_the_holder_loses_no_request(swarm: Machines, play: Ansible, figures: list[str]) -> None:
-    with polled(swarm, [8080], 8, 0.1, [MESH]) as mesh, polled(swarm, [9100], 8, 0.1, [AGENT]) as agent:
+@pytest.fixture
+def single(swarm: Machines) -> Iterator[int]:
+    """The port of a service with a health check. web has none, so its new task gets requests before it listens."""
+    create_single(swarm)
+    yield PORT
+    swarm.shell(swarm.manager, "docker service rm single")
+
+
+def test_a_reboot_of_the_holder_loses_no_request(swarm: Machines, play: Ansible, single: int, figures: list[str]) -> None:
+    with polled(swarm, [single], 8, 0.1, [MESH]) as mesh, polled(swarm, [9100], 8, 0.1, [AGENT]) as agent:
         swarm.shell(swarm.manager, f"systemctl restart {UNIT}")
         (holder,) = holders(swarm, MESH)
         assert holder != swarm.manager and holders(swarm, AGENT) == [holder]
@@ -84,7 +93,10 @@ def test_a_reboot_of_the_holder_loses_no_request(swarm: Machines, play: Ansible,
     )
     assert swarm.shell(holder, "cat /proc/sys/kernel/random/boot_id") != boot
     assert rebooted.shows(f"{holder}: floating address {MESH} moves to another host first")
-    assert mesh.total > 100 and agent.total > 100 and mesh.failed == agent.failed == 0
+    assert mesh.total > 100 and agent.total > 100
+    requests = {**mesh.requests, **agent.requests}
+    since_1970 = time.time() - time.monotonic()
+    assert [(url, since_1970 + at) for url in requests for at, answered in requests[url] if not answered] == []
 
 
 def test_an_address_moves_within_5_seconds_after_a_power_failure(swarm: Machines, figures: list[str]) -> None:
