@@ -62,6 +62,10 @@ def edge(cluster: Machines, ansible: Ansible, request: pytest.FixtureRequest) ->
     with pytest.MonkeyPatch.context() as patch:
         patch.setitem(ansible.environment, "LAB_EDGE", EDGE)
         services = [{"image": IMAGE, "networks": [{"name": "front"}], **service} for service in SERVICES]
+        for service in services:
+            # Engine 29 closes all ports for a moment when a service gets a task after it had none, as after the drain of its only node
+            if service.get("replicas") == 1:
+                service["placement"] = {"constraints": [f"node.hostname != {cluster.workers[0]}"]}
         services[-1] = {**services[-1], "placement": {"constraints": ["node.hostname != node1"]}}
         try:
             ansible.module(cluster.manager, "services", {"services": services}).succeeded()
