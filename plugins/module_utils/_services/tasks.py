@@ -38,8 +38,8 @@ def is_stuck_in_pull(task: Document, clock: float | None) -> bool:
     status = task["Status"]
     if status["State"] != "preparing" or not re.search(UNREACHED_REGISTRY, str(status.get("Err") or "")):
         return False
-    since = instant(str(task.get("UpdatedAt") or ""))
-    return clock is not None and since is not None and clock - since >= PULL_GRACE
+    # each repetition changes UpdatedAt
+    return clock is not None and clock - created(task) >= PULL_GRACE
 
 
 def created(task: Document) -> float:

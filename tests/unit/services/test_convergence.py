@@ -224,14 +224,14 @@ def after_polls(found: dict[str, Any], *polls: list[dict[str, Any]], nodes: int 
 
 
 NO_ANSWER = 'failed to resolve reference "r.test/shop:2": failed to do request: Head "https://r.test/v2/shop/manifests/2": i/o timeout'
-STUCK = task("preparing", 1, requested="ready", error=NO_ANSWER)
+STUCK = task("preparing", 1, requested="ready", error=NO_ANSWER, CreatedAt=STARTED)
 
 
 @pytest.mark.parametrize("error", [NO_ANSWER, 'Get "https://r.test/v2/": dial tcp: lookup r.test: i/o timeout'])
 @pytest.mark.parametrize("mode", [None, {"Global": {}}, {"ReplicatedJob": {}}])
 def test_wait_ends_when_engine_29_does_not_repeat_a_failed_pull(mode: dict[str, Any] | None, error: str) -> None:
     found = service(mode, UpdateStatus={"State": "updating"})
-    tasks = [task("preparing", 1, error=error)]
+    tasks = [task("preparing", 1, error=error, CreatedAt=STARTED, UpdatedAt="2026-11-28T19:01:56Z")]
     assert not progress(found, tasks, NODES, clock=NOW).stopped
     stuck = progress(found, tasks, NODES, clock=(NOW or 0) + 20)
     with pytest.raises(NotReady, match=r"^The (tasks cannot run|job failed): service web: .*i/o timeout"):
