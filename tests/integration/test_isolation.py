@@ -147,6 +147,8 @@ def faults(tenants: Machines) -> Iterator[None]:
     rules = [
         ("node1", f"INPUT -s {OUTSIDER} -j ACCEPT"),
         ("node2", "DOCKER-USER -j ACCEPT"),
+        # since Engine 28, this table also separates the bridges
+        ("node2", "PREROUTING -t raw -j ACCEPT"),
         ("node3", f"PREROUTING -t nat -i eth0 -p tcp --dport 7002 -j DNAT --to-destination {address}"),
         ("node3", "DOCKER-USER -i eth0 -p tcp --dport 7002 -j ACCEPT"),
         ("node3", "MESHWORK-PUBLISHED -t mangle -j RETURN"),
