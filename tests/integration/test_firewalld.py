@@ -19,6 +19,8 @@ ROLE = ("site.yml", "--tags", "firewall")
 PORT = 8081
 SILENT = 20
 """After this many seconds without an answer, Docker does not restore its rules."""
+RESTORING_ENGINE = 29
+"""From this version on, Docker restores its rules itself, and the role must not restart it."""
 
 
 def address(cluster: Machines, node: str) -> str:
@@ -79,6 +81,14 @@ def test_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
     running = processes(cluster)
 
     cluster.shell(member, "firewall-cmd --reload", timeout=120)
+    if int(cluster.engine_versions()[0].partition(".")[0]) >= RESTORING_ENGINE:
+        eventually(lambda: cluster.curl(address(cluster, member)), bool, 120, "Docker restores the rules of the mesh")
+        esp, clear = frames(cluster, wire, member, tmp_path / "reloaded.pcap")
+        assert esp > 0 and clear == 0
+        assert ansible.playbook(*ROLE, timeout=900).succeeded().planned("firewall") == []
+        assert processes(cluster) == running
+        return
+
     until = time.monotonic() + SILENT
     while time.monotonic() < until:
         assert cluster.curl(address(cluster, member)) is None
