@@ -1,4 +1,7 @@
 ---
+security_fixes:
+  - firewall - on Engine 29, the role did not notice that a reload of firewalld had removed the rules of encrypted networks, so the node kept sending
+    cleartext. It now restarts Docker there, as it does for older Engines.
 bugfixes:
   - services, stacks - two services with the same short name on a network, such as ``app`` of two stacks behind one proxy, get a warning
     and are deployed. 1.3.0 refused them.

@@ -283,9 +283,10 @@ docker_rules:
   sample: [8080/tcp, encryption, isolation]
 missing_docker_rules:
   description:
-    - With firewalld, rules of Docker that were missing before the change. These are ports of the routing mesh, and V(isolation).
-    - A reload of firewalld removes rules of Docker. Engines from 29.0.0 on (25.0.13 in the 25.0 series) restore them within seconds. Older
-      ones restore some of them only when Docker restarts.
+    - With firewalld, rules of Docker that were missing before the change. These are ports of the routing mesh, V(isolation) and
+      V(encryption).
+    - A reload of firewalld removes rules of Docker. Those of encryption return only when Docker restarts. Engines from 29.0.0 on restore
+      the others within seconds, and older ones only some of them.
   type: list
   elements: str
   returned: when the options are valid
@@ -298,7 +299,7 @@ confirmation_pending:
   returned: when the options are valid
 reloads_firewalld:
   description:
-    - Whether the module reloads firewalld. Docker Engine before 29.0.0 (25.0.13 in the 25.0 series) loses rules then. Restart Docker if
+    - Whether the module reloads firewalld. Docker can lose rules then. Restart Docker if
       RV(docker_rules) of the next run has fewer of them.
   type: bool
   returned: when the options are valid

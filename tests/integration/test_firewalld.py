@@ -20,7 +20,7 @@ PORT = 8081
 SILENT = 20
 """After this many seconds without an answer, Docker does not restore its rules."""
 RESTORING_ENGINE = 29
-"""From this version on, Docker restores its rules itself, and the role must not restart it."""
+"""From this version on, Docker restores all rules but those of encryption."""
 
 
 def address(cluster: Machines, node: str) -> str:
@@ -82,22 +82,19 @@ def test_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
 
     cluster.shell(member, "firewall-cmd --reload", timeout=120)
     if int(cluster.engine_versions()[0].partition(".")[0]) >= RESTORING_ENGINE:
+        lost = "removed: encryption"
         eventually(lambda: cluster.curl(address(cluster, member)), bool, 120, "Docker restores the rules of the mesh")
-        esp, clear = frames(cluster, wire, member, tmp_path / "reloaded.pcap")
-        assert esp > 0 and clear == 0
-        assert ansible.playbook(*ROLE, timeout=900).succeeded().planned("firewall") == []
-        assert processes(cluster) == running
-        return
-
-    until = time.monotonic() + SILENT
-    while time.monotonic() < until:
-        assert cluster.curl(address(cluster, member)) is None
+    else:
+        lost = f"{PORT}/tcp, isolation"
+        until = time.monotonic() + SILENT
+        while time.monotonic() < until:
+            assert cluster.curl(address(cluster, member)) is None
     esp, clear = frames(cluster, wire, member, tmp_path / "reloaded.pcap")
     figures.append(f"an encrypted network after a reload of firewalld: {esp} ESP packets, {clear} cleartext packets")
 
     dry = ansible.playbook(*ROLE, "--check", timeout=900).succeeded()
     (planned,) = dry.planned("firewall")
-    assert "rules of Docker" in planned and f"{PORT}/tcp, isolation" in planned
+    assert "rules of Docker" in planned and lost in planned
     assert processes(cluster) == running
 
     repair = ansible.playbook(*ROLE, timeout=900).succeeded()

@@ -5,8 +5,8 @@
 """The backend for firewalld: one policy and two ipsets.
 
 The permanent configuration is written as files in firewalld's own format. The runtime configuration is changed with firewall-cmd. firewalld
-reads new policies and sets only during a reload, so only the first run needs one. A reload interrupts new connections for a moment. With
-Docker Engine before 25.0.13, and from 26 to 28, it also removes Docker's rules for the ingress network, encryption and isolation.
+reads new policies and sets only during a reload, so only the first run needs one. A reload interrupts new connections for a moment. It also
+removes Docker's rules for the ingress network, encryption and isolation. Engine 29 restores them, except for those of encryption.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ NO_REPLY = "Did not receive a reply"
 STATE_ATTEMPTS = 4
 """How often to ask for the state during a reload. firewalld answers only after the reload, so each attempt can time out."""
 RELOAD_IMPACT = (
-    "no new connections for about a second; with Docker Engine before 29.0.0 (25.0.13 in the 25.0 series), published ports, encryption and "
-    "isolation can fail until `systemctl restart docker`"
+    "no new connections for about a second; encryption, and with Docker Engine before 29.0.0 also published ports and isolation, can fail "
+    "until `systemctl restart docker`"
 )
 START_IMPACT = (
     "the zones of firewalld decide which other ports of this host are open; published ports and encrypted networks fail until "

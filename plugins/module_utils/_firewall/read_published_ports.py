@@ -27,6 +27,7 @@ _LOOPBACK = re.compile(r"-d (127\.|::1/128)")
 _MESH = re.compile(r"-A PREROUTING .*-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j MARK ")
 _ENCRYPTION = re.compile(r"-A OUTPUT -p udp .*-j MARK --set-xmark 0xd0c4e3/", re.MULTILINE)
 """The kernel encrypts only VXLAN packets with this mark (`ip xfrm policy`)."""
+_POLICY = "mark 0xd0c4e3/"
 _ISOLATION = re.compile(r"^-A DOCKER-ISOLATION-STAGE-2 (?!-j RETURN$)", re.MULTILINE)
 _ISOLATION_CHAIN = ":DOCKER-ISOLATION-STAGE-2 "
 
@@ -36,7 +37,7 @@ class DockerRules:
     """The existing and the missing rules of Docker.
 
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
-    ENCRYPTION and ISOLATION, read only with firewalld. `missing` are rules that this host needs: ports of the routing mesh, and ISOLATION.
+    ENCRYPTION and ISOLATION, read only with firewalld. `missing` are rules that this host needs: ports of the mesh, and those two.
     """
 
     published: Ports = frozenset()
@@ -53,10 +54,13 @@ class DockerRules:
 def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = ()) -> DockerRules:
     """Docker's rules. With `firewalld`, also those that a reload removes. `nftables` are the families in which Docker uses nftables.
 
-    Runs one program if iptables is installed, one more if the host has IPv6, one more on nodes of a swarm with `firewalld`, and one more
-    for each address family in `nftables`. Raises CommandFailed.
+    Runs one program if iptables is installed, one more if the host has IPv6, up to two more on nodes of a swarm with `firewalld`, and one
+    more for each address family in `nftables`. Raises CommandFailed.
     """
     found = replace(_read_ipv4(host, firewalld), published_in_ipv6=_read_ipv6(host)) if host.has("iptables-save") else DockerRules()
+    if nftables:
+        # the rules of encryption are in nftables then, where a reload leaves them alone
+        found = replace(found, missing=tuple(name for name in found.missing if name != ENCRYPTION))
     ipv4, ipv6 = (_read_nftables(host, family) if family in nftables else frozenset() for family in ("ip", "ip6"))
     return replace(found, published=found.published | ipv4, published_in_ipv6=found.published_in_ipv6 | ipv6)
 
@@ -93,7 +97,19 @@ def _read_ipv4(host: Host, firewalld: bool) -> DockerRules:
         return parse_rules(saved)
     done = host.run(Command(("nsenter", f"--net={SANDBOX}", "iptables-save", "-t", "mangle")))
     # Without access to its namespace, the host has no routing mesh.
-    return parse_rules(saved, done.output if done.status == 0 else "")
+    found = parse_rules(saved, done.output if done.status == 0 else "")
+    return replace(found, missing=(*found.missing, ENCRYPTION)) if _has_lost_encryption(host, saved) else found
+
+
+def _has_lost_encryption(host: Host, saved: str) -> bool:
+    """Whether the kernel has IPsec policies of Docker, but no rule that marks packets for them. The host then sends cleartext.
+
+    Engine 29 restores all other rules after a reload. Older Engines have the chain for isolation, whose rules show a reload. Their
+    policies say nothing, because they can stay after the last task has left.
+    """
+    if _ENCRYPTION.search(saved) or _ISOLATION_CHAIN in saved or not host.has("ip"):
+        return False
+    return _POLICY in host.run(Command(("ip", "xfrm", "policy"))).output
 
 
 def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:

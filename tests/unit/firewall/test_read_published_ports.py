@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -18,6 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_publ
     open_to_all,
     parse_published,
     parse_rules,
+    read_docker_rules,
 )
 
 SAVED = """*nat
@@ -148,3 +150,30 @@ def test_only_nodes_with_firewalld_need_another_program(
     assert hosts[1].runs - hosts[0].runs == more
     assert results[0]["missing_docker_rules"] == []
     assert results[1]["missing_docker_rules"] == (["8080/tcp", "9000/udp"] if more else [])
+
+
+POLICY = "src 10.0.0.1/32 dst 10.0.0.2/32 proto udp dport 4789 \n\tdir out priority 0 \n\tmark 0xd0c4e3/0xffffffff \n"
+OF_ENGINE_29 = without(OF_A_MEMBER, "DOCKER-ISOLATION")
+
+
+@pytest.mark.parametrize(
+    ("saved", "policies", "nftables", "missing"),
+    [
+        (without(OF_ENGINE_29, "MARK"), POLICY, (), ("encryption",)),
+        (OF_ENGINE_29, POLICY, (), ()),
+        (without(OF_ENGINE_29, "MARK"), "", (), ()),
+        (without(OF_ENGINE_29, "MARK"), POLICY.replace("0xd0c4e3", "0x2a"), (), ()),
+        (without(OF_A_MEMBER, "MARK"), POLICY, (), ()),
+        (without(OF_ENGINE_29, "MARK"), POLICY, ("ip",), ()),
+    ],
+    ids=["lost", "complete", "no encrypted network", "another VPN", "policies that an old Engine has left", "nftables"],
+)
+def test_engine_29_loses_only_the_rules_of_encryption(saved, policies, nftables, missing):
+    outputs = {"iptables-save": saved, "nsenter": "", "ip": policies, "nft": '{"nftables": []}'}
+    host = SimpleNamespace(
+        has=outputs.__contains__,
+        exists=SANDBOX.__eq__,
+        output=lambda command: outputs[command.argv[0]],
+        run=lambda command: SimpleNamespace(status=0, output=outputs[command.argv[0]]),
+    )
+    assert read_docker_rules(host, True, nftables).missing == missing
