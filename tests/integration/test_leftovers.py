@@ -20,8 +20,12 @@ LEAVE = f"sleep 45; until [ $({INFO % 'LocalNodeState'}) = error ]; do sleep 0.2
 def leave_broken(cluster: Machines, node: str) -> None:
     """Promote a worker whose firewall closes 2377/tcp, so that its node fails, and make it leave."""
     node_id = cluster.shell(node, INFO % "NodeID").strip()
+    # the promotion ends the task of agent, which can be the only one on this node
+    options = f"--quiet --no-resolve-image --name story-left --network front --constraint node.id=={node_id}"
+    cluster.shell(cluster.manager, f"docker service create {options} meshwork-lab:1", timeout=120)
     cluster.shell(cluster.manager, f"docker node promote {node_id}")
     cluster.shell(node, LEAVE, timeout=180)
+    cluster.shell(cluster.manager, "docker service rm story-left")
     remove = f"docker node rm --force {node_id}; docker node ls -q"
     eventually(lambda: cluster.shell(cluster.manager, remove), lambda listed: node_id not in listed, 60, "the old node is removed")
 
