@@ -72,6 +72,9 @@ def test_only_encrypted_networks_use_esp(cluster: Machines, tmp_path: Path, netw
     target = {"back": "api", "front": "web"}[network]
     source = {"back": "web", "front": "agent"}[network]
     node, container = cluster.container(source)
+    if set(cluster.tasks(target).values()) == {node}:
+        # an earlier story has moved all tasks to one node, and their packets would not leave it
+        cluster.shell(cluster.manager, f"docker service update --force --quiet {target}", timeout=180)
     peers = task_addresses(cluster, target, network)
     fetch = "; ".join(f"timeout 3 wget -q -O - http://{peer}:8080/ || exit 1" for peer in sorted(peers))
     with captured(cluster, tmp_path / "packets.pcap") as capture:
