@@ -76,7 +76,8 @@ def test_site_adds_the_addresses_beside_the_keepalived_of_a_user(swarm: Machines
 @pytest.fixture
 def single(swarm: Machines) -> Iterator[int]:
     """The port of a service with a health check. web has none, so its new task gets requests before it listens."""
-    create_single(swarm)
+    # without the floating addresses, of which one is not assigned yet
+    create_single(Machines(swarm.name))
     yield PORT
     swarm.shell(swarm.manager, "docker service rm single")
 
