@@ -16,8 +16,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
-IPSEC_MARK = 0xD0C4E3
-"""Docker marks the VXLAN packets of encrypted networks with this number (moby, libnetwork/drivers/overlay/encryption.go)."""
 INCOMING, OUTGOING, FORWARDED = ("PREROUTING", "INPUT"), ("OUTPUT", "POSTROUTING"), ("PREROUTING", "FORWARD", "POSTROUTING")
 """The hooks of the kernel that a packet passes."""
 CONNTRACK, DNAT = -200, -100

@@ -13,9 +13,10 @@ from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import CommandFailed
+from .._membership.ports import IPSEC_MARK
 from .._system.host import Host
 from .cluster import GWBRIDGE
-from .iptables import FORWARDED, INCOMING, IPSEC_MARK, OUTGOING, Packet, Ruleset, Verdict, inside, parse
+from .iptables import FORWARDED, INCOMING, OUTGOING, Packet, Ruleset, Verdict, inside, parse
 from .read_nftables import read_nftables
 
 Shown = dict[str, Any]

@@ -14,6 +14,7 @@ from typing import Any
 from .._core.commands import Command
 from .._core.errors import CommandFailed
 from .._kernel import routing
+from .._membership.ports import IPSEC_MARK
 from .._system.host import Host
 from .cluster import GWBRIDGE, addresses_of
 from .read_host import text_of
@@ -60,7 +61,7 @@ def rules(host: Host, evidence: Shown) -> Facts:
         if not OF_CONTAINERS.search(rule):
             yield f"rule `{_general(rule, evidence)}`", ""
     for policy in lines(host, "ip", "-o", "xfrm", "policy"):
-        if "mark 0xd0c4e3" not in policy and "socket" not in policy:
+        if f"mark {IPSEC_MARK:#x}" not in policy and "socket" not in policy:
             yield "IPsec policy `{}`".format(_general(" ".join(policy.replace("\\", " ").split()), evidence)), ""
 
 

@@ -11,6 +11,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from .._core.commands import Command
+from .._membership.ports import IPSEC_MARK
 from .._system.host import Host
 from .model import Desired
 from .nftables_parse import Rule, read_ruleset
@@ -25,9 +26,7 @@ Ports = frozenset[tuple[int, str]]
 _DNAT = re.compile(r"-A (?:DOCKER|DOCKER-INGRESS) (?P<match>.*)-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j DNAT")
 _LOOPBACK = re.compile(r"-d (127\.|::1/128)")
 _MESH = re.compile(r"-A PREROUTING .*-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j MARK ")
-_ENCRYPTION = re.compile(r"-A OUTPUT -p udp .*-j MARK --set-xmark 0xd0c4e3/", re.MULTILINE)
-"""The kernel encrypts only VXLAN packets with this mark (`ip xfrm policy`)."""
-_POLICY = "mark 0xd0c4e3/"
+_ENCRYPTION = re.compile(rf"-A OUTPUT -p udp .*-j MARK --set-xmark {IPSEC_MARK:#x}/", re.MULTILINE)
 _ISOLATION = re.compile(r"^-A DOCKER-ISOLATION-STAGE-2 (?!-j RETURN$)", re.MULTILINE)
 _ISOLATION_CHAIN = ":DOCKER-ISOLATION-STAGE-2 "
 
@@ -109,7 +108,7 @@ def _has_lost_encryption(host: Host, saved: str) -> bool:
     """
     if _ENCRYPTION.search(saved) or _ISOLATION_CHAIN in saved or not host.has("ip"):
         return False
-    return _POLICY in host.run(Command(("ip", "xfrm", "policy"))).output
+    return f"mark {IPSEC_MARK:#x}/" in host.run(Command(("ip", "xfrm", "policy"))).output
 
 
 def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:

@@ -10,3 +10,5 @@ GOSSIP_PORT = 7946
 """The port for the gossip between nodes, TCP and UDP. It is not configurable."""
 DATA_PATH_PORT = 4789
 """The default port of the overlay networks, UDP."""
+IPSEC_MARK = 0xD0C4E3
+"""The kernel encrypts only the packets to the data-path port that have this mark (moby, libnetwork/drivers/overlay/encryption.go)."""

@@ -37,7 +37,8 @@ def check_allocation(cluster: Cluster) -> Iterator[Case]:
     overlays = [network for network in cluster.networks if network["driver"] in ("", "overlay")]
     for network in overlays:
         name = network["name"]
-        if (not network["subnets"] or not network["vnis"]) and now - network["created"] > SETTLED_SECONDS:
+        is_overdue = now - network["created"] > SETTLED_SECONDS
+        if not _is_allocated(network) and (is_overdue or _logged_failure(network, cluster)):
             identity, cause, fix = _allocation_fault(network, overlays, cluster)
             seen, expected = "the swarm has not allocated a subnet or VNI", "it does so within seconds"
             impact = f"tasks on network {name} do not start"
@@ -61,6 +62,19 @@ def check_allocation(cluster: Cluster) -> Iterator[Case]:
                 fix="Recreate the network with a larger subnet: set `subnets` and `replace: rolling` in swarm_networks, or run fewer tasks",
             )
             yield _case(finding, network["name"], TASKS)
+
+
+def _is_allocated(network: Document) -> bool:
+    return bool(network["subnets"] and network["vnis"])
+
+
+def _logged_failure(network: Document, cluster: Cluster) -> str:
+    """What a manager has logged about the allocation of a network, as a cause. Empty while the allocation has not failed."""
+    for host in cluster.active:
+        logged = (host.evidence.get("allocation_errors") or {}).get(network["id"])
+        if logged:
+            return f'Docker on {host.name} reports "{logged}"'
+    return ""
 
 
 def _leader_lacks_ipv6(cluster: Cluster) -> bool:
@@ -99,11 +113,9 @@ def _allocation_fault(network: Document, others: Sequence[Document], cluster: Cl
             f"the default address pools ({pools}) are full",
             "Remove unused networks, or create it with a subnet outside of the pools",
         )
-    for host in cluster.active:
-        logged = (host.evidence.get("allocation_errors") or {}).get(network["id"])
-        if logged:
-            fix = f"Correct its definition, and remove it with `docker network rm {network['name']}`"
-            return "F17", f'Docker on {host.name} reports "{logged}"', fix
+    logged = _logged_failure(network, cluster)
+    if logged:
+        return "F17", logged, f"Correct its definition, and remove it with `docker network rm {network['name']}`"
     return (
         "F17",
         f"{UNKNOWN}. Only the log of the leader has the reason, such as a subnet that overlaps one from the pools",
@@ -155,7 +167,8 @@ def ipv6_hints(cluster: Cluster) -> Iterator[Note]:
     """Name the networks whose IPv6 has no effect between nodes. They work with IPv4."""
     fix = "Recreate the network with an IPv6 subnet, or without IPv6"
     for network in cluster.networks:
-        if network["ipv6"] and not any(":" in subnet for subnet in network["subnets"]):
+        # the API shows no subnets at all until a network is allocated
+        if network["ipv6"] and network["subnets"] and not any(":" in subnet for subnet in network["subnets"]):
             if _leader_lacks_ipv6(cluster):
                 fix = "Recreate the network with `enable_ipv6: false`. The Engine of the leader cannot allocate IPv6 subnets"
             text = f"IPv6 is on without a subnet, so containers on different nodes reach each other only over IPv4. {fix}"

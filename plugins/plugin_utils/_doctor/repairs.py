@@ -10,7 +10,7 @@ import re
 import shlex
 from collections.abc import Iterable
 
-from ...module_utils._evidence.iptables import IPSEC_MARK
+from ...module_utils._membership.ports import IPSEC_MARK
 from ...module_utils._repair.model import JOIN_GOSSIP
 from .model import Arguments, Repair
 

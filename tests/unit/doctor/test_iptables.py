@@ -9,11 +9,11 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.iptables import (
     FORWARDED,
     INCOMING,
-    IPSEC_MARK,
     OUTGOING,
     Packet,
     parse,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.ports import IPSEC_MARK
 
 BYTECODE = '"7,32 0 0 4294963252,7 0 0 0,64 0 0 4,116 0 0 8,21 1 0 4099,6 0 0 0,6 0 0 4294967295"'
 SAVED = f"""\

@@ -328,6 +328,16 @@ def test_an_ipv6_subnet_from_before_an_upgrade(hosts: Hosts, version: str, ident
     assert [finding.id for finding in findings(hosts, "back")] == identities
 
 
+@pytest.mark.parametrize(("logged", "identities"), [("could not find local pool for fd00:21::/64", ["F17"]), ("", [])])
+def test_a_new_network_is_a_problem_as_soon_as_its_allocation_has_failed(hosts: Hosts, logged: str, identities: list[str]) -> None:
+    new = {"id": "new", "name": "new", "ipv6": True, "subnets": [], "vnis": [], "created": hosts["node11"]["clock"] - 5}
+    hosts["node11"]["swarm"]["networks"].append({**back(hosts, "29.7.2"), **new})
+    hosts["node11"]["allocation_errors"] = {"new": logged}
+    assert [finding.id for finding in findings(hosts, "new")] == identities
+    assert all(logged in finding.cause for finding in findings(hosts, "new"))
+    assert "IPv6 is on without a subnet" not in notes(hosts)
+
+
 @pytest.mark.parametrize(("version", "advised"), [("26.1.5", True), ("29.7.2", False)])
 def test_an_ipv6_subnet_is_no_fix_where_the_leader_cannot_allocate_it(hosts: Hosts, version: str, advised: bool) -> None:
     back(hosts, version)["ipv6"] = True
