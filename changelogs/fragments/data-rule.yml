@@ -7,6 +7,9 @@ major_changes:
 minor_changes:
   - inventories/production - ``site`` restores all databases, roles and uploads on new hosts, and checks that the application reaches its database.
 bugfixes:
+  - site, cluster - a new machine with the name of a lost node started a pinned database on empty data. Its join is now refused, unless
+    ``nodes_accept_data_loss`` has the service. ``recover`` and ``remove_node`` name the pinned services of a lost node.
+  - services, stacks - after a move or a restore and then ``docker service rollback``, the next deploy started the service on its old node.
   - services, stacks - after ``docker stack deploy`` had removed a pin and the task had moved, the next run pinned the empty copy.
   - networks, nodes - the recreation of a network and a drain started a second database on the same files if its order was ``start-first``.
   - >-

@@ -9,6 +9,7 @@ minor_changes:
   - Drills rehearse a restore and check the repository (``restore_volume_test``, ``test_schedule``). ``doctor``, the report and the metrics show their result.
   - The playbook ``list_snapshots`` lists the snapshots of the backups.
   - site, doctor - report a service that runs on new data beside the snapshots of its earlier data.
+  - restore_volume - after the return to an earlier snapshot, it warns that a later one is the default until the next backup.
 bugfixes:
   - move_volume, restore_volume - reach volumes on block devices, on NFS and of plugins, and create a missing volume with its options.
   - swarm_backups - a new snapshot of a volume that binds a folder can be restored on a node that does not have this volume yet.

@@ -28,7 +28,7 @@ options:
       - What to read in addition to the membership.
       - V(join_tokens) and V(unlock_key) are secrets. Read them only in a task with C(no_log).
       - Every host returns V(addresses), V(interfaces), V(local_networks) and V(overlays). Only live managers return the other values.
-      - V(_endpoints) is internal.
+      - V(_endpoints) and V(_data) are internal.
     type: list
     elements: str
     choices:
@@ -45,6 +45,7 @@ options:
       - local_networks
       - overlays
       - _endpoints
+      - _data
     default: []
   reference_clock:
     description:
@@ -56,6 +57,11 @@ options:
     description: Internal. A name whose addresses on this host are returned.
     type: str
     version_added: 1.1.0
+  _sources:
+    description: Internal. Volumes and folders of which the module returns those that are missing or empty.
+    type: list
+    elements: str
+    version_added: 1.4.0
   offline:
     description:
       - Whether to read the files of the Engine if the Engine does not answer, or if the Docker SDK is missing. If false, the module fails

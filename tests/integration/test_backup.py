@@ -175,7 +175,7 @@ def test_a_swarm_without_a_majority_is_recovered_from_one_manager(cluster: Machi
     # the leader needs some seconds to find out that it has no majority
     eventually(lambda: node_rows(cluster, left), {}.__eq__, 60, "the swarm has no leader")
     assert "Nothing was changed" in ansible.playbook("recover.yml", "-e", f"recover_host={left}", "-e", "recover_confirmation=").refused()
-    (playbook, *arguments), _site = commands("A lost majority", manager1=left, manager2=dead)
+    (playbook, *arguments), _restore, _site = commands("A lost majority", manager1=left, manager2=dead, manager3=dead)
     arguments += words
     ansible.playbook(f"{playbook}.yml", *arguments, managers=3).succeeded()
     rows = node_rows(cluster, left)

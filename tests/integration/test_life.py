@@ -129,7 +129,8 @@ def test_the_docker_cli_returns_from_a_release_with_another_config(shop):
 
 
 def test_the_node_makes_a_backup(shop):
-    shop.cluster.shell(DATA_NODE, "systemctl start meshwork-backup-db", timeout=240)
+    _listing, _restore, backup = commands("Deleted rows")
+    shop.cluster.shell(DATA_NODE, " ".join(backup), timeout=240)
     assert len(shop.snapshots()) == 1
 
 
@@ -145,7 +146,7 @@ def test_a_reboot_keeps_the_rows(shop):
 def test_deleted_rows_return_from_the_backup(shop):
     assert shop.ask("delete") == ["v1"]
     snapshot = shop.snapshots()[0]
-    listing, restore = commands("Deleted rows", SNAPSHOT_ID=snapshot)
+    listing, restore, _backup = commands("Deleted rows", SNAPSHOT_ID=snapshot)
     assert shop.play(*listing).succeeded().shows(snapshot)
     shop.play(*restore).succeeded()
     assert shop.answers() == {"v1 first"}

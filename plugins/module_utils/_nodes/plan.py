@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -107,7 +107,18 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     after = tuple(changed_nodes.get(node.id, node) for node in found if node.id not in removed_ids)
     zones = [str(node.values["labels"].get(requested.zone_label) or "") for node in after if node.values["role"] == "manager"]
     last = (LAST_MANAGER,) if demoting and len(zones) == 1 < len(after) else ()
-    return Plan(found, after, tuple(steps), tuple(problems), (*spread(zones), *last))
+    return Plan(found, after, tuple(steps), tuple(problems), (*spread(zones), *last, *_lost_data(removed)))
+
+
+def _lost_data(removed: Sequence[Item]) -> Iterator[str]:
+    """A node that is down has lost its data already, so its removal is not refused."""
+    for node in removed:
+        services = [name.removeprefix(DATA_LABELS) for name in sorted(node.values["labels"]) if name.startswith(DATA_LABELS)]
+        if services and not ready(node):
+            yield (
+                f"node {hostname(node)}: it had the data of {', '.join(services)}. Before a new machine takes its name, "
+                "restore their backups on another node: `restore_volume -e restore_volume_node=NODE`."
+            )
 
 
 def joining_node(entry: Mapping[str, Any]) -> Item:

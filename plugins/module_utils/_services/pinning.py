@@ -55,6 +55,7 @@ class Pins:
         managed = exact or CONSTRAINTS in item.values
         if current and STOPPED_LABEL in (current.document["Spec"].get("Labels") or {}) and not before.get("replicas"):
             self.warnings.append(f"{item.where}: move_volume or restore_volume has stopped it. If that run was interrupted, repeat it.")
+            self._check_stopped(item, current)
         if current and HOLD_LABEL in (current.document["Spec"].get("Labels") or {}):
             return self._held(item, current, exact)
         pinned = item.values.get("pinned", managed and before.get("pinned"))
@@ -79,6 +80,20 @@ class Pins:
         """The updates of the nodes whose labels change."""
         return [_label_step(node, self.labels[node.id]) for node in self.nodes if self.labels[node.id] != node.values["labels"]]
 
+    def _check_stopped(self, item: Item, current: Item) -> None:
+        """The previous spec of a moved service is the stopped one on its old node, and `docker service rollback` brings it back."""
+        pins = [each for each in current.values.get(CONSTRAINTS, ()) if each.startswith(ONE_NODE)]
+        bound = [hostname(node) for node in self.nodes if any(meets(pin, node) for pin in pins)]
+        known = [hostname(node) for node in self.nodes if node_label(item.name) in node.values["labels"]]
+        if not bound or not known or bound[0] in known or known[0] in label_entries(_with_labels(item, current), ABANDON_LABEL):
+            return
+        reason = f"it is stopped and pinned to {bound[0]}, but a restore or a move has put its data on {known[0]}"
+        fix = (
+            f"To undo a rollback and return to {known[0]}, run `docker service rollback {item.name}`. "
+            f"To start on {bound[0]} without that data, set the service label {ABANDON_LABEL}={known[0]}"
+        )
+        self.problems.append(Problem(item.where, reason, fix))
+
     def _held(self, item: Item, current: Item, exact: bool) -> Item:
         if not exact and not {"pinned", *_HELD} & set(item.values):
             return item
@@ -102,8 +117,7 @@ class Pins:
 
     def _one_of_two_copies(self, item: Item, current: Item, earlier: Item, running: Item) -> Item:
         """The node for a service that has lost its pin and moved. Only the user knows which copy counts."""
-        labels = {option: item.values[option] for option in ("labels", "container_labels") if option in item.values}
-        spec = write(SERVICE, labels, current.document)["Spec"]
+        spec = _with_labels(item, current)
         abandoned = label_entries(spec, ABANDON_LABEL)
         left = [node for node in (earlier, running) if hostname(node) in abandoned]
         if left == [running]:
@@ -153,6 +167,13 @@ class Pins:
 
 def _with(item: Item, values: Mapping[str, Any]) -> Item:
     return replace(item, values={**item.values, **values})
+
+
+def _with_labels(item: Item, current: Item) -> Document:
+    """The current spec with the labels of the entry."""
+    labels = {option: item.values[option] for option in ("labels", "container_labels") if option in item.values}
+    spec: Document = write(SERVICE, labels, current.document)["Spec"]
+    return spec
 
 
 def _label_step(node: Item, labels: Mapping[str, str]) -> Step:

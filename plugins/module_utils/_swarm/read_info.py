@@ -16,6 +16,7 @@ from .._membership.read_interfaces import interfaces
 from .._networks.read_host_addresses import host_addresses, name_addresses, peer_paths
 from .._networks.read_overlays import overlays, with_services
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
+from .read_data import read_bound_services, read_machine
 
 try:
     from ansible.module_utils.secrets import register_secrets
@@ -28,6 +29,7 @@ else:
 INTERFACES = "interfaces"
 ADDRESSES = "addresses"
 OVERLAYS = "overlays"
+DATA = "_data"
 
 
 def read_info(params: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -56,6 +58,10 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
         host[OVERLAYS]["_ipv6"] = with_services(engine, host[OVERLAYS]["_ipv6"])
     if ADDRESSES in gather:
         host[ADDRESSES]["_paths"] = peer_paths({**cluster, **host})
+    if DATA in gather and cluster["membership"]["live_manager"]:
+        cluster[DATA] = read_bound_services(engine)
+    if params["_sources"] and engine.on_this_host:
+        host["_machine"] = read_machine(engine, params["_sources"])
     if HAS_MASKING:
         register_secrets([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
     return {**cluster, **host}
@@ -68,10 +74,11 @@ def info_options() -> dict[str, Any]:
         "gather": {
             "type": "list",
             "elements": "str",
-            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS],
+            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS, DATA],
             "default": [],
         },
         "reference_clock": {"type": "float"},
         "_name": {"type": "str"},
+        "_sources": {"type": "list", "elements": "str"},
         "offline": {"type": "bool", "default": False},
     }

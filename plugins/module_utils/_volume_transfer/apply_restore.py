@@ -27,6 +27,7 @@ from .._backup_program.records import read_record
 from .._backup_program.snapshots import DUMP_FILE, choose
 from .._core.table import Json
 from .._volume_backups.apply import REPOSITORY_SECONDS
+from .._volume_backups.model import unit
 from .apply_node import check_bind_sources, is_local, run_step, step_options
 from .apply_postgres import carry_settings
 from .apply_switch import Switcher
@@ -72,6 +73,8 @@ def make_plan(module: Any) -> Json:
     job = builder.job(snapshot, location.mounts)
     has_test = bool(module.params["test_command"] or backup.settings.test_command)
     plan = plan_restore(request, location, job, _read_target(builder, job, location, has_test))
+    if snapshot != snapshots[-1]:
+        plan = replace(plan, newer_snapshot=snapshots[-1].short_id)
     if plan.switch.pins:
         check_bind_sources(location.service, location.bind_sources, plan.job.sources if job.method == FILES else ())
     if module.check_mode:
@@ -302,6 +305,12 @@ def finish(module: Any) -> Json:
         lines.append(_load_into_service(builder, plan.job, module.params["wait_timeout"]))
     if plan.switch.moves and plan.switch.source.host:
         lines.append(f"The old data stays on {plan.switch.source.host}.")
+    if plan.newer_snapshot:
+        command = f"systemctl start {unit(builder.backup.name, 'service')}"
+        module.warn(
+            f"Until the next backup, a restore without an ID takes snapshot {plan.newer_snapshot}, also after the loss of this node. "
+            f"When you have checked the data, run `{command}` on {plan.switch.target.host}."
+        )
     try:
         _record(builder, plan.job)
     except (Failed, OSError) as error:

@@ -138,3 +138,5 @@ class RestorePlan:
     warnings: tuple[str, ...] = ()
     after_failure: str = ""
     """The state after an error before the switch."""
+    newer_snapshot: str = ""
+    """The latest snapshot, if the user has chosen an earlier one."""

@@ -15,6 +15,7 @@ from ...module_utils._networks.address_plan import list_names
 from .._hosts.states import ADDRESS_DIFFERS, compare_states
 from .networks import ingress
 from .run import Run
+from .waiting_data import judge_joins, waiting_services
 
 NO_NETWORKS, NO_MESH = "networks that it cannot create", "its missing routing mesh"
 MESH_SECONDS = 15
@@ -42,17 +43,19 @@ def states(run: Run) -> Json:
     missing = run.view["missing"]
     unseen = [*missing["join"], *([] if own.cluster_allow_missing_managers else missing["managers"])]
     found = compare_states(hosts, live, own.cluster_ignored_states, bool(run.site[run.hosts.manager or run.host].cluster_unlock_key))
-    problems = [*unseen, *run.hosts.address_problems, *found["problems"]]
-    return {"unlock": found["unlock"], "warnings": found["warnings"], "problems": problems}
+    losses, doubts = judge_joins(run, joining_hosts(run))
+    problems = [*unseen, *run.hosts.address_problems, *found["problems"], *losses]
+    return {"unlock": found["unlock"], "warnings": [*found["warnings"], *doubts], "problems": problems}
 
 
 def prepare(run: Run) -> Json:
     """The first tasks of the role cluster. It reads the hosts again if the chosen manager has failed since, or if a host was still joining.
 
-    The join of such a host can have succeeded after the firewall has changed.
+    The join of such a host can have succeeded after the firewall has changed. It also reads them if services wait for a lost node.
     """
     joining = any(run.info_of(name)["membership"]["state"] in ("pending", "error") for name in run.active)
-    if joining or (run.hosts.manager in run.targeted and run.hosts.manager not in run.active):
+    can_lack_data = joining_hosts(run) and waiting_services(run, run.live_manager)
+    if joining or can_lack_data or (run.hosts.manager in run.targeted and run.hosts.manager not in run.active):
         return {"tasks": ["read_again.yml", "swarm.yml"]}
     found = states(run)
     return {**found, "tasks": [*(["unlock.yml"] if found["unlock"] else []), "swarm.yml"]}
@@ -83,12 +86,17 @@ def joins(run: Run, host: str) -> str:
     return "manager" if host in run.site.groups.managers else "worker"
 
 
+def joining_hosts(run: Run) -> dict[str, str]:
+    """The hosts that join the swarm, each with its role."""
+    return {host: joins(run, host) for host in run.active if joins(run, host)}
+
+
 def after_swarm(run: Run, result: Json) -> Json:
     """Adds the next tasks of the role cluster.
 
     A node that joins while the ingress network is recreated may not get it until Docker restarts there. So a new swarm gets it first.
     """
-    roles = {joins(run, name) for name in run.active} - {""}
+    roles = set(joining_hosts(run).values())
     created = any(step["action"] == "init" for step in result.get("steps", ())) and not run.check_mode
     needed = {"ingress.yml": created and ingress(run), "tokens.yml": roles, "join_managers.yml": "manager" in roles, "join.yml": roles}
     last = "changed.yml" if not run.check_mode and (roles or result.get("changed")) else "repair.yml"

@@ -24,6 +24,7 @@ from .networks import defined_network, has_containers, names, present, requested
 from .run import Hosts, Run
 from .volume_users import removes_volumes
 from .volumes import mounting_services
+from .waiting_data import waiting_services
 
 WORK: Mapping[str, tuple[str, ...]] = {
     "networks": ("networks_list", "networks_exclusive"),
@@ -53,7 +54,7 @@ def read_options(run: Run) -> Json:
     if gather is None:
         # also with an empty list: the networks of the swarm can need one that only other hosts have
         local = own.source("networks_local") or own.source("swarm_host_local_networks")
-        gather = ["addresses", "overlays", *(["networks"] if run.limited else [])]
+        gather = ["addresses", "overlays", "_data", *(["networks"] if run.limited else [])]
         gather += ["interfaces", "local_networks"] if local else []
     if own.source("swarm_checks") and (run.selection or own.live_manager_gather is None):
         # the plan names a check whose service does not exist
@@ -129,6 +130,7 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
         ("attachments", "read"): view["managers"] and attachments,
         ("volumes", "read"): view["managers"] and run.selects("volumes") and removes_volumes(run),
         ("images", "resolve"): view["managers"] and images and run.site[hosts.manager].source("swarm_images"),
+        ("cluster", "read_data"): view["new_hosts"] and run.selects("cluster") and waiting_services(run, hosts.manager),
         ("preflight", "hosts" if at_once else "background"): joins,
     }
     return [{"role": role, "tasks": tasks} for (role, tasks), true in needed.items() if true]

@@ -26,6 +26,7 @@ from . import (
     volume_backups,
     volume_users,
     volumes,
+    waiting_data,
     waits,
 )
 from .failed_checks import with_unchecked
@@ -74,6 +75,7 @@ TASKS = {
     "image_references": Task(services.image_references, reads=True),
     "images": Task(services.images),
     "load_images": Task(services.load_images),
+    "waiting_data": Task(waiting_data.read_options, reads=True),
     "unlock": Task(cluster.unlock),
     "cluster": Task(cluster.swarm, after=cluster.after_swarm, swarm=True, variables=("cluster_settings", "cluster_signing_ca_key")),
     "join_managers": Task(cluster.join("manager")),

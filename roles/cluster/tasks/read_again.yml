@@ -5,6 +5,9 @@
 - name: Read the hosts again
   ansible.builtin.import_tasks: read.yml
 
+- name: Read the data of the hosts that join
+  ansible.builtin.import_tasks: read_data.yml
+
 - name: Check the state of all hosts again
   meshwork.swarm._decide:
     what: cluster_states

@@ -39,7 +39,7 @@ argument_specs:
         type: str
         default: zone
       nodes_accept_data_loss:
-        description: The names of services that may lose their local data on a node that is drained. They start on other nodes, with an empty or an old volume.
+        description: The names of services that may start with an empty or an old volume, because their node is drained, gets other labels, or is replaced.
         type: list
         elements: str
         default: []

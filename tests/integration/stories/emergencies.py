@@ -11,7 +11,7 @@ import shlex
 from .machines import CHECKOUT
 
 PLAYBOOK = "$ ansible-playbook -i inventory.yml meshwork.swarm."
-ON_MANAGER = "manager1# "
+PROMPT = re.compile(rf"{re.escape(PLAYBOOK)}|(manager|worker)1# ")
 
 
 def commands(heading: str, **names: str) -> list[list[str]]:
@@ -20,7 +20,7 @@ def commands(heading: str, **names: str) -> list[list[str]]:
     section = page.split(f"\n## {heading}\n")[1].partition("\n## ")[0]
     listed = []
     for line in section.splitlines():
-        if line.startswith((PLAYBOOK, ON_MANAGER)):
-            command = line.removeprefix(PLAYBOOK).removeprefix(ON_MANAGER)
+        if prompt := PROMPT.match(line):
+            command = line[prompt.end() :]
             listed.append(shlex.split(re.sub(r"\w+", lambda word: names.get(word[0], word[0]), command)))
     return listed

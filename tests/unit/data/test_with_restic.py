@@ -57,6 +57,17 @@ def test_new_data_never_displaces_the_snapshots_of_the_old(node):
     assert not node.state().unrestored
 
 
+def test_the_return_to_an_earlier_snapshot_says_that_the_later_one_is_still_the_default(node):
+    node.install(keep={"last": 3})
+    good, damaged = node.save("good"), node.save("damaged")
+    node.restore(good)
+    assert [warning for warning in node.warnings if f"takes snapshot {damaged}" in warning and "meshwork-backup-db" in warning]
+    node.make(manual=True)
+    node.warnings.clear()
+    node.restore()
+    assert contents(node.data) == {"rows": "good"} and not any("takes snapshot" in warning for warning in node.warnings)
+
+
 def test_manual_backups_after_an_accident_displace_nothing(node):
     node.install(keep={"daily": 7})
     node.save("first")

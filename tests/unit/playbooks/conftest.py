@@ -73,7 +73,7 @@ class Node:
 
     With an `error`, the module cluster_info fails on the host. `missing` are images that must be copied to it. `answering` are the managers
     that a manager without a leader reaches. `node_id` is that of another host if the inventory has the address of this one twice.
-    The module that the host is `refusing` fails.
+    The module that the host is `refusing` fails. It has no data in the volumes and folders that are `empty`.
     """
 
     role: str = "worker"
@@ -87,6 +87,7 @@ class Node:
     answering: Sequence[str] | None = None
     node_id: str = ""
     refusing: str = ""
+    empty: Sequence[str] = ()
     answers: tuple[str, str] = ("passed", "passed")
     """The state of a published port before and after the changes of a run."""
     variables: Mapping[str, Any] = field(default_factory=dict)
@@ -193,6 +194,7 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
             "addresses": host_addresses,
             "interfaces": {"eth0": [address(name, nodes)]},
             "local_networks": [],
+            "_machine": {"hostname": name, "empty": node.empty},
             **swarm,
         },
         "daemon_config": {

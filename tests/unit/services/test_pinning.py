@@ -166,6 +166,33 @@ def test_labels_of_traefik(labels, fix):
     assert fix in gap and bool(gap) == bool(fix)
 
 
+def roll_back_to_stopped(swarm, hostname):
+    """Return to the spec with which a move has stopped the service on its old node."""
+    spec = swarm.specs["db"]
+    spec["Labels"]["io.meshwork.swarm.stopped"] = '{"replicas": 1}'
+    spec["Mode"] = {"Replicated": {"Replicas": 0}}
+    spec["TaskTemplate"]["Placement"]["Constraints"] = [f"node.hostname == {hostname}"]
+    swarm.running = []
+
+
+@pytest.mark.parametrize("entry", [PINNED, {"name": "db"}], ids=["deploy", "scale"])
+def test_a_rollback_after_a_move_does_not_start_the_service_on_its_old_node(swarm, entry):
+    swarm.deploy(PINNED)
+    roll_back_to_stopped(swarm, "node2")
+    swarm.exact = swarm.exact and "image" in entry
+    (problem,) = swarm.plan({**entry, "replicas": 1}).problems
+    assert "pinned to node2, but a restore or a move has put its data on node3" in problem.reason
+    assert "docker service rollback db" in problem.fix
+
+
+@pytest.mark.parametrize(("hostname", "labels", "noted"), [("node3", {}, "n3"), ("node2", {"meshwork.swarm.abandon": "node3"}, "n2")])
+def test_a_stopped_service_starts_with_its_data_or_with_consent(swarm, hostname, labels, noted):
+    swarm.deploy(PINNED)
+    roll_back_to_stopped(swarm, hostname)
+    swarm.deploy({**PINNED, "replicas": 1, "labels": labels})
+    assert swarm.noted() == [noted]
+
+
 def test_stack_pins_the_services_that_it_names():
     services = [{"name": "shop_db"}, {"name": "shop_web"}]
     assert [each["pinned"] for each in with_stack_options(services, {"name": "shop", "pinned": ["db"]})] == [True, False]
