@@ -49,8 +49,8 @@ def test_a_rollback_after_a_move_does_not_return_to_the_old_copy(cluster, play):
     play("move_volume", move_volume_service="kept", move_volume_node=new).succeeded()
     cluster.shell(new, "echo second >> /var/lib/docker/volumes/kept/_data/rows")
     cluster.shell(cluster.manager, "docker service rollback kept", timeout=120)
-    message = play("service", service="kept", swarm_services=[{**DB, "replicas": 1}]).refused()
-    assert f"pinned to {old}, but a restore or a move has put its data on {new}" in message
+    deploy = play("service", service="kept", swarm_services=[{**DB, "replicas": 1}])
+    assert deploy.refused() and deploy.shows(f"pinned to {old}, but a restore or a move has put its data on {new}")
     cluster.shell(cluster.manager, "docker service rollback kept", timeout=120)
     assert rows(cluster).split() == ["first", "second"]
 
