@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from stories.machines import CHECKOUT, Machines
+from stories.machines import CHECKOUT, Machines, eventually
 from stories.packages import offer
 from stories.playing import Ansible, Run
 
@@ -154,6 +154,8 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     # a part of the archive as Ansible would print it: 3 bytes are 4 characters in base64
     story.secrets.add(base64.b64encode(archive.read_bytes()[3000:3060]).decode())
     machines.shell(second, "systemctl stop docker.socket docker.service", timeout=180)
+    # the leader needs some seconds to find out that it has no majority
+    eventually(lambda: machines.shell(first, "docker node ls -q", check=False), "".__eq__, 90, "the swarm has no leader")
     confirmed = options(recover_host=first, recover_confirmation="force a new cluster", recover_leader_timeout=5)
     story("recover.yml", *moved, *confirmed, "--limit", first, managers=2)
     machines.shell(second, "systemctl start docker.service", timeout=180)
