@@ -6,8 +6,6 @@ release_summary: >-
 known_issues:
   - After demotions to one manager, each restart of this manager can leave it outside of the gossip, until Docker has restarted on a worker.
     The playbook ``mend`` repairs this.
-  - On Engine 29.7, the only manager of a swarm with autolock can stay without its networks after ``readdress`` has restarted and unlocked it.
-    The run then fails. The cause is not known.
   - Checks begin when a rolling update is complete, so clients reach a bad release until its rollback. Only a health check stops it earlier.
   - Engines 29.0 to 29.7 close all ports of the routing mesh for a moment when a service with a published port gets its first task.
   - Engines 27 to 29 cannot allocate an overlay network with an IPv6 subnet.

@@ -103,12 +103,13 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call, Plan, Step
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.work import Reconciliation
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import apply_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.read_saved_availability import read_saved_availability
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._membership.apply_unlock import unlock_after_restart
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.read import own_membership, state_folder
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.read import list_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.model import read_swarm
@@ -132,6 +133,7 @@ class BackupWork(Reconciliation[Source]):
         self._folder = ""
         self._unlock_key = ""
         self._archived = False
+        self._warn = module.warn
 
     def read(self) -> Source:
         self._folder = state_folder(self.engine)
@@ -157,7 +159,7 @@ class BackupWork(Reconciliation[Source]):
             self._apply_or_start_engine(step)
 
     def _unlock(self) -> None:
-        self.engine.do(Call("POST", "/swarm/unlock", body={"UnlockKey": self._unlock_key}))
+        unlock_after_restart(self.engine, self._unlock_key, self.deadline, self._warn)
 
     def _apply_or_start_engine(self, step: Step) -> None:
         """Apply a step that needs a stopped Engine. If it fails, start the Engine. Raises SwarmError."""

@@ -64,6 +64,11 @@ options:
     type: bool
     default: true
     version_added: 1.2.0
+  _restarted:
+    description: Internal. The run has just restarted Docker, and does so again if the networks of the unlocked manager do not start.
+    type: bool
+    default: false
+    version_added: 1.4.0
   force:
     description:
       - Make a manager leave that was not demoted. It stays in the list of managers, and counts for the majority, until it is removed from

@@ -71,10 +71,8 @@ def offload_text(program: str, features: Mapping[str, Sequence[str]]) -> str:
 def engine_text() -> str:
     """The environment of dockerd on a host with one processor, from its next start.
 
-    When a manager is unlocked, two goroutines of dockerd race: one stops the networks of the locked node, the other starts them again
-    (moby, daemon/cluster/swarm.go UnlockSwarm, libnetwork/controller.go SetClusterProvider). If the first one is late, the manager has no
-    overlay networks and no routing mesh until Docker is restarted. With GOMAXPROCS=1, the default on one processor, this happened in 7 of
-    37 tests in the lab. With 2 or 4, it happened in none of 24.
+    An unlocked manager can stay without its networks (see _membership/apply_unlock.py). With GOMAXPROCS=1, the default on one processor,
+    this happens in about one of five unlocks. With more, it is rare.
     """
     return f"{NOTE}[Service]\nEnvironment=GOMAXPROCS=2\n"
 

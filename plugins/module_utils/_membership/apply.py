@@ -18,6 +18,7 @@ from .._daemon.apply_service import control
 from .._engine import client
 from .._kernel.ports import listens, tcp_port_free
 from . import apply_manager as manager
+from .apply_unlock import unlock_after_restart
 from .leftovers import RESTART
 from .model import read_addresses, show_membership
 from .plan import HostMembership, RequestedMembership, plan_membership
@@ -70,6 +71,9 @@ class MembershipWork(Reconciliation[HostMembership]):
     def apply(self, step: Step) -> None:
         if step.call is RESTART:
             control(RESTART, self.deadline)
+            return
+        if step.action == "unlock" and self._module.params["_restarted"]:
+            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
             return
         try:
             manager.apply_call(self.engine, step)
@@ -133,4 +137,5 @@ def options() -> dict[str, Any]:
         "node_ids": {"type": "list", "elements": "str", "default": []},
         "restart_docker": {"type": "bool", "default": True},
         "force": {"type": "bool", "default": False},
+        "_restarted": {"type": "bool", "default": False},
     }

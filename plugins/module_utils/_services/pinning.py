@@ -81,11 +81,17 @@ class Pins:
         return [_label_step(node, self.labels[node.id]) for node in self.nodes if self.labels[node.id] != node.values["labels"]]
 
     def _check_stopped(self, item: Item, current: Item) -> None:
-        """The previous spec of a moved service is the stopped one on its old node, and `docker service rollback` brings it back."""
+        """The previous spec of a moved service is the stopped one on its old node, and `docker service rollback` brings it back.
+
+        An update that keeps it stopped is refused, too, since it would move the only label that says where the data is.
+        """
+        spec = _with_labels(item, current)
+        if not local_data(spec, self.storage):
+            return
         pins = [each for each in current.values.get(CONSTRAINTS, ()) if each.startswith(ONE_NODE)]
         bound = [hostname(node) for node in self.nodes if any(meets(pin, node) for pin in pins)]
         known = [hostname(node) for node in self.nodes if node_label(item.name) in node.values["labels"]]
-        if not bound or not known or bound[0] in known or known[0] in label_entries(_with_labels(item, current), ABANDON_LABEL):
+        if not bound or not known or bound[0] in known or known[0] in label_entries(spec, ABANDON_LABEL):
             return
         reason = f"it is stopped and pinned to {bound[0]}, but a restore or a move has put its data on {known[0]}"
         fix = (

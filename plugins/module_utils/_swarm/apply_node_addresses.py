@@ -18,7 +18,7 @@ from .._core.reconcile import look_until
 from .._core.work import Reconciliation
 from .._daemon.apply_service import START, STOP, control
 from .._engine import client
-from .._membership.apply_manager import apply_call
+from .._membership.apply_unlock import unlock_after_restart
 from .._membership.leftovers import held
 from .._membership.model import read_addresses
 from .._membership.read import joined_with, own_membership, state_folder
@@ -59,10 +59,10 @@ class NodeAddressesWork(Reconciliation[StoredNode]):
         elif isinstance(step.call, RaftAddress):
             join_at(step.call.address, self._folder, self.requested.unlock_key)
             self._take_snapshot()
-        elif step.action == "start":
-            self._start(step)
+        elif step.action == "unlock":
+            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
         else:
-            apply_call(self.engine, step)
+            self._start(step)
 
     def _restart(self, files: Mapping[str, Any]) -> None:
         control(STOP, self.deadline)

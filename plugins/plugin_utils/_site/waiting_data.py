@@ -74,7 +74,8 @@ def _loses_database(service: Json, lacking: Sequence[str]) -> bool:
 def _problem(host: str, service: str, lacking: Sequence[str]) -> str:
     return (
         f"{host}: after its join, service {service} would start there with an empty database, because the host has no data in "
-        f"{', '.join(lacking)}. First restore its backup on another node: `restore_volume -e restore_volume_node=NODE`. "
+        f"{', '.join(lacking)}. If the data is on a share, mount it first. Otherwise restore it on another node: "
+        "`restore_volume -e restore_volume_backup=BACKUP -e restore_volume_node=NODE`. "
         f"To start without the data, add {service} to nodes_accept_data_loss."
     )
 

@@ -19,6 +19,7 @@
   meshwork.swarm.membership:
     role: manager
     unlock_key: "{{ __maintenance_key }}"
+    _restarted: true
     wait_timeout: "{{ maintenance_wait_timeout }}"
   run_once: true
   delegate_to: "{{ __maintenance_nodes[0].host }}"

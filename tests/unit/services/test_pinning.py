@@ -193,6 +193,14 @@ def test_a_stopped_service_starts_with_its_data_or_with_consent(swarm, hostname,
     assert swarm.noted() == [noted]
 
 
+def test_a_stopped_service_without_local_data_starts_on_its_old_node(swarm):
+    entry = {**PINNED, "mounts": []}
+    swarm.deploy(entry)
+    roll_back_to_stopped(swarm, "node2")
+    swarm.deploy({**entry, "replicas": 1})
+    assert swarm.noted() == ["n2"]
+
+
 def test_stack_pins_the_services_that_it_names():
     services = [{"name": "shop_db"}, {"name": "shop_web"}]
     assert [each["pinned"] for each in with_stack_options(services, {"name": "shop", "pinned": ["db"]})] == [True, False]

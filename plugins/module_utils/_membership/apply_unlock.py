@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Unlocks a manager whose Docker has just restarted, and makes sure that its networks start.
+
+An unlock stops the networks of the locked node and starts them again, in two goroutines (moby, daemon/cluster/swarm.go UnlockSwarm,
+libnetwork/agent.go agentClose). If the first one is late, the manager is Ready, but has no gossip, and refuses each task with "cannot
+create a swarm scoped network when swarm is not active". Only another restart helps.
+"""
+
+from __future__ import annotations
+
+from typing import Callable
+
+from .._core.errors import NotReady
+from .._core.plan import Call
+from .._core.reconcile import look_until
+from .._daemon.apply_service import control
+from .._engine.client import Engine
+from .._kernel.ports import listens
+from .leftovers import RESTART
+from .ports import GOSSIP_PORT
+from .read import own_membership
+
+RESTARTS = 3
+NETWORKS_START_WITHIN = 45.0
+"""Seconds after the election of a leader. The node needs a session with it first."""
+
+
+def unlock_after_restart(engine: Engine, key: str, deadline: float, warn: Callable[[str], None]) -> None:
+    """Unlock this manager, and restart Docker again if its networks do not start. Raises SwarmError."""
+    unlock = Call("POST", "/swarm/unlock", body={"UnlockKey": key})
+    engine.do(unlock)
+    restarts = 0
+    while _lacks_networks(engine):
+        if restarts == RESTARTS:
+            raise NotReady(
+                f"This manager is unlocked, but its networks have not started, also after {RESTARTS} more restarts of Docker. "
+                f"Look for errors about port {GOSSIP_PORT} in `journalctl -u docker`, and run the playbook site."
+            )
+        warn("The networks of this manager did not start after its unlock, so Docker is restarted and unlocked again.")
+        control(RESTART, deadline)
+        engine.do(unlock)
+        restarts += 1
+
+
+def _lacks_networks(engine: Engine) -> bool:
+    """Without a leader, no node starts its networks, and a restart does not change that."""
+    if not engine.on_this_host or not own_membership(engine).live_manager:
+        return False
+    has_gossip = look_until(lambda: listens("dockerd", GOSSIP_PORT), bool, NETWORKS_START_WITHIN)
+    return not has_gossip and own_membership(engine).live_manager
