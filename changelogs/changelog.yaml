@@ -384,9 +384,9 @@ releases:
   1.3.0:
     changes:
       bugfixes:
-        - backup, reboot, upgrade, doctor - after demotions, the only manager can stay
-          outside the gossip when it restarts. The demotion warns, the restart fails,
-          and F46 names the workers as the nodes to restart.
+        - backup, reboot, upgrade, doctor - after demotions, the only manager can
+          stay outside the gossip when it restarts. The demotion warns, the restart
+          fails, and F46 names the workers as the nodes to restart.
         - containers - the Engine fails at random to start a container that has an
           overlay network and a second network. The unit ``meshwork-swarm-containers.service``
           repeats such a start at once, not after 10 s. ``site`` rewrites the unit.
@@ -399,14 +399,14 @@ releases:
           as tasks that end again and again.
         - membership, reset, remove_node - if Docker keeps port 7946 after a leave,
           the module restarts Docker as it does for old networks, and does not fail.
-        - preflight - ``PortReachable`` fails if the routes of a host do not send container
-          traffic from its data-path address.
+        - preflight - ``PortReachable`` fails if the routes of a host do not send
+          container traffic from its data-path address.
         - preflight, site - a new host at the address of a failed node waits for the
           test packets of slow members, and ``PortReachable`` does not stop the run.
-        - readdress - asks for a missing unlock key of the only manager before it changes
-          the firewalls.
         - readdress - after the only manager has got a new address, a manager that
           joins no longer costs the swarm its majority.
+        - readdress - asks for a missing unlock key of the only manager before it
+          changes the firewalls.
         - readdress - container traffic of a moved node no longer leaves with another
           source address, which the other nodes drop. A second address of an interface
           gets routes, data-path addresses in unconnected networks are refused, and
@@ -716,3 +716,222 @@ releases:
         name: _node_addresses
         namespace: ''
     release_date: '2026-12-26'
+  1.4.0:
+    changes:
+      bugfixes:
+        - An ansible-core before 2.19 gets one message with the required version,
+          in place of an import error.
+        - Operations on nodes did not test ports in host mode, and ``remove_node``
+          tested neither ports nor containers.
+        - Operations on nodes refuse to start while an interrupted ``move_volume``
+          or ``restore_volume`` has left a service stopped.
+        - The playbooks release their locks when they end. The next run no longer
+          waits for up to 15 seconds.
+        - '``reboot``, ``upgrade`` and changes of ports took the TCP handshake of
+          dockerd for the answer of a task, and so succeeded with a dead port.'
+        - backup, readdress, reboot, upgrade - a manager with autolock could stay
+          without its networks after its unlock. Docker is now restarted again.
+        - cluster - does not create a swarm while another data folder of Docker has
+          the state of one.
+        - containers - a sysctl of an interface is refused only if its container must
+          be created.
+        - daemon_config - ``firewall-backend=nftables`` on an Engine after 29.7 is
+          a warning, not an error.
+        - doctor - a name that leads to several services is a hint, and no longer
+          the finding F127.
+        - doctor - a network with IPv6 and without an IPv6 subnet works with IPv4.
+          It is a hint, and no longer the finding F75.
+        - doctor - failed lookups of the names of services are no longer blamed on
+          the router.
+        - doctor - knows the words of Engine 29 for a failed pull and for a port that
+          is in use.
+        - doctor - the rules that Engine 28 and newer adds for each container are
+          no difference between nodes.
+        - doctor, mend - a paused standalone container is no fault, and stays paused.
+        - engine - a node that returns without its identity or its volumes gets its
+          previous settings back. No other node restarts while it is in no swarm.
+        - engine - a share that failed at boot kept Docker from starting. Only the
+          containers that use it wait now. Run ``site`` to replace the drop-in of
+          1.3.0.
+        - engine - nodes that had joined with ``userns-remap`` restarted all at once,
+          as if they were in no swarm.
+        - engine, daemon_config - the plan warns before another image store, and refuses
+          it while standalone containers run on a node.
+        - engine, daemon_config, reboot, upgrade - a change of ``userns-remap`` or
+          ``data-root`` dissolved the swarm. The plan refuses it on a node.
+        - ingress - on Engine 29, the bypass lost single requests when the ports were
+          published again.
+        - inventories/production - it now has the login of its registry, images by
+          digest, shared memory and no virtual IP for PostgreSQL, and a Traefik that
+          is healthy only with a certificate.
+        - move_volume, restore_volume - reach volumes on block devices, on NFS and
+          of plugins, and create a missing volume with its options.
+        - networks - default address pools inside a network of the hosts are a warning
+          again, not an error.
+        - networks - on Engine 29, a replacement lost single requests to aliases,
+          such as the short names in a stack.
+        - networks - on Engine 29, each run after the first failed for a config-only
+          network with a subnet, and ``adopt`` left the subnet out.
+        - networks - the plan refuses an overlay network with an IPv6 subnet on Engines
+          27 to 29, which never allocate it. If Docker does not allocate a network
+          for another reason, a run on the leader shows the reason from its journal.
+        - networks, nodes - the recreation of a network and a drain started a second
+          database on the same files if its order was ``start-first``.
+        - recover, readdress - if ``swarm_address`` is an interface, they accept the
+          host that holds a floating address. ``cluster_info`` leaves floating addresses
+          out of ``interfaces``.
+        - restore_volume - checks the free space, and restores a crashed database
+          in place.
+        - restore_volume - refuses while a lost node still runs the service. To leave
+          other volumes behind on a working node, it needs ``restore_volume_leave_data``.
+        - secrets, configs, stacks - ``docker service rollback`` stopped a service
+          whose old content was removed. Old and pruned objects now stay until the
+          next update of their services. ``keep_previous=false`` removes them at once,
+          as before.
+        - services - a failure said that the previous version serves although no task
+          ran.
+        - services, secrets, configs - a service that refers to a removed secret or
+          config is repaired.
+        - services, stacks - ``failure_timeout`` no longer has a default for failing
+          tasks. It failed programs that wait more than 40 seconds for their database.
+        - services, stacks - a token that the registry refuses replaced the working
+          one.
+        - services, stacks - after ``docker stack deploy`` had removed a pin and the
+          task had moved, the next run pinned the empty copy.
+        - services, stacks - after a move or a restore and then ``docker service rollback``,
+          the next deploy started the service on its old node.
+        - services, stacks - on Engine 29, a task whose node did not reach the registry
+          kept the run waiting until its timeout, and delayed the rollback.
+        - services, stacks - two services with the same short name on a network, such
+          as ``app`` of two stacks behind one proxy, get a warning and are deployed.
+          1.3.0 refused them.
+        - site - the plan does not warn about a missing config-only network that the
+          same run creates.
+        - site, cluster - a new machine with the name of a lost node started a pinned
+          database on empty data. Its join is now refused, unless ``nodes_accept_data_loss``
+          has the service. ``recover`` and ``remove_node`` name the pinned services
+          of a lost node.
+        - site, stack - a service of a stack gets a new content of ``swarm_secrets``
+          or ``swarm_configs`` and its other changes in one update.
+        - stack and service playbooks - if sudo fails, the message says how to deploy
+          without it, and no longer that the manager is down.
+        - stacks - a failed job ran without end in spite of its option ``restart``.
+        - swarm_backups - a manual backup and an abandoned node no longer displace
+          good snapshots. Without extended attributes, snapshots are forgotten only
+          with ``forget_without_origin``.
+        - swarm_backups - a manual backup fails if it saves nothing, and a timer that
+          fires at boot waits for the task. A file that vanishes and a repository
+          that is too busy to prune no longer fail a backup.
+        - swarm_backups - a new snapshot of a volume that binds a folder can be restored
+          on a node that does not have this volume yet.
+        - upgrade, engine - the plan refuses to take the managers to Engine 27 to
+          29 while a service uses an overlay network with an IPv6 subnet, because
+          none of its tasks would start again. ``engine_allow_incompatible`` accepts
+          this.
+      known_issues:
+        - A share that hangs at boot delays Docker if a standalone container mounts
+          it.
+        - After demotions to one manager, each restart of this manager can leave it
+          outside of the gossip, until Docker has restarted on a worker. The playbook
+          ``mend`` repairs this.
+        - Checks begin when a rolling update is complete, so clients reach a bad release
+          until its rollback. Only a health check stops it earlier.
+        - Engines 27 to 29 cannot allocate an overlay network with an IPv6 subnet.
+        - Engines 29.0 to 29.7 close all ports of the routing mesh for a moment when
+          a service with a published port gets its first task.
+      major_changes:
+        - Plans refuse a change that starts a second database server on the files
+          of the first, a database on other files, or a service on a node without
+          its volume. For other data, they warn. The service labels ``meshwork.swarm.concurrent``
+          and ``meshwork.swarm.abandon`` accept such a change. See ``docs/data.md``.
+        - Runs that change something compare the published ports on all nodes with
+          their state before, and fail if one no longer answers after ``swarm_compare_timeout``
+          seconds. ``swarm_compare=false`` turns this off.
+        - restore_volume - builds the new data beside the old, loads a dump in a temporary
+          task, and only then stops the service. If the switch or the start fails,
+          the service returns to its old data. ``move_volume`` ends in the same way.
+        - swarm_backups - with ``restore_on_create``, ``site`` restores the latest
+          snapshot before a service first starts. The playbooks ``stack`` and ``service``
+          do not restore. They warn about such a first start, and refuse it after
+          an incomplete restore, as ``scale`` does.
+      minor_changes:
+        - Drills rehearse a restore and check the repository (``restore_volume_test``,
+          ``test_schedule``). ``doctor``, the report and the metrics show their result.
+        - Runs start faster. The controller keeps the bytecode of the collection in
+          ``~/.ansible/meshwork.swarm``, and a deploy sends less code to its manager.
+        - The playbook ``list_snapshots`` lists the snapshots of the backups.
+        - '``swarm_checks`` and the service label ``meshwork.swarm.check`` define
+          HTTP checks. A failed check is a failed update, and the playbooks ``verify``,
+          ``doctor`` and ``report`` show the results.'
+        - doctor - compares the names and connections that fail in a task with the
+          services and networks that exist (F144, F145). ``doctor_watch_seconds``
+          sets how long it watches.
+        - doctor - explains a failed check with a hostname, an extra host or an alias
+          that hides a service, with a network that is only internal, and with source
+          ports that are used up.
+        - doctor - finds a virtual IP outside of the subnet of a load balancer (F147),
+          and UDP senders that conntrack keeps from their task (F148).
+        - doctor - names a damaged ``tasks.db`` with its fix, and shows the reason
+          that the leader has logged for a network without a subnet.
+        - doctor - names an overlay network with an IPv6 subnet that is older than
+          the upgrade of the leader to Engine 27 to 29 (F17).
+        - doctor - sends the checks of ``swarm_checks`` (F146). Its last line says
+          what was examined.
+        - doctor - shows what a running task waits for, such as a limit, a file system
+          with an error or a share that hangs, and whether the tasks of a service
+          run different images (F140 to F143).
+        - host - overrides or names a sysctl file that turns forwarding off, so that
+          a reload does not close the published ports. ``doctor`` names the file.
+        - inventories/production - ``site`` restores all databases, roles and uploads
+          on new hosts, and checks that the application reaches its database.
+        - mend - brings the only manager back into the gossip after demotions, without
+          a restart.
+        - restore_volume - after the return to an earlier snapshot, it warns that
+          a later one is the default until the next backup.
+        - services - the plan warns about a service with labels for Traefik that shares
+          no network with Traefik.
+        - services, stacks - ``on_failure=rollback_all`` rolls back all services of
+          a failed release. Without it, the failure names those that stay on the new
+          release.
+        - services, stacks - the plan tests images and new credentials at the registry.
+          ``check_image=false`` turns this off.
+        - services, verify - the plan warns about virtual IPs on a network with several
+          subnets, and ``verify`` tests them also without a known port.
+        - site, doctor - report a service that runs on new data beside the snapshots
+          of its earlier data.
+        - site, stack, service - an approved plan stays valid with a new password
+          or token for the same registry and user.
+        - stack and service playbooks - deploys of different stacks run at the same
+          time. Those of the same stack queue for up to ``deploy_queue_timeout`` seconds.
+        - stack, service - the plan warns if a tag has moved to another build, and
+          names ``swarm_images.digests``.
+        - stacks - a port conflict with a service that is no longer in the files names
+          ``prune``.
+        - swarm_backups - ``database`` saves all databases and roles of PostgreSQL
+          or MariaDB.
+      release_summary: Run ``site`` once after the upgrade, since the drop-in of 1.3.0
+        keeps Docker from starting if a share fails at boot. A run now fails if a
+        port or one of your checks stops answering. A plan refuses a change that would
+        destroy a database, such as ``start-first``. Restores are built beside the
+        live data, and can be rehearsed. ``docs/upgrading.md`` lists what behaves
+        differently.
+      security_fixes:
+        - firewall - on Engine 29, the role did not notice that a reload of firewalld
+          had removed the rules of encrypted networks, so the node kept sending cleartext.
+          It now restarts Docker there, as it does for older Engines.
+    fragments:
+      - checks.yml
+      - data-rule.yml
+      - doctor.yml
+      - hosts.yml
+      - networks.yml
+      - releases.yml
+      - restores.yml
+      - summary.yml
+      - teams-and-speed.yml
+    objects:
+      role:
+        - description: Send the HTTP checks of the applications.
+          name: checks
+          namespace: null
+    release_date: '2026-12-29'
