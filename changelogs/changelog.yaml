@@ -731,6 +731,8 @@ releases:
           dockerd for the answer of a task, and so succeeded with a dead port.'
         - backup, readdress, reboot, upgrade - a manager with autolock could stay
           without its networks after its unlock. Docker is now restarted again.
+        - cluster, membership - an unlock failed after 60 s while the managers were
+          still electing a leader. It now waits for ``wait_timeout``.
         - cluster - does not create a swarm while another data folder of Docker has
           the state of one.
         - containers - a sysctl of an interface is refused only if its container must

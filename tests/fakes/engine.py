@@ -208,7 +208,7 @@ class FakeEngine:
         self.done.append(call)
         containers.pull(self, f"{call.query['fromImage']}:{call.query['tag']}")
 
-    def do(self, call: Call) -> Any:
+    def do(self, call: Call, wait: float = 0) -> Any:
         """As Engine.do."""
         with ANSWERING:
             self.calls += 1

@@ -69,9 +69,13 @@ class Engine:
         """The JSON at a path. Mappings in the query, such as filters, are sent as JSON."""
         return self.do(Call("GET", path, query or {}))
 
-    def do(self, call: Call) -> Any:
-        """Send one call. Returns the JSON of the answer, or None. Raises EngineError, OutOfSequence, NoLeader and EngineUnreachable."""
-        return _content(self._host, call, self._send(call, json=call.body, timeout=self._client.timeout).text)
+    def do(self, call: Call, wait: float = 0) -> Any:
+        """Send one call, and wait at least `wait` seconds for its answer. Returns the JSON of the answer, or None.
+
+        Raises EngineError, OutOfSequence, NoLeader and EngineUnreachable.
+        """
+        timeout = max(wait, self._client.timeout or 0)
+        return _content(self._host, call, self._send(call, json=call.body, timeout=timeout).text)
 
     def raw(self, call: Call, timeout: float) -> bytes:
         """The body of an answer that is not JSON, such as logs. Raises as `do`."""

@@ -18,7 +18,7 @@ from .._daemon.apply_service import control
 from .._engine import client
 from .._kernel.ports import listens, tcp_port_free
 from . import apply_manager as manager
-from .apply_unlock import unlock_after_restart
+from .apply_unlock import unlock, unlock_after_restart
 from .leftovers import RESTART
 from .model import read_addresses, show_membership
 from .plan import HostMembership, RequestedMembership, plan_membership
@@ -72,8 +72,8 @@ class MembershipWork(Reconciliation[HostMembership]):
         if step.call is RESTART:
             control(RESTART, self.deadline)
             return
-        if step.action == "unlock" and self._module.params["_restarted"]:
-            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
+        if step.action == "unlock":
+            self._unlock()
             return
         try:
             manager.apply_call(self.engine, step)
@@ -87,6 +87,12 @@ class MembershipWork(Reconciliation[HostMembership]):
             raise
         if step.action == "leave":
             self._complete_leave()
+
+    def _unlock(self) -> None:
+        if self._module.params["_restarted"]:
+            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
+        else:
+            unlock(self.engine, self.requested.unlock_key, self.deadline)
 
     def _complete_leave(self) -> None:
         """Only the state after the leave shows whether Docker has stopped the tasks."""

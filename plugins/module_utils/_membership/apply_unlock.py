@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Unlocks a manager whose Docker has just restarted, and makes sure that its networks start.
+"""Unlocks a manager. If its Docker has just restarted, also makes sure that its networks start.
 
 An unlock stops the networks of the locked node and starts them again, in two goroutines (moby, daemon/cluster/swarm.go UnlockSwarm,
 libnetwork/agent.go agentClose). If the first one is late, the manager is Ready, but has no gossip, and refuses each task with "cannot
@@ -28,10 +28,14 @@ NETWORKS_START_WITHIN = 45.0
 """Seconds after the election of a leader. The node needs a session with it first."""
 
 
+def unlock(engine: Engine, key: str, deadline: float) -> None:
+    """The Engine answers only when the node has found a leader, and several elections can be necessary for that. Raises SwarmError."""
+    engine.do(Call("POST", "/swarm/unlock", body={"UnlockKey": key}), wait=deadline)
+
+
 def unlock_after_restart(engine: Engine, key: str, deadline: float, warn: Callable[[str], None]) -> None:
     """Unlock this manager, and restart Docker again if its networks do not start. Raises SwarmError."""
-    unlock = Call("POST", "/swarm/unlock", body={"UnlockKey": key})
-    engine.do(unlock)
+    unlock(engine, key, deadline)
     restarts = 0
     while _lacks_networks(engine):
         if restarts == RESTARTS:
@@ -41,7 +45,7 @@ def unlock_after_restart(engine: Engine, key: str, deadline: float, warn: Callab
             )
         warn("The networks of this manager did not start after its unlock, so Docker is restarted and unlocked again.")
         control(RESTART, deadline)
-        engine.do(unlock)
+        unlock(engine, key, deadline)
         restarts += 1
 
 

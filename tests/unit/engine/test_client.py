@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import json
 import threading
+import time
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import Engine
 
 VERSION = json.dumps({"ApiVersion": "1.41", "MinAPIVersion": "1.12"})
@@ -37,6 +39,11 @@ class Handler(BaseHTTPRequestHandler):
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body.encode())
+
+    def do_POST(self) -> None:
+        """Answer late."""
+        time.sleep(1.5)
+        self.do_GET()
 
     def log_message(self, *_arguments: Any) -> None:
         """Log nothing."""
@@ -73,3 +80,11 @@ def test_invalid_json_is_an_error_that_does_not_show_the_answer(body: str, serve
 def test_an_empty_answer_is_returned_as_none(body: str, found: Any, server: Server) -> None:
     server.body = body
     assert engine(server).get("/services") == found
+
+
+def test_a_call_can_wait_longer_than_the_timeout_of_the_connection(server: Server) -> None:
+    server.body = "[]"
+    impatient = Engine(f"tcp://127.0.0.1:{server.server_port}", 1)
+    assert impatient.do(Call("POST", "/swarm/unlock"), wait=30) == []
+    with pytest.raises(EngineUnreachable, match="timed out"):
+        impatient.do(Call("POST", "/swarm/unlock"))

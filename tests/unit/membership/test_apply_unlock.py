@@ -25,12 +25,12 @@ class Manager:
         monkeypatch.setattr(apply_unlock, "own_membership", lambda _: SimpleNamespace(live_manager=has_leader))
         monkeypatch.setattr(apply_unlock, "control", lambda command, _: self.events.append(command.argv[1]))
 
-    def do(self, call):
-        assert (call.path, call.body) == ("/swarm/unlock", {"UnlockKey": "key"})
+    def do(self, call, wait):
+        assert (call.path, call.body, wait) == ("/swarm/unlock", {"UnlockKey": "key"}, 120)
         self.events.append("unlock")
 
     def unlock(self):
-        apply_unlock.unlock_after_restart(self, "key", 1, self.warnings.append)
+        apply_unlock.unlock_after_restart(self, "key", 120, self.warnings.append)
 
 
 @pytest.mark.parametrize("lost", [0, 1, 3])

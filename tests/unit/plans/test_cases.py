@@ -73,7 +73,7 @@ class StoredEngine:
         empty: Any = {} if path.startswith("/networks/") else []
         return self._answers[path] if path in self._answers or path in ("/networks", "/swarm", "/info") else empty
 
-    def do(self, call: Call) -> Any:
+    def do(self, call: Call, wait: float = 0) -> Any:
         """A plan must not change anything."""
         raise AssertionError(f"the plan has called {call}")
 
