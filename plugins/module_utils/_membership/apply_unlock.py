@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from typing import Callable
 
-from .._core.errors import NotReady
+from .._core.errors import EngineError, NotReady, SwarmError
 from .._core.plan import Call
 from .._core.reconcile import look_until
 from .._daemon.apply_service import control
@@ -23,6 +23,7 @@ from .leftovers import RESTART
 from .ports import GOSSIP_PORT
 from .read import own_membership
 
+WRONG_KEY = 401
 RESTARTS = 3
 NETWORKS_START_WITHIN = 45.0
 """Seconds after the election of a leader. The node needs a session with it first."""
@@ -30,7 +31,13 @@ NETWORKS_START_WITHIN = 45.0
 
 def unlock(engine: Engine, key: str, deadline: float) -> None:
     """The Engine answers only when the node has found a leader, and several elections can be necessary for that. Raises SwarmError."""
-    engine.do(Call("POST", "/swarm/unlock", body={"UnlockKey": key}), wait=deadline)
+    try:
+        engine.do(Call("POST", "/swarm/unlock", body={"UnlockKey": key}), wait=deadline)
+    except EngineError as error:
+        if error.status != WRONG_KEY:
+            raise
+        fix = "Set swarm_unlock_key, or the option unlock_key, to the key that the swarm had when this manager last ran"
+        raise SwarmError(f"{error}. This manager stays locked. {fix}.") from None
 
 
 def unlock_after_restart(engine: Engine, key: str, deadline: float, warn: Callable[[str], None]) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import NotReady
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError, NotReady, SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership import apply_unlock
 
 
@@ -52,3 +52,13 @@ def test_a_manager_without_a_leader_is_not_restarted(monkeypatch):
     manager = Manager(monkeypatch, lost=1, has_leader=False)
     manager.unlock()
     assert manager.events == ["unlock"]
+
+
+@pytest.mark.parametrize(("status", "names_the_key"), [(401, True), (500, False)])
+def test_only_a_wrong_key_is_blamed_on_the_key(status, names_the_key):
+    def refuse(call, wait):
+        raise EngineError(str(call), status, "Docker's reason")
+
+    with pytest.raises(SwarmError, match="Docker's reason") as raised:
+        apply_unlock.unlock(SimpleNamespace(do=refuse), "key", 120)
+    assert ("Set swarm_unlock_key" in str(raised.value)) == names_the_key
