@@ -15,7 +15,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan, Step
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._registries.registry import registry_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import COMMON, apply_stacks, load_stacks, readable

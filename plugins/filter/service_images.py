@@ -48,7 +48,7 @@ _value:
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.image_references import requested_images
+from ansible_collections.meshwork.swarm.plugins.module_utils._registries.image_references import requested_images
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plumbing import filter_module, plumbing
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import load_stacks
 

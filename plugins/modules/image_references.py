@@ -86,7 +86,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.client import argument_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.plain import reading_engine
 from ansible_collections.meshwork.swarm.plugins.module_utils._images.read import read_references
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.registry import registry_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._registries.registry import registry_options
 
 
 def main() -> None:

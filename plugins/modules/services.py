@@ -279,7 +279,7 @@ steps:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.apply import ServicesWork, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.apply import ServicesWork, options
 
 
 def main() -> None:

@@ -16,8 +16,8 @@ from typing import Any
 
 from ..module_utils._core.errors import sentence
 from ..module_utils._core.table import Json
-from ..module_utils._services.on_failure import ROLLBACK_ALL
-from ..module_utils._services.release import Release
+from ..module_utils._rollout.on_failure import ROLLBACK_ALL
+from ..module_utils._rollout.release import Release
 from ._results import merge_results
 
 RunServices = Callable[[Json], Mapping[str, Any]]

@@ -17,10 +17,10 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..module_utils._core.errors import SwarmError
 from ..module_utils._core.table import Json
-from ..module_utils._services.image_references import with_references
+from ..module_utils._registries.image_references import with_references
+from ..module_utils._rollout.on_failure import ROLLBACK_ALL
+from ..module_utils._rollout.release import Release
 from ..module_utils._services.model import JOBS
-from ..module_utils._services.on_failure import ROLLBACK_ALL
-from ..module_utils._services.release import Release
 from ._compose.convert import Stack, convert_project
 from ._compose.convert_service import normalized
 from ._compose.limits import Tally

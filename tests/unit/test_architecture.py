@@ -20,7 +20,7 @@ MODULE_UTILS = PLUGINS / "module_utils"
 FLOORS = (
     *("_core", "_system", "_kernel", "_engine"),
     *("_daemon", "_host", "_edge", "_floating", "_membership", "_firewall", "_nodes", "_networks", "_secrets"),
-    *("_probe", "_checks", "_services", "_attachments"),
+    *("_probe", "_checks", "_services", "_registries", "_service_data", "_rollout", "_attachments"),
     *(
         "_images",
         "_volumes",
@@ -266,7 +266,7 @@ FORBIDDEN = [
     (pure_imports_only, "def late():\n    import pyroute2\n"),
     (pure_imports_only, "from .._engine import client\n"),
     (pure_imports_only, "from .read import list_networks\n"),
-    (imports_go_down, "from .._services.plan import Services\n"),
+    (imports_go_down, "from .._rollout.plan import Services\n"),
     (imports_go_down, "from .. import _swarm\n"),
     (imports_go_down, "from ...plugin_utils._core import plan\n"),
     (no_module_exit, "module.fail_json(msg='x')\n"),

@@ -19,8 +19,8 @@ from .._core.plan import Plan, Step
 from .._core.table import argument_spec, check_api, show
 from .._core.work import Reconciliation
 from .._engine import client
+from .._registries.registry import credentials, registry_options
 from .._services.mounts import without_defaults
-from .._services.registry import credentials, registry_options
 from .._system.host import Host
 from .apply_change import Changes
 from .model import CONTAINER, STATES, check_sysctls, parse_containers

@@ -26,8 +26,8 @@ from .._networks.pools import read_default_pools
 from .._networks.read_overlays import read_endpoints
 from .._nodes.model import platform
 from .._nodes.read import list_nodes, show_node
+from .._rollout.convergence import tasks_by_service
 from .._services.completion import completed_tasks
-from .._services.convergence import tasks_by_service
 from .._services.local_data import HOLD_LABEL, local_data
 from .._services.names import aliases_of
 from .._services.placement import meets

@@ -11,8 +11,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from .._core.plan import Call, Plan, Problem, Step
-from .._services.image_references import ID_LENGTH
-from .._services.registry import familiar, registry_of, repository
+from .._registries.image_references import ID_LENGTH
+from .._services.image_names import familiar, registry_of, repository
 
 DEPLOYED = re.compile(f":.*-([0-9a-f]{{{ID_LENGTH}}})$")
 """The tag under which services use a copied image."""

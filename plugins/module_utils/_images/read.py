@@ -20,8 +20,9 @@ from .._core.reconcile import PARALLEL_STEPS
 from .._core.table import dig
 from .._engine.client import Engine
 from .._nodes.read import list_nodes
-from .._services.image_references import reference
-from .._services.registry import credentials, familiar, registry_of
+from .._registries.image_references import reference
+from .._registries.registry import credentials
+from .._services.image_names import familiar, registry_of
 from .._services.scheduling import Candidates
 from .archive import chain_ids
 from .plan import Images, listed_as

@@ -22,9 +22,9 @@ from .._networks.address_plan import HostAddresses, parse_host_addresses
 from .._networks.model import NETWORK, Networks, check_network, is_allocated
 from .._networks.pools import read_default_pools
 from .._networks.subnets import SWARM_POOLS
+from .._rollout.convergence import Progress, unfinished
+from .._rollout.port_change import for_all_tasks
 from .._secrets.use import IN_PROGRESS
-from .._services.convergence import Progress, unfinished
-from .._services.port_change import for_all_tasks
 from .._services.ports import show_ports
 from . import bypass
 from .model import Ingress, RequestedIngress

@@ -25,7 +25,7 @@ from .._networks.model import is_allocated, networks_of, subnets_of
 from .._networks.steps import create_step, network_body
 from .._networks.subnets import Pool
 from .._nodes.model import hostname, ready, takes_tasks
-from .._services.data_rule import must_stop_first
+from .._service_data.data_rule import must_stop_first
 from .._services.model import SECOND, stopping_seconds, update_parts
 from .._services.ports import PUBLISH
 from .._services.suspended_ports import mesh_ports

@@ -12,7 +12,7 @@ from .._core.item import Item
 from .._networks.model import Networks
 from .._networks.pools import DefaultPools
 from .._nodes.model import Nodes
-from .._services.convergence import Progress
+from .._rollout.convergence import Progress
 
 
 @dataclass(frozen=True)

@@ -29,9 +29,9 @@ from .._networks.steps import create_step, network_body, predicted_network, remo
 from .._networks.subnets import Pool
 from .._nodes.model import hostname, ready
 from .._nodes.plan import held_by_paused
-from .._services.data_change import Change
-from .._services.data_rule import Verdict, judge
-from .._services.impact import tasks_text
+from .._rollout.impact import tasks_text
+from .._service_data.data_change import Change
+from .._service_data.data_rule import Verdict, judge
 from .._services.model import is_job, stopping_seconds, update_parts
 from .._services.ports import PUBLISH, Port, port_text
 from .._services.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports

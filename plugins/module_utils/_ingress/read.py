@@ -18,7 +18,7 @@ from .._networks.read_containers import ATTACHMENTS
 from .._networks.read_overlays import read_endpoints
 from .._nodes.model import hostname, paused, ready
 from .._nodes.read import HELD_STATES, list_nodes
-from .._services.convergence import ingress_networks, progress, tasks_by_service, tasks_on_paused_nodes
+from .._rollout.convergence import ingress_networks, progress, tasks_by_service, tasks_on_paused_nodes
 from .._services.model import is_job
 from .model import Bypass, Ingress
 from .names import LABEL

@@ -14,9 +14,9 @@ from .._core.item import OUR_LABELS, Item
 from .._core.plan import Plan, Problem, Step
 from .._core.table import write
 from .._nodes.model import NODE, Nodes, hostname, ready
-from .._services.convergence import progress
-from .._services.data_change import Change
-from .._services.data_rule import judge, with_order
+from .._rollout.convergence import progress
+from .._service_data.data_change import Change
+from .._service_data.data_rule import judge, with_order
 from .._services.local_data import DISPOSABLE_LABEL, SHARED_LABEL, Storage
 from .hold import Hold
 from .move import constraints, replicas, uses_slots

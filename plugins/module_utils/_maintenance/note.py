@@ -13,7 +13,7 @@ from dataclasses import asdict, dataclass, field
 from .._core.item import Item
 from .._core.table import Document, Json, dig
 from .._nodes.model import hostname, ready, takes_tasks
-from .._services.convergence import progress
+from .._rollout.convergence import progress
 from .data import REMOVAL, Away, is_waiting, needed_hold
 from .drain import effects
 from .move import replicas

@@ -13,8 +13,8 @@ from contextlib import suppress
 from typing import Any
 
 from .._engine.client import Engine
+from .._service_data.read_filesystems import filesystems
 from .._services.local_data import Storage
-from .._services.read_filesystems import filesystems
 from .workload import Service, read_services
 
 OWN_MOUNTS = ("overlay", "nsfs", "proc", "sysfs", "cgroup", "cgroup2", "tmpfs", "devpts", "mqueue")

@@ -17,7 +17,7 @@ from .._engine.client import Engine
 from .._engine.plain import reading_engine
 from .._nodes.model import hostname, reachable, ready
 from .._nodes.read import list_nodes, show_node
-from .._services.convergence import progress
+from .._rollout.convergence import progress
 from .data import REMOVAL, RESTART, data_problems
 from .drain import downtimes
 from .incomplete import incomplete

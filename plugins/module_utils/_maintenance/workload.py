@@ -15,8 +15,8 @@ from typing import Any
 from .._core.item import Item
 from .._core.table import Document, dig
 from .._nodes.model import takes_tasks
-from .._services.convergence import tasks_by_service
-from .._services.data_rule import must_stop_first
+from .._rollout.convergence import tasks_by_service
+from .._service_data.data_rule import must_stop_first
 from .._services.local_data import LocalData, Storage, local_data
 from .._services.placement import has_platform, meets
 from .hold import read_hold, released_spec

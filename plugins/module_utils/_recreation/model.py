@@ -13,7 +13,7 @@ from typing import Any
 from .._core.item import Item
 from .._core.table import differences
 from .._networks.model import NETWORK, Networks, align_vnis
-from .._services.convergence import Progress
+from .._rollout.convergence import Progress
 
 
 @dataclass(frozen=True)

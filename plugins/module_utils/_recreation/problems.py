@@ -17,8 +17,8 @@ from .._networks.capacity import Demand, NetworkSpace, count_addresses
 from .._networks.model import NETWORK, requested_driver, subnets_of
 from .._networks.problems import USE_INGRESS_MODULE, vni_problems, windows_problems
 from .._nodes.plan import held_by_paused
-from .._services.data_change import Change, publishes_host_port
-from .._services.data_rule import Verdict, judge, must_stop_first, with_order
+from .._service_data.data_change import Change, publishes_host_port
+from .._service_data.data_rule import Verdict, judge, must_stop_first, with_order
 from .._services.model import is_job
 from .._services.traefik import traefik_gap
 from .model import NetworkService, Replacement, UsedNetworks

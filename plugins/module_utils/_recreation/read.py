@@ -16,7 +16,7 @@ from .._networks.model import Networks, networks_of
 from .._networks.read_containers import show_attachments
 from .._nodes.model import hostname, paused, takes_tasks
 from .._nodes.read import HELD_STATES, is_up, list_nodes
-from .._services.convergence import progress, tasks_on_paused_nodes
+from .._rollout.convergence import progress, tasks_on_paused_nodes
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 
 

@@ -15,8 +15,8 @@ from .._core.formats import read_json, write_json
 from .._core.item import JOURNAL
 from .._core.table import Json
 from .._networks.model import networks_of
-from .._services.data_change import publishes_host_port
-from .._services.data_rule import must_stop_first
+from .._service_data.data_change import publishes_host_port
+from .._service_data.data_rule import must_stop_first
 from .._services.local_data import written_data
 from .._services.model import DEFAULT_UPDATE
 

@@ -18,15 +18,15 @@ from .._core.table import argument_spec, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork, apply_call
 from .._nodes.read import list_nodes
+from .._rollout.convergence import unfinished
+from .._rollout.old_objects import ContentRemoval
+from .._rollout.read import ServiceList
 from .._secrets.digest import SALT_BYTES
 from .._secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content
 from .._secrets.read import has_content, needs_comparison
 from .._secrets.use import IN_PROGRESS, previous_users, with_successors
-from .._services.convergence import unfinished
 from .._services.local_data import local_data
 from .._services.model import is_job
-from .._services.old_objects import ContentRemoval
-from .._services.read import ServiceList
 from .model import UPDATED, Contents, Move, RequestedContents
 from .plan import plan_contents
 

@@ -40,8 +40,8 @@ from .._secrets.use import (
     used,
     with_successors,
 )
-from .._services.data_change import Change
-from .._services.data_rule import judge
+from .._service_data.data_change import Change
+from .._service_data.data_rule import judge
 from .._services.model import is_job, update_parts
 from .model import ENDED, UPDATED, Contents, Draft, Move, RequestedContents, services_text
 from .removals import plan_removals, remove_all

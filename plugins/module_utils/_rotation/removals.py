@@ -12,6 +12,7 @@ from typing import Any
 
 from .._core.item import Item
 from .._core.plan import Problem, Step, Wait
+from .._rollout.old_objects import removal
 from .._secrets.model import (
     logical_name,
 )
@@ -23,7 +24,6 @@ from .._secrets.use import (
     used_with_previous,
     users,
 )
-from .._services.old_objects import removal
 from .model import ENDED, Draft, RequestedContents, services_text
 
 

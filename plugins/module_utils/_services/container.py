@@ -35,8 +35,8 @@ from .._core.values import (
     words,
 )
 from . import references
+from .image_names import familiar
 from .mounts import MOUNTS
-from .registry import familiar
 
 SECOND = 10**9
 CONTAINER = references.CONTAINER

@@ -20,9 +20,9 @@ from .._core.errors import EngineError
 from .._core.plan import Call, Plan, Step
 from .._core.private import hide
 from .._core.work import Reconciliation
+from .._registries.logins import LABEL as LOGIN_LABEL
+from .._registries.logins import NewCredentials
 from .._secrets.model import DIGEST_LABEL
-from .._services.logins import LABEL as LOGIN_LABEL
-from .._services.logins import NewCredentials
 
 MACHINE_ID = Path("/etc/machine-id")
 MACHINE_ID_LENGTH = 32

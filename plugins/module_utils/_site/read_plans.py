@@ -117,7 +117,7 @@ def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any
 
 def _after_calls(engine: Any, calls: Collection[str]) -> PlannedEngine:
     """The Engine after updates have overwritten previous specs, and old secrets and configs were removed."""
-    from .._services.way_back import after_calls
+    from .._rollout.way_back import after_calls
 
     return PlannedEngine(engine, {path: partial(after_calls, path, calls) for path in ("/services", "/secrets", "/configs")})
 
@@ -222,7 +222,7 @@ def deploy_module(name: str) -> Module:
 
         return networks.options(), networks.NetworksWork
     if name == "services":
-        from .._services import apply as services
+        from .._rollout import apply as services
 
         return services.options(), services.ServicesWork
     from .._rotation import apply as secrets

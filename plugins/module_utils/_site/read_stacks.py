@@ -12,8 +12,8 @@ from typing import Any
 from .._core.item import STACK_LABEL
 from .._core.table import Json
 from .._engine.client import Engine
+from .._rollout.way_back import needed_for_rollback
 from .._secrets.model import NAME_LABEL
-from .._services.way_back import needed_for_rollback
 
 
 def read_unlisted(engine: Engine, module: str, stacks: Collection[str], keep: Collection[str], keep_previous: Collection[str] = ()) -> Json:

@@ -30,7 +30,7 @@ def _can_be_bound(spec: Document) -> bool:
 
 def _with_data(spec: Document) -> Json:
     # Python compiles these files in each run, and many swarms do not need them
-    from .._services.database_mounts import database_mounts
+    from .._service_data.database_mounts import database_mounts
     from .._services.local_data import is_pinned, local_data
 
     return {

@@ -28,7 +28,7 @@ from .._core.lock_holder import run_option
 from .._core.plan import Plan, Step
 from .._core.table import Document, Json
 from .._core.work import Reconciliation
-from .._services.read_filesystems import filesystems
+from .._service_data.read_filesystems import filesystems
 from .._system.host import Host
 from .model import BACKUP, BACKUPS, DRILL, LAUNCHER, PACKAGE, PROGRAM, UNITS, parse_backups, schedules, unit, unit_files
 from .plan import SetTimer, Timers, plan_backups

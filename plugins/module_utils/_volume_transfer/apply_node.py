@@ -19,8 +19,8 @@ from .._core.plan import Plan, Step
 from .._core.reconcile import run, run_reading
 from .._core.table import Document, Json
 from .._core.work import Reconciliation
+from .._service_data.read_filesystems import filesystems
 from .._services import local_data
-from .._services.read_filesystems import filesystems
 from .._volume_backups.apply import reported
 
 TRANSFER = "/var/lib/meshwork-swarm/transfer"

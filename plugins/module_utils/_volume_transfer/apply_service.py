@@ -22,7 +22,7 @@ from .._maintenance.workload import Service, read_services
 from .._membership.apply_manager import ManagerWork
 from .._nodes.model import hostname, ready, takes_tasks
 from .._nodes.read import list_nodes
-from .._services.convergence import progress
+from .._rollout.convergence import progress
 from .._services.tasks import error_of, has_failed, last_created
 from .model import Switch
 from .service import NO_NODE, global_steps, label_steps, start_steps, stop_steps

@@ -19,7 +19,8 @@ from .._core.table import Document, Json, dig
 from .._engine import client
 from .._evidence.errors import without_credentials
 from .._membership.apply_manager import ManagerWork
-from .._services.registry import credentials, registry_of, registry_options
+from .._registries.registry import credentials, registry_options
+from .._services.image_names import registry_of
 from .._services.tasks import error_of, last_created
 from .apply_service import ENDED, read_service
 from .model import RestorePlan

@@ -22,8 +22,8 @@ from .._core.table import Document, Json
 from .._maintenance.move import constraints, replicas, with_placement
 from .._maintenance.workload import Service
 from .._nodes.model import hostname
+from .._service_data.pinning import ONE_NODE, Pins, node_label
 from .._services.local_data import PINNED_LABEL, STOPPED_LABEL, is_pinned
-from .._services.pinning import ONE_NODE, Pins, node_label
 
 NO_NODE = "node.id == stopped"
 

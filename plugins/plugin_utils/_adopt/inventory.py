@@ -12,8 +12,8 @@ from typing import Any, cast
 
 from ...module_utils._core.table import Json, dig
 from ...module_utils._engine.client import Engine
+from ...module_utils._rollout.read import ServiceList
 from ...module_utils._secrets.model import CONFIG, SECRET
-from ...module_utils._services.read import ServiceList
 from ...module_utils._services.references import config_names
 from ...module_utils._swarm.model import SWARM, check_swarm, read_swarm
 from ...module_utils._swarm.read import READERS

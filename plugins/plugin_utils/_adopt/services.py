@@ -17,11 +17,11 @@ from ...module_utils._core.item import Item
 from ...module_utils._core.stack import IMAGE_LABEL
 from ...module_utils._core.table import Json, differences, parse, write
 from ...module_utils._engine.lock import NAME as LOCK
+from ...module_utils._rollout.plan import Services
+from ...module_utils._rollout.problems import missing_objects
 from ...module_utils._secrets.model import Family, config_data, generations, read_content
 from ...module_utils._services.check import check_service
 from ...module_utils._services.model import SERVICE
-from ...module_utils._services.plan import Services
-from ...module_utils._services.problems import missing_objects
 from ...module_utils._services.spec import all_options, predicted_service
 from .._inventory import short_forms
 from .model import Host, accepted, without_defaults

@@ -16,8 +16,8 @@ from typing import Any
 from ...module_utils._core.item import STACK_LABEL
 from ...module_utils._core.stack import IMAGE_LABEL
 from ...module_utils._core.values import capabilities
+from ...module_utils._services.image_names import familiar
 from ...module_utils._services.model import JOBS, PREDEFINED
-from ...module_utils._services.registry import familiar
 from .model import Json, Project
 from .names import defined_volume, object_name
 

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils._core.errors import InvalidOption
-from ...module_utils._services.on_failure import POLICIES
+from ...module_utils._rollout.on_failure import POLICIES
 from .unsupported import DANGEROUS, DANGEROUS_VALUES
 
 

@@ -22,9 +22,9 @@ from ...module_utils._floating.model import ADDRESSES as FLOATING
 from ...module_utils._gwbridge.plan import TABLE as GWBRIDGE
 from ...module_utils._ingress import apply as ingress
 from ...module_utils._recreation import apply as networks
+from ...module_utils._rollout import apply as services
 from ...module_utils._rotation.apply import contents_options
 from ...module_utils._secrets.model import CONFIG, SECRET
-from ...module_utils._services import apply as services
 from ...module_utils._swarm.model import SWARM
 from ...module_utils._volume_backups.model import BACKUPS
 from ...module_utils._volumes import apply as volumes

@@ -11,8 +11,8 @@ from dataclasses import asdict
 
 from ...module_utils._checks.survey import Survey
 from ...module_utils._core.table import Document, Json
-from ...module_utils._services.on_failure import ROLLBACK_ALL
-from ...module_utils._services.release import Release
+from ...module_utils._rollout.on_failure import ROLLBACK_ALL
+from ...module_utils._rollout.release import Release
 from .._release import RunServices, end_failed_release, read_release
 from .answers import compares, settings
 from .run import Run

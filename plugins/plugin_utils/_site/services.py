@@ -11,7 +11,7 @@ from typing import Any
 
 from ...module_utils._core.table import Json
 from ...module_utils._networks.address_plan import list_names
-from ...module_utils._services.image_references import requested_images
+from ...module_utils._registries.image_references import requested_images
 from .._compose.plan import planned_encryption
 from .._stacks import load_stacks
 from .answers import compares, service_checks

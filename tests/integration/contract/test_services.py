@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import OutOfSequence
 from ansible_collections.meshwork.swarm.plugins.module_utils._ingress.read import read_ingress
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.read import ServiceList
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.read import ServiceList
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read import read_cluster
 from fakes.module import Runner
 from fakes.written import nested

@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model impor
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Request, Survey, fingerprint
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.targets import Node, Swarm, check_targets, port_targets
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.release import Release
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.release import Release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import unknown_services, warnings_after
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import rollback_groups

@@ -10,8 +10,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.workload import Service
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import read_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._service_data.pinning import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import AWAITS_LABEL, PINNED_LABEL
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.pinning import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.location import locate, problems
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import LocationRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.service import global_steps, home, start_steps, stop_steps

@@ -16,7 +16,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._images import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.image_references import requested_images
+from ansible_collections.meshwork.swarm.plugins.module_utils._registries.image_references import requested_images
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 

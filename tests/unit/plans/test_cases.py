@@ -31,9 +31,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call, Plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership import read as read_membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout import apply as apply_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._rotation import apply as apply_secrets
 from ansible_collections.meshwork.swarm.plugins.module_utils._rotation.plan import Move
-from ansible_collections.meshwork.swarm.plugins.module_utils._services import apply as apply_services
 from fakes.module import simulate_host
 
 from .observed import read_observed

@@ -26,12 +26,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import NODE, Nodes, reachable, read_node, ready
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.plan import RequestedNodes, plan_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import plan_networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._rotation.plan import Contents, RequestedContents, plan_contents
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets import use
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.model import CONFIG, config_data, generations
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.check import check_service
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import suspend_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.model import SWARM, check_swarm, read_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.plan import Cluster, RequestedCluster, plan_cluster

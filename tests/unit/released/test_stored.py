@@ -37,8 +37,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance.note i
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import SUCCESSOR_LABEL, saved_successor
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.service import SETTINGS_LABEL, ServiceMove, moved_spec
 from ansible_collections.meshwork.swarm.plugins.module_utils._secrets.digest import same_content
+from ansible_collections.meshwork.swarm.plugins.module_utils._service_data.pinning import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import is_pinned
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.pinning import node_label
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import SUSPENDED_PORTS_LABEL, restore_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.apply import checksum, read_archive, write_archive
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import Manifest, Member

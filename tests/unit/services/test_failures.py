@@ -9,14 +9,14 @@ import json
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.completion import completed_tasks
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.convergence import Progress, progress
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.failures import (
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.convergence import Progress, progress
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.failures import (
     DELETED,
     failure_report,
     restart_warnings,
     with_repeats,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.completion import completed_tasks
 from fakes.engine import FakeEngine
 
 NODES = {"n1": "node1"}

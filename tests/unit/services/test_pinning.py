@@ -9,8 +9,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import InvalidOption
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import read_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE, read_service
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.traefik import traefik_gap
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import with_stack_options
 

@@ -10,8 +10,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe import send_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe.results import ANSWERED, NO_ANSWER, ConnectAnswer
-from ansible_collections.meshwork.swarm.plugins.module_utils._services import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.port_change import OPEN, REFUSED, SILENT, unanswered, wrong_answers
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout import read
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.port_change import OPEN, REFUSED, SILENT, unanswered, wrong_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.suspended_ports import holds_tasks, suspend_ports
 from fakes import documents
 from fakes.engine import FakeEngine

@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconc
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._services import apply
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout import apply
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results import merge_results
 from fakes import documents
 from fakes.engine import Delays, FakeEngine

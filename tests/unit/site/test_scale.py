@@ -23,8 +23,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.model imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.model import NODE
 from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._recreation.plan import plan_networks
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.plan import RequestedServices, Services, plan_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
 

@@ -13,7 +13,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._services import logins
+from ansible_collections.meshwork.swarm.plugins.module_utils._registries import logins
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._release import end_failed_release, listed_group, read_release
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.approval import compare_plans

@@ -18,11 +18,11 @@ from dataclasses import dataclass, replace
 from .._core.item import Item
 from .._core.plan import Call
 from .._core.table import Document, Json, dig
+from .._services.model import forced_updates, is_job, with_forced
+from .._services.ports import ranges, read_ports
+from .._services.suspended_ports import has_suspended_ports, mesh_ports
+from .._services.tasks import moved_tasks
 from .convergence import Progress, ingress_networks
-from .model import forced_updates, is_job, with_forced
-from .ports import ranges, read_ports
-from .suspended_ports import has_suspended_ports, mesh_ports
-from .tasks import moved_tasks
 
 OPEN, REFUSED, SILENT = "open", "refused", "silent"
 Answers = Mapping[str, Mapping[int, str]]

@@ -16,7 +16,7 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from .._core.errors import SwarmError
-from .registry import familiar, repository
+from .._services.image_names import familiar, repository
 
 Json = dict[str, Any]
 ID_LENGTH = 12

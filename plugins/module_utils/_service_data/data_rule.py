@@ -17,9 +17,7 @@ from .._core.item import Item
 from .._core.plan import Problem
 from .._core.table import Document, dig
 from .._nodes.model import hostname, takes_tasks
-from .data_change import Change, is_global, one_task_per_node, requested_tasks, suitable_nodes
-from .database_mounts import data_folder, database_mounts, database_place, lacks_volume, opens_same_files, place_of, runs_server
-from .local_data import (
+from .._services.local_data import (
     ABANDON_LABEL,
     CONCURRENT_LABEL,
     DISPOSABLE_LABEL,
@@ -33,7 +31,9 @@ from .local_data import (
     mounts_of,
     written_data,
 )
-from .model import is_job
+from .._services.model import is_job
+from .data_change import Change, is_global, one_task_per_node, requested_tasks, suitable_nodes
+from .database_mounts import data_folder, database_mounts, database_place, lacks_volume, opens_same_files, place_of, runs_server
 
 
 @dataclass(frozen=True)

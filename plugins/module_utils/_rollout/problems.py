@@ -14,12 +14,12 @@ from .._core.plan import Problem
 from .._core.stack import stack_of
 from .._core.table import Difference
 from .._core.wording import value_text
-from .check import conflicts
+from .._services.check import conflicts
+from .._services.model import JOBS, MONITOR, PREDEFINED, SECOND
+from .._services.names import Aliases, shared_names
+from .._services.ports import ranges, with_chosen
+from .._services.references import config_names, secret_names
 from .impact import tasks_text
-from .model import JOBS, MONITOR, PREDEFINED, SECOND
-from .names import Aliases, shared_names
-from .ports import ranges, with_chosen
-from .references import config_names, secret_names
 
 SHOWN_NAMES = 10
 

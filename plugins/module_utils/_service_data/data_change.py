@@ -13,10 +13,10 @@ from functools import cached_property
 from .._core.item import Item
 from .._core.table import Document, dig, read
 from .._nodes.model import takes_tasks
-from .local_data import Storage
-from .model import SERVICE
-from .scheduling import Candidates
-from .tasks import is_running, last_created
+from .._services.local_data import Storage
+from .._services.model import SERVICE
+from .._services.scheduling import Candidates
+from .._services.tasks import is_running, last_created
 
 _PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from .._core.table import Difference
 from .._core.wording import describe_change
 from .._secrets.model import Named
-from .ports import describe_ports_change
+from .._services.ports import describe_ports_change
 
 SUPERSEDED = " (superseded)"
 

@@ -20,17 +20,24 @@ from .._core.progress import Watch
 from .._core.table import Document, argument_spec, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork
+from .._registries.image_references import with_references
+from .._registries.logins import Logins, NewCredentials
+from .._registries.pulls import deployed_digest, image_of
+from .._registries.registry import credentials, registry_options
 from .._secrets.digest import SALT_BYTES
 from .._secrets.use import CAN_ROLL_BACK
+from .._services.check import check_service
+from .._services.image_names import host, registry_of
+from .._services.model import SERVICE, forced_updates, is_job, read_service
+from .._services.mounts import without_defaults
+from .._services.ports import read_ports, show_ports
+from .._services.spec import has_placement, with_placement
+from .._services.suspended_ports import mesh_ports
+from .._services.tasks import moved_tasks
 from .apply_ports import VirtualIP
 from .apply_wait import Waiting
-from .check import check_service
 from .convergence import Progress, not_started, unfinished
-from .image_references import with_references
 from .impact import tasks_text
-from .logins import Logins, NewCredentials
-from .model import SERVICE, forced_updates, is_job, read_service
-from .mounts import without_defaults
 from .old_objects import ContentRemoval
 from .on_failure import (
     POLICIES,
@@ -45,16 +52,10 @@ from .on_failure import (
 )
 from .plan import RequestedServices, Services, plan_services, updating
 from .port_change import PortChange
-from .ports import read_ports, show_ports
-from .pulls import deployed_digest, image_of
 from .read import ServiceList, tasks_held
 from .read_data import DataReader
 from .read_pulls import PullTests
-from .registry import credentials, host, registry_of, registry_options
 from .release import Release
-from .spec import has_placement, with_placement
-from .suspended_ports import mesh_ports
-from .tasks import moved_tasks
 
 
 class ServicesWork(ManagerWork[Services]):

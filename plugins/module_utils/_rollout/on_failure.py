@@ -14,12 +14,12 @@ from .._core.errors import InvalidOption, NotReady
 from .._core.item import Item
 from .._core.plan import Call, Step
 from .._core.table import dig
+from .._registries.pulls import with_earlier_build
+from .._service_data.data_steps import safe_previous_spec
+from .._services.model import JOBS, forced_updates, with_forced
+from .._services.spec import has_placement, with_placement
 from .convergence import Progress
-from .data_steps import safe_previous_spec
-from .model import JOBS, forced_updates, with_forced
 from .port_change import PortChange, update_call
-from .pulls import with_earlier_build
-from .spec import has_placement, with_placement
 
 ROLLED_BACK = "rolled-back:"
 """What the step of a rollback waits for, with the name of the service after it."""

@@ -12,10 +12,10 @@ from functools import cached_property
 from .._core.item import Item
 from .._core.table import Document
 from .._engine.client import Engine
-from .data_steps import Backup, DataFacts
-from .local_data import Storage, written_data
+from .._service_data.data_steps import Backup, DataFacts
+from .._service_data.read_filesystems import filesystems
+from .._services.local_data import Storage, written_data
 from .read import ServiceList
-from .read_filesystems import filesystems
 
 
 class DataReader:

@@ -11,9 +11,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from .._services.tasks import health_check, stays_ended
 from .convergence import STOPPED_UPDATES, Progress
 from .impact import tasks_text
-from .tasks import health_check, stays_ended
 
 FAILURE_TIMEOUT = 40
 """Without the option `failure_timeout`: after so many seconds, a port or a check has failed, and the progress names the option."""

@@ -14,7 +14,7 @@ import posixpath
 import re
 
 from .._core.table import Document, dig
-from .local_data import LocalData, is_within, mounts_of, written_data
+from .._services.local_data import LocalData, is_within, mounts_of, written_data
 
 _POSTGRES = "/var/lib/postgresql/data"
 _MYSQL = "/var/lib/mysql"

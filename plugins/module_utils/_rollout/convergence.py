@@ -18,10 +18,10 @@ from .._core.item import Item
 from .._core.table import Document
 from .._membership.model import instant
 from .._secrets.use import IN_PROGRESS
-from .completion import completed_tasks
-from .model import DEFAULT_UPDATE, is_job
-from .suspended_ports import mesh_ports
-from .tasks import (
+from .._services.completion import completed_tasks
+from .._services.model import DEFAULT_UPDATE, is_job
+from .._services.suspended_ports import mesh_ports
+from .._services.tasks import (
     FAILED_STATES,
     created,
     error_of,

@@ -12,11 +12,10 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._core.errors import InvalidOption, SwarmError
+from .._services.image_names import HUB, host
 
-HUB = "docker.io"
 HUB_SERVER = "https://index.docker.io/v1/"
 """The name of Docker Hub in credentials (docker/cli registry.IndexServer)."""
-_HUB_NAMES = (HUB, "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com")
 
 
 def registry_options() -> dict[str, Any]:
@@ -28,35 +27,6 @@ def registry_options() -> dict[str, Any]:
         "identity_token": {"type": "str", "no_log": True},
         "resend": {"type": "bool", "default": False},
     }
-
-
-def host(server: str) -> str:
-    """The host and port of a registry, from its name or URL. Docker Hub is docker.io under each of its names."""
-    found = server.partition("://")[2] or server
-    found = found.partition("/")[0].lower()
-    return HUB if found in _HUB_NAMES else found
-
-
-def registry_of(image: str) -> str:
-    """The registry of an image (distribution/reference): the part before the first slash, if it looks like a host."""
-    first, slash, _rest = image.partition("/")
-    named = slash and ("." in first or ":" in first or first == "localhost")
-    return host(first) if named else HUB
-
-
-def familiar(name: str) -> str:
-    """An image without its digest in the form that the docker CLI writes: without the host name of Docker Hub, and with a tag."""
-    first, slash, rest = name.partition("/")
-    if slash and first in ("docker.io", "index.docker.io"):
-        name = rest
-    if name.startswith("library/") and name.count("/") == 1:
-        name = name.partition("/")[2]
-    return name if ":" in name.rpartition("/")[2] else f"{name}:latest"
-
-
-def repository(image: str) -> str:
-    """The name of an image without its tag."""
-    return familiar(image).rpartition(":")[0]
 
 
 def credentials(entries: Sequence[Mapping[str, Any]]) -> dict[str, str]:

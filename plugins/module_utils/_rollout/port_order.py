@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from .._core.item import Item
 from .._core.plan import Problem, Step
-from .ports import with_chosen
+from .._services.ports import with_chosen
 
 Ports = Mapping[tuple[int, str], str]
 """The mode of each published port, by number and protocol."""

@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable
 from .._core.stack import stack_of
 from .._core.table import Document, dig
 from .._secrets.use import used
-from .model import is_job
+from .._services.model import is_job
 
 
 def after_calls(path: str, calls: Collection[str], listed: Iterable[Document]) -> list[Document]:

@@ -10,8 +10,8 @@ from collections.abc import Sequence
 
 from .._core.item import Item
 from .._core.table import Difference
-from .logins import Logins
-from .model import JOBS
+from .._registries.logins import Logins
+from .._services.model import JOBS
 
 TASK_OPTIONS = frozenset({"mode", "replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
 """Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""

@@ -19,9 +19,8 @@ from .._core.reconcile import PARALLEL_STEPS
 from .._core.table import Document, dig
 from .._engine.client import Engine
 from .._nodes.read import list_nodes
-from .logins import Logins
-from .plan import Services
-from .pulls import (
+from .._registries.logins import Logins
+from .._registries.pulls import (
     Answer,
     Copies,
     Pull,
@@ -34,9 +33,10 @@ from .pulls import (
     read_refusal,
     with_deployed_digest,
 )
-from .registry import familiar, registry_of, repository
-from .scheduling import Candidates
-from .tasks import is_running, same_template
+from .._services.image_names import familiar, registry_of, repository
+from .._services.scheduling import Candidates
+from .._services.tasks import is_running, same_template
+from .plan import Services
 
 ANSWER_SECONDS = 5.0
 

@@ -19,12 +19,12 @@ from .._core.plan import Call, Problem, Step
 from .._core.table import Document, write
 from .._nodes.model import hostname
 from .._nodes.plan import DATA_LABELS
+from .._services.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
+from .._services.model import SERVICE
+from .._services.placement import meets
+from .._services.scheduling import Candidates
+from .._services.tasks import is_running
 from .data_change import data_nodes
-from .local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
-from .model import SERVICE
-from .placement import meets
-from .scheduling import Candidates
-from .tasks import is_running
 
 CONSTRAINTS = "placement.constraints"
 _HELD = (CONSTRAINTS, "placement.replicas_max_per_node")

@@ -15,7 +15,7 @@ from .._core.errors import EngineError
 from .._core.item import OUR_LABELS
 from .._core.plan import Problem
 from .._core.table import Document, Json, dig
-from .registry import HUB, familiar, registry_of
+from .._services.image_names import HUB, familiar, registry_of
 
 DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
 """The image of a service with the digest that its tag had when the tasks were last replaced."""

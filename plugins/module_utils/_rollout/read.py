@@ -27,13 +27,13 @@ from .._nodes.model import Nodes, hostname, paused, ready
 from .._nodes.read import HELD_STATES, is_up, list_nodes, show_node
 from .._secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
 from .._secrets.use import lost_objects, users
+from .._services.model import PREDEFINED, SERVICE, named_networks, read_service
+from .._services.references import config_names, secret_names, with_names
+from .._services.scheduling import Candidates
+from .._services.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
 from .convergence import Progress, progress, tasks_by_service
-from .model import PREDEFINED, SERVICE, named_networks, read_service
 from .plan import RequestedServices, Services, lists_needed
 from .port_change import has_old_ports, skipped_tasks
-from .references import config_names, secret_names, with_names
-from .scheduling import Candidates
-from .suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
 
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""

@@ -16,10 +16,10 @@ from dataclasses import dataclass
 from .._core.item import Item
 from .._core.plan import Call, Step
 from .._core.table import Document, dig
+from .._registries.logins import NewCredentials
 from .._secrets.model import CONFIG, SECRET, Family, generations
 from .._secrets.use import CAN_ROLL_BACK, used_with_previous
-from .logins import NewCredentials
-from .model import is_job
+from .._services.model import is_job
 
 
 @dataclass(frozen=True)

@@ -15,11 +15,11 @@ from .._core.plan import Call, Step
 from .._core.reconcile import look_until
 from .._core.table import Document, Json, dig
 from .._engine.client import Engine
+from .._services.ports import ranges
+from .._services.suspended_ports import hold_tasks, holds_tasks, restore_ports
+from .._services.tasks import health_check
 from .convergence import Progress
 from .port_change import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
-from .ports import ranges
-from .suspended_ports import hold_tasks, holds_tasks, restore_ports
-from .tasks import health_check
 
 ATTEMPTS = 5
 ALLOCATION_SECONDS = 20.0

@@ -16,18 +16,32 @@ from .._core.table import Difference, Document, Json, differences, dig, merged
 from .._networks.capacity import NetworkSpace, check_capacity, takes_addresses
 from .._networks.parallel import without_moving_options
 from .._nodes.model import takes_tasks
+from .._registries.logins import Logins, NewCredentials, registry_for
 from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
-from .data_steps import DataFacts, judge_first_starts, judge_steps
+from .._service_data.data_steps import DataFacts, judge_first_starts, judge_steps
+from .._service_data.pinning import ONE_NODE, Pins, declaration_warnings
+from .._services.model import SERVICE, forced_updates, has_completed, is_job, with_forced
+from .._services.ports import Port, ports_text
+from .._services.references import with_ids, with_names
+from .._services.scheduling import Candidates, check_placement, depends_on_nodes, task_count
+from .._services.spec import (
+    all_options,
+    exact_spec,
+    predicted_service,
+    service_from_spec,
+    service_spec,
+    updated_spec,
+    without_old_platforms,
+)
+from .._services.suspended_ports import has_suspended_ports
+from .._services.traefik import traefik_gap, unreachable_by_traefik
+from .._services.windows import check_windows
 from .descriptions import describe_changes
 from .impact import TASK_OPTIONS, tasks_text, update_impact
-from .logins import Logins, NewCredentials, registry_for
-from .model import SERVICE, forced_updates, has_completed, is_job, with_forced
 from .old_objects import remove_old_objects
-from .pinning import ONE_NODE, Pins, declaration_warnings
 from .port_change import update_call
 from .port_order import order_updates
-from .ports import Port, ports_text
 from .problems import (
     immutable_options,
     missing_image,
@@ -38,12 +52,6 @@ from .problems import (
     ports_of_several_services,
     suspended_ports,
 )
-from .references import with_ids, with_names
-from .scheduling import Candidates, check_placement, depends_on_nodes, task_count
-from .spec import all_options, exact_spec, predicted_service, service_from_spec, service_spec, updated_spec, without_old_platforms
-from .suspended_ports import has_suspended_ports
-from .traefik import traefik_gap, unreachable_by_traefik
-from .windows import check_windows
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""

@@ -9,8 +9,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field, fields
 
 from .._core.plan import Step
-from .logins import NewCredentials
-from .model import is_job
+from .._registries.logins import NewCredentials
+from .._services.model import is_job
 from .old_objects import ContentRemoval
 
 

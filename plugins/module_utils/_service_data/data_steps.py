@@ -13,12 +13,12 @@ from .._core.item import Item
 from .._core.plan import Problem, Step
 from .._core.table import Document, dig
 from .._nodes.model import hostname
+from .._registries.logins import Logins, registry_for
 from .._secrets.use import CAN_ROLL_BACK
+from .._services.local_data import AWAITS_LABEL, PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
 from .data_change import Change, requested_tasks
 from .data_rule import Verdict, judge, must_stop_first, with_order
 from .database_mounts import runs_server
-from .local_data import AWAITS_LABEL, PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
-from .logins import Logins, registry_for
 from .pinning import node_label
 
 

@@ -15,8 +15,8 @@ from .._core.item import OUR_LABELS, Item
 from .._core.plan import Call
 from .._core.table import Json, dig
 from .._secrets.digest import digest, same_content
-from .model import has_completed
-from .registry import registry_of
+from .._services.image_names import registry_of
+from .._services.model import has_completed
 
 LABEL = OUR_LABELS + "registry-auth"
 """Its value is the version of its format, a colon and the digest."""
