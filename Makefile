@@ -117,11 +117,11 @@ sanity-all: venv ## as sanity, with all versions of Python in pyenv
 unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
 	@hash restic psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic postgresql mariadb-server-core mariadb-client
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
-	@pytest tests/unit tests/integration/contract -m "not lab and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
+	@pytest tests/unit tests/integration/contract -m "not lab and not slow and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
 
 .PHONY: unit-playbooks
-unit-playbooks: venv ## run the other tests of playbooks and roles, with simulated hosts
-	@pytest tests/unit -m "playbook and not daily" --junitxml=$(RESULTS)/unit-playbooks.xml
+unit-playbooks: venv ## run the other tests of playbooks and roles, with simulated hosts, and the complete sweeps
+	@pytest tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
 
 .PHONY: unit-newest
 unit-newest: venv ## run the unit tests of the controller with the newest ansible-core, if a Python for it is installed
