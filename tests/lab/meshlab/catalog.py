@@ -8,6 +8,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
+SUITE = "trixie"
+
 
 @dataclass(frozen=True)
 class Image:
@@ -15,7 +17,7 @@ class Image:
 
     ``reference`` is its name on Docker Hub. ``files`` are patterns for the files that it takes from the Debian ``packages`` and their
     dependencies. ``programs`` are not in Debian: the user has them in a folder, and the image has them in /usr/local/bin. ``folders`` are
-    empty, and belong to the user of the image. ``config`` is that of the OCI image specification.
+    empty, and belong to the user of the image. ``config`` is that of the OCI image specification. ``suite`` is the Debian release.
     """
 
     reference: str
@@ -24,27 +26,43 @@ class Image:
     programs: tuple[str, ...] = ()
     folders: tuple[str, ...] = ()
     config: dict[str, Any] = field(default_factory=dict)
+    suite: str = SUITE
+
+    @property
+    def name(self) -> str:
+        """The last part of the repository. All versions of an image share it."""
+        return self.reference.rpartition("/")[2].partition(":")[0]
+
+
+def _postgres(major: int, suite: str, volume: str, data_folder: str) -> Image:
+    """PostgreSQL with the VOLUME and the variables of the official image of this version."""
+    home = f"usr/lib/postgresql/{major}"
+    return Image(
+        f"postgres:{major}",
+        packages=(f"postgresql-{major}",),
+        files=(
+            *(f"{home}/bin/{name}" for name in ("postgres", "initdb", "psql", "pg_dump", "pg_dumpall", "pg_isready")),
+            *(f"{home}/lib/{name}.so" for name in ("plpgsql", "dict_snowball")),
+            f"usr/share/postgresql/{major}",
+            "usr/share/zoneinfo/Etc/UTC",
+        ),
+        folders=("var/lib/postgresql", volume.lstrip("/"), "var/run/postgresql"),
+        config={
+            "Entrypoint": ["/start"],
+            "Cmd": ["postgres"],
+            "Env": [f"PATH=/{home}/bin:/usr/bin", f"PG_MAJOR={major}", f"PGDATA={data_folder}", "TZ=Etc/UTC"],
+            "Volumes": {volume: {}},
+            "User": "999:999",
+            "StopSignal": "SIGINT",
+        },
+        suite=suite,
+    )
 
 
 _NOBODY = "65534:65534"
 IMAGES = {
-    "postgres": Image(
-        "postgres:17",
-        packages=("postgresql-17",),
-        files=(
-            *(f"usr/lib/postgresql/17/bin/{name}" for name in ("postgres", "initdb", "psql", "pg_dump", "pg_dumpall", "pg_isready")),
-            *(f"usr/lib/postgresql/17/lib/{name}.so" for name in ("plpgsql", "dict_snowball")),
-            "usr/share/postgresql/17",
-            "usr/share/zoneinfo/Etc/UTC",
-        ),
-        folders=("var/lib/postgresql/data", "var/run/postgresql"),
-        config={
-            "Cmd": ["/start"],
-            "Env": ["PATH=/usr/lib/postgresql/17/bin:/usr/bin", "PGDATA=/var/lib/postgresql/data", "TZ=Etc/UTC"],
-            "User": "999:999",
-            "StopSignal": "SIGINT",
-        },
-    ),
+    "postgres": _postgres(17, SUITE, volume="/var/lib/postgresql/data", data_folder="/var/lib/postgresql/data"),
+    "postgres18": _postgres(18, "unstable", volume="/var/lib/postgresql", data_folder="/var/lib/postgresql/18/docker"),
     "mariadb": Image(
         "mariadb:11",
         packages=("mariadb-server-core", "mariadb-client"),
@@ -54,7 +72,7 @@ IMAGES = {
             "usr/share/mariadb",
         ),
         folders=("var/lib/mysql", "run/mysqld"),
-        config={"Cmd": ["/start"], "User": "999:999"},
+        config={"Entrypoint": ["/start"], "Cmd": ["mariadbd"], "Volumes": {"/var/lib/mysql": {}}, "User": "999:999"},
     ),
     "notes": Image(
         "meshwork/notes:1",
@@ -72,6 +90,7 @@ IMAGES = {
         config={
             "Entrypoint": ["prometheus"],
             "Cmd": ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"],
+            "Volumes": {"/prometheus": {}},
             "User": _NOBODY,
         },
     ),
@@ -83,6 +102,7 @@ IMAGES = {
         config={
             "Entrypoint": ["prometheus-alertmanager"],
             "Cmd": ["--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"],
+            "Volumes": {"/alertmanager": {}},
             "User": _NOBODY,
         },
     ),

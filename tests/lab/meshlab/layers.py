@@ -26,7 +26,6 @@ from .recipe import digest_of
 from .state import cache_folder, locked
 
 OWN_FILES = Path(__file__).resolve().parent.parent / "containers"
-SUITE = "trixie"
 # Increase this if this file builds a different image from the same parts.
 _VERSION = 1
 _LOADER = "/usr/lib64/ld-linux-x86-64.so.2"
@@ -45,19 +44,19 @@ def programs_of(name: str, folder: str | None) -> list[Path]:
 def key(image: Image, own: Path, programs: list[Path]) -> str:
     """A hash of all parts of an image (12 hex digits). Programs are large, so their size and time stand for their content."""
     stamps = [(path.stat().st_size, path.stat().st_mtime_ns) for path in programs]
-    return hashlib.sha256(json.dumps([_VERSION, SUITE, vars(image), digest_of(own), stamps]).encode()).hexdigest()[:12]
+    return hashlib.sha256(json.dumps([_VERSION, vars(image), digest_of(own), stamps]).encode()).hexdigest()[:12]
 
 
 def ensure(name: str, programs: list[Path], report: Callable[[str], None]) -> Path:
     """The folder with the files manifest, config and layer of an image. Builds the image if it is not in the cache."""
     image = IMAGES[name]
-    folder = cache_folder() / f"container-{name}-{key(image, OWN_FILES / name, programs)}"
+    folder = cache_folder() / f"container-{name}-{key(image, OWN_FILES / image.name, programs)}"
     with locked(cache_folder() / "containers.lock"):
         if not folder.exists():
             report(f"building the container image {image.reference} (only once, it is stored in {cache_folder()})")
             with tempfile.TemporaryDirectory(dir=cache_folder(), prefix=".container-") as name_of_work:
                 work = Path(name_of_work)
-                paths = _unpack(image, OWN_FILES / name, programs, work)
+                paths = _unpack(image, OWN_FILES / image.name, programs, work)
                 _write(image, work / "root", paths, work / "result")
                 (work / "result").rename(folder)
     os.utime(folder)
@@ -70,7 +69,7 @@ def _unpack(image: Image, own: Path, programs: list[Path], work: Path) -> set[Pa
     for name in _MERGED:
         (root / "usr" / name).mkdir(parents=True)
         (root / name).symlink_to(f"usr/{name}")
-    release = Release(SUITE, work / "apt")
+    release = Release(image.suite, work / "apt")
     release.unpack(release.with_dependencies(["busybox-static", "libc6", *image.packages]), root)
     for name in ("tmp", "usr/local/bin", *image.folders):
         (root / name).mkdir(parents=True, exist_ok=True)

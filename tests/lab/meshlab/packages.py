@@ -11,11 +11,11 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from . import access
+from .catalog import SUITE
 from .command import run
 from .debian import Release
 from .errors import LabError
 from .image import write_package_index
-from .layers import SUITE
 from .state import Lab, cache_folder, locked
 
 _ON_NODE = "/var/lib/meshwork-packages"
