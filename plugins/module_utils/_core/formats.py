@@ -29,6 +29,7 @@ VERSIONS: Mapping[str, int] = {
     "plan": 1,
     "readdress": 1,
     "registry-auth": 1,
+    "release": 1,
     "report": 1,
     "stopped": 1,
     "successor": 1,
