@@ -10,7 +10,7 @@
   gather_facts: false
   tasks:
     - name: Check that a host is given
-      ansible.builtin.fail:
+      meshwork.swarm._fail:
         msg: "The inventory has no hosts. Name a manager with -i, and write a comma after it, such as `-i manager1,`."
       when: not groups.all
 

@@ -20,6 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.inventory im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.model import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.write import write_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import has_vault_password
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import refusal
 
 CONNECTED = "__adopt_connected"
@@ -34,6 +35,7 @@ class ActionModule(ActionBase):
     _requires_connection = False
     _VALID_ARGS = frozenset(("path",))
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The files, and what is not in them."""
         super().run(tmp, task_vars)

@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._decisions import BEFORE_PLAN, DECISIONS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, play_problems, refusal, variable_warnings
 
 
@@ -23,6 +24,7 @@ class ActionModule(ActionBase):
     _requires_connection = False
     _VALID_ARGS = frozenset(("what",))
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The decision. Fails if it has problems, or if a variable that it needs is not valid."""
         super().run(tmp, task_vars)

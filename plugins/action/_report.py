@@ -13,6 +13,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._files import write_file
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import verify_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.page import render_page
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.sources import read_sources
@@ -27,6 +28,7 @@ class ActionModule(ActionBase):
     _requires_connection = False
     _VALID_ARGS = frozenset(("what", "path"))
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Write the file, also in check mode."""
         super().run(tmp, task_vars)

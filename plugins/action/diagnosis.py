@@ -40,6 +40,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._files import replace_file, write_file
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import VARIABLES
@@ -54,6 +55,7 @@ class ActionModule(ActionBase):
     _requires_connection = False
     _VALID_ARGS = frozenset(("confirm", "last", "path", "junit", "metrics", "fail", "_plan_checks"))
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The findings. Fails if there are any, unless `fail` is false."""
         super().run(tmp, task_vars)

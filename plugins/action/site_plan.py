@@ -11,6 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import review as reviews
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.diffs import diff_lines, object_diffs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.masking import ansible_mask, masking_warning
@@ -33,6 +34,7 @@ class ActionModule(ActionBase):
     _requires_connection = False
     _VALID_ARGS = frozenset(("path", "_applied"))
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The plan. Fails if it has problems, if it is not the approved one, and on request if it has changes."""
         super().run(tmp, task_vars)

@@ -16,6 +16,7 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import versioned
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._evidence import all_evidence
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.model import Path as TracedPath
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.probe import plan_probe, with_counters
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.report import render, summary
@@ -32,6 +33,7 @@ class ActionModule(ActionBase):
     _requires_connection = False
     _VALID_ARGS = frozenset(("from", "to", "probe", "path", "fail"))
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """All paths. Fails if the packet does not arrive on one of them, unless `fail` is false."""
         super().run(tmp, task_vars)

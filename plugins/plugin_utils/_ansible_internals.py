@@ -16,7 +16,11 @@ from typing import Any, NamedTuple
 
 from ansible import constants
 from ansible._internal._datatag._tags import Origin as OriginTag
+from ansible.module_utils._internal import _messages
+from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultLib, VaultSecretsContext, is_encrypted, match_encrypt_secret
+from ansible.utils import display
+from ansible.utils.vars import load_extra_vars
 
 
 class Origin(NamedTuple):
@@ -75,6 +79,39 @@ def host_variables(task: Any, host: str, variables: Mapping[str, Any]) -> Mappin
 def without_origin(task: Any) -> None:
     """If this task fails, Ansible does not print the lines of its file below the message. No setting turns them off."""
     task._ds = None
+
+
+def with_short_error(result: Mapping[str, Any], text: str) -> dict[str, Any]:
+    """A failed result whose line [ERROR] has this text. Ansible would print `msg` there, and again in the result.
+
+    No setting turns one of them off. An error with a traceback or a cause has more than `msg`, so it stays.
+    """
+    error = result.get("exception")
+    if error and (not isinstance(error, _messages.ErrorSummary) or error.event.formatted_traceback or error.event.chain):
+        return dict(result)
+    return {**result, "exception": _messages.ErrorSummary(event=_messages.Event(msg=text))}
+
+
+def task_warnings(result: Mapping[str, Any]) -> list[str]:
+    """The warnings of the current task, with those of its filters and of its module. Only callbacks get them in public."""
+    # the class has moved during 2.19
+    deferred = getattr(display, "_DeferredWarningContext", None) or display._display_utils.DeferredWarningContext
+    current = deferred.current(optional=True)
+    warnings = [*(current.get_warnings() if current else ()), *(result.get("warnings") or ())]
+    texts = []
+    for warning in warnings:
+        if not isinstance(warning, _messages.WarningSummary):
+            texts.append(str(warning))
+        # those with further parts are Ansible's own
+        elif not (warning.event.help_text or warning.event.formatted_source_context or warning.event.chain):
+            texts.append(warning.event.msg)
+    return texts
+
+
+def extra_variables() -> Mapping[str, Any]:
+    """The variables of `-e`, which Ansible has read at its start. A plugin gets them only mixed with all others."""
+    found: Mapping[str, Any] = load_extra_vars(DataLoader())
+    return found
 
 
 @contextmanager

@@ -19,6 +19,7 @@ from ..module_utils._core.table import Json
 from ._ansible_internals import host_variables, without_origin
 from ._interpreter import execute_module
 from ._inventory.module_options import long_forms
+from ._output import ActionRun, readable
 from ._site.engine import planned_drains
 from ._site.phases import TASKS
 from ._site.run import Run
@@ -47,7 +48,6 @@ WITH_FREE = ("edge", "firewall", "host")
 NOTHING_TO_DO = {"changed": False, "nothing_to_do": True}
 """The result of a task whose module did not need to run."""
 OF_FAILURE = ("failed", "unreachable", "changed", "msg", "exception", "warnings", "module_stderr", "module_stdout", "_unchecked")
-ActionRun = Callable[..., Json]
 
 # Ansible imports this file before it forks, so no task reads the files again
 role_variables()
@@ -188,4 +188,4 @@ def with_phase(run_module: ActionRun) -> ActionRun:
             Display().warning(warning)
         return result
 
-    return run_phase
+    return readable(run_phase)

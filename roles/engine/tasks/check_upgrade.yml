@@ -16,7 +16,7 @@
   failed_when: false
 
 - name: Report why the Engine cannot be upgraded
-  ansible.builtin.fail:
+  meshwork.swarm._fail:
     msg: >-
       {{ __engine_install.upgrade | join(' ') }}: this host cannot install these packages ({{ engine_upgrade_check.msg }}).
       Correct engine_version or engine_packages, or add a repository. The Engine was not changed.

@@ -17,7 +17,7 @@
   when: not engine_config.member and inventory_hostname in engine_repairs and engine_restart != 'never'
 
 - name: Report that Docker must restart
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: >-
       {{ inventory_hostname }}: Docker must restart for {{ engine_repairs[inventory_hostname] }}, but engine_restart is never.
       Run again with engine_restart: drained.

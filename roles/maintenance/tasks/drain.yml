@@ -25,7 +25,7 @@
 
     # a manager can have failed during the drain
     - name: Stop if tasks are missing, or if the managers would lose their majority
-      ansible.builtin.fail:
+      meshwork.swarm._fail:
         msg: "{{ __maintenance_refusals | join('; ') }}"
       run_once: true
       when: __maintenance_refusals | length > 0

@@ -18,7 +18,7 @@
   register: maintenance_edge
 
 - name: Stop if HAProxy was not updated
-  ansible.builtin.fail:
+  meshwork.swarm._fail:
     msg: "{{ __maintenance_refused[0]['__maintenance_edge_host'] }}: {{ __maintenance_refused[0].msg }}"
   vars:
     __maintenance_refused: "{{ maintenance_edge.results | reject('unreachable') | selectattr('msg', 'defined') }}"

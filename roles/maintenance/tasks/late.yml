@@ -35,7 +35,7 @@
   delegate_to: "{{ maintenance_manager }}"
 
 - name: Stop if the node is not back
-  ansible.builtin.fail:
+  meshwork.swarm._fail:
     msg: >-
       {{ maintenance_host }}: timed out after {{ maintenance_wait_timeout }} s waiting for the node: {{ maintenance_info.problems | join('; ') }}.
       Check `journalctl -u docker` on this host, and run again.

@@ -20,12 +20,12 @@
 
 # A restart can be the first of several repairs. Then only what has answered on this node before must answer again.
 - name: Stop if the node does not answer
-  ansible.builtin.fail: &silent
+  meshwork.swarm._fail: &silent
     msg: "{{ maintenance_host }}: this node is ready, but {{ __maintenance_silent | join(', and ') }}. Run the playbook doctor, which finds the cause."
   run_once: true
   when: __maintenance_silent | length > 0 and maintenance_require_traffic | bool
 
 - name: Report what does not answer
-  ansible.builtin.debug: *silent
+  meshwork.swarm._show: *silent
   run_once: true
   when: __maintenance_silent | length > 0

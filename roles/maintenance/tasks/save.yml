@@ -13,7 +13,7 @@
   delegate_to: "{{ maintenance_manager }}"
 
 - name: Stop if the managers would lose their majority, or if another operation is not complete
-  ansible.builtin.fail:
+  meshwork.swarm._fail:
     msg: "{{ __maintenance_refusals | join('\n') }}"
   run_once: true
   when: __maintenance_refusals | length > 0

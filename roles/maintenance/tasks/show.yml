@@ -17,12 +17,12 @@
   when: __maintenance_plan.batches | length > 0
 
 - name: Stop before the first change
-  ansible.builtin.fail:
+  meshwork.swarm._fail:
     msg: "{{ maintenance_impact.problems | join('\n') }}"
   run_once: true
   when: maintenance_impact.problems | default([]) | length > 0
 
 - name: Show the plan
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "{{ __maintenance_plan.summary + maintenance_impact.downtimes | default([]) }}"
   run_once: true

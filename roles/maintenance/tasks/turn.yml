@@ -56,13 +56,13 @@
               returns: "{{ __maintenance_returns_after_failure | default(false) }}"
 
     - name: Stop if a host no longer answers
-      ansible.builtin.fail:
+      meshwork.swarm._fail:
         msg: "{{ __maintenance_lost | join(', ') }}: Ansible has lost this host, so its node stays out of service. Run again when it answers."
       run_once: true
       when: __maintenance_lost | length > 0
 
     - name: Stop if the work has failed, and the node must stay out of service
-      ansible.builtin.fail: &failed_work
+      meshwork.swarm._fail: &failed_work
         msg: "{{ __maintenance_failures | map(attribute='text') | join('\n') }}"
       run_once: true
       when: __maintenance_failures | map(attribute='returns') is not all
@@ -107,7 +107,7 @@
       ansible.builtin.include_tasks: resume.yml
 
     - name: Report why the node cannot be drained
-      ansible.builtin.fail:
+      meshwork.swarm._fail:
         msg: >-
           {{ maintenance_host }}: Docker was not restarted, because the tasks of this node do not run on other nodes
           ({{ maintenance_undrained }}). The node has its availability {{ __maintenance_nodes[0].availability }} again.
@@ -119,7 +119,7 @@
   when: "'check' in __maintenance_parts"
   block:
     - name: Stop if something that ran before is not back
-      ansible.builtin.fail:
+      meshwork.swarm._fail:
         msg: >-
           {{ maintenance_host }}: the node is in service again, but {{ __maintenance_missing | join('; ') }}. This ran before, so no further node was changed.
           Run the playbook doctor, correct the cause, and run again. To continue without it, delete /var/lib/meshwork-swarm/running on {{ maintenance_host }}.
@@ -139,7 +139,7 @@
   when: "'compare' in __maintenance_parts"
   block:
     - name: Report why the work has failed
-      ansible.builtin.fail: *failed_work
+      meshwork.swarm._fail: *failed_work
       run_once: true
       when: __maintenance_failures | length > 0
 

@@ -9,7 +9,7 @@
   run_once: true
 
 - name: Show the plan
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "{{ mend_plan.summary }}"
   run_once: true
   when: mend_plan.summary | length > 0

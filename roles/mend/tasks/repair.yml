@@ -33,7 +33,7 @@
   run_once: true
 
 - name: Show which repairs helped
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "{{ mend_plan.summary }}"
   run_once: true
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Report the planned demotion
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "One of the new managers would then demote {{ nodes_choice.manager }}."
   changed_when: true
   run_once: true

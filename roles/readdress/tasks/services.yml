@@ -25,7 +25,7 @@
   when: readdress_plan.other_services | length > 0
 
 - name: Show the services that still do not run
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "{{ readdress_others.msg }}"
   run_once: true
   when: readdress_others.msg is defined

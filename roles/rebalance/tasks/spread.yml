@@ -12,6 +12,6 @@
   delegate_to: "{{ live_manager_host }}"
 
 - name: Show the moves
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "{{ rebalance_result.summary }}"
   run_once: true

@@ -34,6 +34,8 @@ CONTROLLER_SIDE = (
     "debug",
     "site_plan",
     "_decide",
+    "_fail",
+    "_show",
 )
 
 

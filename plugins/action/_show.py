@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Prints a plan or a result. Runs on the controller only."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import leave_out, readable, show_result
+
+
+class ActionModule(ActionBase):
+    """Unlike ansible.builtin.debug, it prints plain lines, also with `display_ok_hosts = false`."""
+
+    _supports_check_mode = True
+    _supports_async = False
+    _requires_connection = False
+    _VALID_ARGS = frozenset(("msg", "result", "omitted", "next"))
+
+    @readable
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Print the lines, and return them for callbacks."""
+        super().run(tmp, task_vars)
+        options = self._task.args
+        lines, done, omitted, following = (_lines(options.get(name)) for name in ("msg", "result", "omitted", "next"))
+        if lines:
+            Display().display("\n".join(lines))
+        if done:
+            show_result(done, omitted, following)
+        else:
+            leave_out(omitted)
+        return {"changed": False, "msg": [*lines, *done, *omitted, *following], "_ansible_verbose_override": True}
+
+
+def _lines(value: Any) -> list[str]:
+    if isinstance(value, str):
+        return value.splitlines()
+    return [str(line) for line in value or ()]

@@ -1,0 +1,49 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The documentation of the action plugin `_show`."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _show
+short_description: "Internal: print a plan or a result"
+version_added: 1.5.0
+description:
+  - Only for the roles of this collection. It can change in any release.
+author:
+  - The meshwork.swarm contributors (@meshwork)
+extends_documentation_fragment:
+  - meshwork.swarm.engine.reading
+options:
+  msg:
+    description: A text or a list of lines, such as a plan.
+    type: raw
+  result:
+    description: What the playbook has done.
+    type: raw
+  omitted:
+    description: What it has left out. Without O(result), this is a warning that the result repeats.
+    type: raw
+  next:
+    description: What to do after the O(result). Each C(ansible-playbook) gets the inventory of this run.
+    type: raw
+"""
+
+EXAMPLES = r"""
+- name: Show the result
+  meshwork.swarm._show:
+    result: Rebooted node1.
+    next: ansible-playbook meshwork.swarm.verify
+  run_once: true
+"""
+
+RETURN = r"""
+msg:
+  description: All lines.
+  returned: always
+  type: list
+  elements: str
+"""
