@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
-from ._operations import batches, commands, data, readdress, recovery, removal, restarts, turns
+from ._operations import batches, commands, data, exec_command, readdress, recovery, removal, restarts, turns
 from ._site import cluster, compare, engine, floating, hosts, networks, one_manager, services
 from ._site.run import Run
 from ._verify import role as verify
@@ -51,6 +51,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "upgrade": lambda run: batches.plan_batches(run, "upgrade"),
     "reset_confirmation": commands.confirm_reset,
     "reset_services": commands.all_services_absent,
+    "exec": exec_command.choose_task,
     "rotate": commands.rotate,
     "scale": commands.scale,
     "verify_plan": verify.plan,

@@ -125,7 +125,7 @@ def current(page: Path) -> str:
 
 def pages() -> Iterator[Path]:
     yield from sorted(CHECKOUT.glob("roles/*/README.md"))
-    yield from sorted(CHECKOUT.glob("docs/*.md"))
+    yield from sorted(CHECKOUT.glob("docs/**/*.md"))
 
 
 if __name__ == "__main__":

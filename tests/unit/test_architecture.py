@@ -18,7 +18,7 @@ PLUGINS = CHECKOUT / "plugins"
 MODULE_UTILS = PLUGINS / "module_utils"
 
 FLOORS = (
-    *("_core", "_system", "_kernel", "_engine"),
+    *("_core", "_system", "_kernel", "_engine", "_exec"),
     *("_daemon", "_host", "_edge", "_floating", "_membership", "_firewall", "_nodes", "_networks", "_secrets"),
     *("_probe", "_checks", "_services", "_registries", "_service_data", "_rollout", "_attachments"),
     *(
