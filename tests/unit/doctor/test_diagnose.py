@@ -550,7 +550,7 @@ def test_a_repair_has_no_values_that_could_be_options(hosts: Hosts) -> None:
 
 def test_every_finding_is_documented() -> None:
     code = "".join(path.read_text() for path in (CHECKOUT / "plugins/plugin_utils/_doctor").glob("*.py"))
-    rows = re.findall(r"^\| (F[\d, F]+) \|", (CHECKOUT / "docs/diagnose.md").read_text(), re.MULTILINE)
+    rows = re.findall(r"^\| (F[\d, F]+) \|", (CHECKOUT / "docs/findings.md").read_text(), re.MULTILINE)
     assert {each for row in rows for each in row.split(", ")} == set(re.findall(r'"(F\d+)"', code))
 
 
