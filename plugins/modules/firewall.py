@@ -174,6 +174,13 @@ options:
         inject packets into these networks (CVE-2026-92542).
     type: bool
     default: false
+  guard:
+    description:
+      - Whether the host runs C(meshwork-swarm-guard.service). It keeps encrypted networks encrypted when another program reloads or flushes
+        the firewall. With O(persistent), it also restores the rules of this module within seconds.
+      - If it is not set, the guard stays as it is. O(state=absent) removes it.
+    type: bool
+    version_added: 1.5.0
   confirm_within:
     description:
       - The host restores its previous rules after this number of seconds, unless a new SSH connection confirms the new ones. V(0) turns
@@ -283,10 +290,10 @@ docker_rules:
   sample: [8080/tcp, encryption, isolation]
 missing_docker_rules:
   description:
-    - With firewalld, rules of Docker that were missing before the change. These are ports of the routing mesh, V(isolation) and
-      V(encryption).
-    - A reload of firewalld removes rules of Docker. Those of encryption return only when Docker restarts. Engines from 29.0.0 on restore
-      the others within seconds, and older ones only some of them.
+    - Rules of Docker that were missing before the change. These are ports of the routing mesh, V(isolation), V(encryption) and
+      V(forwarding), the jumps to its chains.
+    - A reload of firewalld removes rules of Docker. Those of encryption return only with O(guard), or when Docker restarts.
+      Engines from 29.0.0 on restore the others within seconds, and older ones only some of them.
   type: list
   elements: str
   returned: when the options are valid

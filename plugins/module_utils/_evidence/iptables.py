@@ -16,6 +16,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
+from .._firewall.docker_encryption import marked_vnis
+
 INCOMING, OUTGOING, FORWARDED = ("PREROUTING", "INPUT"), ("OUTPUT", "POSTROUTING"), ("PREROUTING", "FORWARD", "POSTROUTING")
 """The hooks of the kernel that a packet passes."""
 CONNTRACK, DNAT = -200, -100
@@ -32,10 +34,8 @@ PORTS = ("--dport", "--dports")
 CHANCE = ("--probability", "--every")
 """Matches that apply to some packets by chance."""
 MAX_DEPTH = 16
-_BPF_VNI = re.compile(r",21 \d+ \d+ (\d+),")
 _WORD, _ESCAPED = re.compile(r'"(?:[^"\\]|\\.)*"|\S+'), re.compile(r"\\(.)")
 """The words of iptables-save, which quotes those with spaces."""
-_U32_VNI = re.compile(r"(?i)0xffffff00=(?:0x([0-9a-f]+)|(\d+))$")
 
 
 @dataclass(frozen=True)
@@ -298,13 +298,6 @@ SIMPLE: Mapping[str, Callable[[str, Packet], bool | None]] = {
     "--limit-burst": lambda value, packet: True,
 }
 """Whether a packet has the value of an option. Other options give None."""
-
-
-def marked_vnis(text: str) -> frozenset[int]:
-    """The VNI that a match of Docker selects, from its bytecode or from its expression for u32."""
-    found = [int(each) for each in _BPF_VNI.findall(text)]
-    found += [int(hexadecimal, 16) >> 8 if hexadecimal else int(decimal) >> 8 for hexadecimal, decimal in _U32_VNI.findall(text)]
-    return frozenset(found)
 
 
 def _new_destination(options: Mapping[str, str]) -> str:

@@ -37,6 +37,7 @@ from .read_firewall import Swarm, published_ports, read_firewall
 from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
 from .read_mounts import FileSystems
 from .read_namespaces import CONTAINER, kind_of, namespace_names, read_denied, read_namespaces
+from .read_own_rules import read_own_rules
 from .read_tasks import read_ended, read_troubled, read_volumes
 from .send_packets import esp_seen, gateway_answers, next_peers, ping_networks, reach, resolve_tasks, send_esp
 from .send_requests import CLIENTS, ask_nameservers, request_ports, ring, targets
@@ -145,6 +146,7 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
         "unread_namespaces": [name for name in names if name not in namespaces and kind_of(name) != CONTAINER and has_namespace(name)],
         "kernel": kernel,
         "firewall": read_firewall(host, _swarm(evidence, kernel, namespaces, own, peers), uses_iptables, netlink.nftables_chains()),
+        "own_rules": read_own_rules(host),
         "reach": reached,
         "pings": pings,
         "dns": records,

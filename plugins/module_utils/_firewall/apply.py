@@ -15,8 +15,9 @@ from .._core.errors import SwarmError
 from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._system.host import Host
-from . import apply_rollback
+from . import apply_rollback, guard
 from .apply_firewalld import RELOAD, Firewalld, reload_firewalld
+from .apply_guard_setup import pause_guard, read_guard
 from .apply_iptables import Iptables
 from .apply_nftables import Nftables
 from .model import OPTIONS, Desired, Entry, Layer, parse_firewall
@@ -47,9 +48,10 @@ class FirewallWork(Reconciliation[Observed]):
     deadline = 20.0
     uninterruptible = True
 
-    def __init__(self, options: Mapping[str, Any], host: Host) -> None:
+    def __init__(self, options: Mapping[str, Any], host: Host, warn: Callable[[str], None] = lambda _text: None) -> None:
         """Takes the options of the module. Raises InvalidOption, CommandFailed."""
         self._host = host
+        self._warn = warn
         self._missing: list[str] = []
         self._docker: DockerRules | None = None
         self._reloads = False
@@ -65,6 +67,9 @@ class FirewallWork(Reconciliation[Observed]):
             self._problems = blocked + apply_rollback.rollback_problems(host, self._desired.confirm_within)
         self._backend: HostBackend = BACKENDS[self._name](host)
         self._previous = previous_backends(self._name, self._active) if self._desired.present else ()
+        self._systemd = host.exists("/run/systemd/system")
+        # None leaves the guard as it is
+        self._guard: bool | None = options.get("guard") if self._desired.present and self._systemd else False
 
     def read(self) -> Observed:
         """The current rules. If there is a problem already, nothing is read."""
@@ -73,7 +78,8 @@ class FirewallWork(Reconciliation[Observed]):
         # Docker's rules before a reload: rules that are missing afterwards were lost.
         self._docker = self._docker or read_docker_rules(self._host, self._name == "firewalld", self._active.docker)
         previous = previous_backends(self._name, read_active(self._host)) if self._previous else ()
-        return replace(self._backend.read(), previous={name: BACKENDS[name](self._host).read() for name in previous})
+        others = {name: BACKENDS[name](self._host).read() for name in previous}
+        return replace(self._backend.read(), previous=others, guard=read_guard(self._host, bool(self._guard)))
 
     def plan(self, found: Observed) -> Plan[Observed]:
         """The steps from the current to the requested rules."""
@@ -90,7 +96,28 @@ class FirewallWork(Reconciliation[Observed]):
         rollback += [action for name, removal in removals.items() for action in apply_rollback.rollback_actions(removal, others[name])]
         complete = apply_rollback.with_rollback(planned, rollback, self._desired.confirm_within, os.getpid())
         self._pending |= len(complete.steps) > len(planned.steps)
-        return complete
+        return self._with_guard(complete)
+
+    def _with_guard(self, planned: Plan[Observed]) -> Plan[Observed]:
+        """The guard comes before the rules, so that it covers a reload of firewalld. A rollback leaves it alone."""
+        if self._guard is None or planned.problems:
+            return planned
+        packages = [step for step in planned.steps if isinstance(step.call, Requires)]
+        rules = [step for step in planned.steps if step not in packages]
+        steps = (*packages, *guard.guard_steps(self._guard, planned.before.guard), *rules)
+        after = guard.Guard(installed=self._guard, enabled=self._guard, running=self._guard)
+        return replace(planned, steps=steps, after=replace(planned.after, guard=after), warnings=self._warnings(planned.before))
+
+    def _warnings(self, found: Observed) -> tuple[str, ...]:
+        if self._options.get("guard") and self._desired.present and not self._systemd:
+            return (guard.NO_SYSTEMD_WARNING,)
+        return (guard.NO_MARKS_WARNING,) if self._guard and self._options["encrypted"] and not found.guard.can_mark else ()
+
+    def final_results(self, found: Observed) -> Mapping[str, Any]:
+        """Only a guard that has started knows what the kernel supports."""
+        for warning in self._warnings(found):
+            self._warn(warning)
+        return {}
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises CommandFailed, and SwarmError if a package is not installed."""
@@ -145,9 +172,12 @@ def _describe(entry: Entry, texts: Mapping[str, str]) -> str:
 
 def build(module: Any) -> FirewallWork:
     """The work of the module on this host."""
-    return FirewallWork(module.params, Host())
+    if module.check_mode:
+        return FirewallWork(module.params, Host())
+    pause_guard()
+    return FirewallWork(module.params, Host(), module.warn)
 
 
 def options() -> dict[str, Any]:
     """The argument spec of the module."""
-    return OPTIONS
+    return {**OPTIONS, **guard.OPTIONS}

@@ -73,13 +73,13 @@ class Firewalld:
         """The runtime and the permanent configuration. Raises CommandFailed."""
         families = (4, 6) if self._host.exists("/proc/net/if_inet6") else (4,)
         if not self._host.has("firewall-cmd"):
-            return self._stopped(families)
+            return self.read_files(families)
         command = Command(("firewall-cmd", "--list-all-policies"))
         done = self._host.run(command)
         if done.status == USAGE_ERROR:
             return Observed("firewalld", problems=(_too_old(),))
         if done.status == NOT_RUNNING:
-            return self._stopped(families)
+            return self.read_files(families)
         if done.status != 0:
             raise failed(command, done)
         policy = firewalld_policy.read_listing(done.output).get(POLICY)
@@ -98,7 +98,8 @@ class Firewalld:
         reading = Reading(reload, self._runtime_only() if reload else (), files, invalid, text)
         return Observed("firewalld", runtime, permanent, reading=reading)
 
-    def _stopped(self, families: Sequence[int]) -> Observed:
+    def read_files(self, families: Sequence[int]) -> Observed:
+        """Only the permanent configuration, as if firewalld were stopped. Raises CommandFailed."""
         text = self._host.read(firewalld_direct.FILE)
         permanent, files, invalid = self._permanent(families, firewalld_direct.read_file(text))
         reading = Reading(files=files, invalid=invalid, direct=text, stopped=True)

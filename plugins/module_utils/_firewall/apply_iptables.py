@@ -43,22 +43,30 @@ class Reading:
     administrators: tuple[str, ...] = ()
 
 
+def read_tables(host: Host) -> dict[int, str]:
+    """The output of iptables-save for each address family of the host; "" without iptables. Raises CommandFailed."""
+    families = (4, 6) if host.exists("/proc/net/if_inet6") else (4,)
+    if not host.has("iptables-save"):
+        return dict.fromkeys(families, "")
+    return {family: host.output(Command((f"{apply_iptables_boot.PROGRAM[family]}-save",))) for family in families}
+
+
 class Iptables:
     """The backend. `read` runs two programs for each address family, for any number of peers."""
 
     def __init__(self, host: Host, name: str = "iptables") -> None:
         self._host, self._name = host, name
 
-    def read(self) -> Observed:
-        """The chains, the sets and the files. Raises CommandFailed."""
-        families = (4, 6) if self._host.exists("/proc/net/if_inet6") else (4,)
+    def read(self, tables: Mapping[int, str] | None = None) -> Observed:
+        """The chains, the sets and the files. `tables` is a result of `read_tables`. Raises CommandFailed."""
+        tables = tables or read_tables(self._host)
+        families = tuple(tables)
         missing = tuple(sorted({package for program, package in PACKAGES.items() if not self._host.has(program)}))
         permanent, files = apply_iptables_boot.read_layers(self._host, families)
         runtime: dict[int, Layer] = {}
         saved: dict[int, Mapping[Chain, Saved]] = {}
         problems: list[Problem] = []
-        for family in families:
-            text = "" if "iptables" in missing else self._host.output(Command((f"{apply_iptables_boot.PROGRAM[family]}-save",)))
+        for family, text in tables.items():
             listing = None if "ipset" in missing else self._listing(family)
             peers, valid = (None, True) if listing is None else iptables_chain.read_set(listing, family)
             if not valid:
@@ -103,7 +111,7 @@ class Iptables:
         for family, layer in requested.runtime.items():
             now = found.runtime[family]
             if replace(now, peers=layer.peers) != layer:
-                action = _write_chains(family, found.reading.saved[family], _saved(layer))
+                action = write_chains(family, found.reading.saved[family], _saved(layer))
                 description = f"{NAME[family]}: {'; '.join(describe_rules(desired, now, layer))}"
                 steps.append(Step("rules", NAME[family], description, Commands((action,))))
         return [*steps, *_change_boot(desired, found, requested)]
@@ -144,8 +152,9 @@ def _saved(layer: Layer) -> dict[Chain, Saved]:
     return saved
 
 
-def _write_chains(family: int, found: Mapping[Chain, Saved], requested: Mapping[Chain, Saved]) -> Action:
-    lines: dict[Chain, list[str]] = {chain: [] for chain in PARTS}
+def write_chains(family: int, found: Mapping[Chain, Saved], requested: Mapping[Chain, Saved]) -> Command:
+    """The command that changes the chains of one address family, and the jumps to them."""
+    lines: dict[Chain, list[str]] = {chain: [] for chain in requested}
     for chain, saved in requested.items():
         now = found[chain]
         if saved.entries is None:
@@ -190,7 +199,7 @@ def _change_boot(desired: Desired, found: Observed, requested: Observed) -> list
 
 
 def _restore(family: int, lines: Mapping[Chain, Sequence[str]]) -> Command:
-    return Command((f"{apply_iptables_boot.PROGRAM[family]}-restore", "--noflush", "--wait=10"), iptables_chain.restore_text(lines))
+    return apply_iptables_boot.restore_command(family, iptables_chain.restore_text(lines))
 
 
 def _foreign_set(family: int) -> Problem:

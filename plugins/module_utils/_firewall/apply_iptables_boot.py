@@ -41,6 +41,11 @@ PROGRAM = {4: "iptables", 6: "ip6tables"}
 NOTE = "# Managed by the Ansible module meshwork.swarm.firewall. Changes will be lost.\n"
 
 
+def restore_command(family: int, text: str) -> Command:
+    """The command that applies these lines, and keeps all other rules."""
+    return Command((f"{PROGRAM[family]}-restore", "--noflush", "--wait=10"), text)
+
+
 def boot_problems(desired: Desired, systemd: bool) -> tuple[Problem, ...]:
     """A problem if the rules must load at boot and this host does not run systemd."""
     if desired.present and desired.persistent and not systemd:

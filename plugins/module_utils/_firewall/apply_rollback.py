@@ -23,6 +23,7 @@ from .._core.plan import Plan, Problem, Step
 from .._core.renames import stored_names
 from .._core.work import Reconciliation
 from .._system.host import Host
+from .guard import LOCK
 from .model import Desired
 from .plan import Backend, Observed
 
@@ -65,7 +66,8 @@ def rollback_actions(plan: Plan[Observed], backend: Backend) -> list[Action]:
 def script(actions: Sequence[Action], seconds: int, process: int) -> str:
     """The actions as a script for sh. It continues after an error, to restore as much as possible."""
     wait = (f"timeout {MAX_RUN_SECONDS} tail --pid={process} -f /dev/null", f"sleep {seconds}", f"mv {SCRIPT} {STARTED} || exit 0")
-    return "".join(f"{line}\n" for line in (*wait, *map(_shell, actions)))
+    pause_guard = f"[ -w {LOCK} ] && exec 9>{LOCK} && flock --shared --wait 30 9"
+    return "".join(f"{line}\n" for line in (*wait, pause_guard, *map(_shell, actions)))
 
 
 def _shell(action: Action) -> str:

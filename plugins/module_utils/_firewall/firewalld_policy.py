@@ -120,7 +120,10 @@ def _read_rich(text: str) -> Entry:
     if match is None or (match["action"] == "accept") != ("source ipset" in text):
         return Entry(text)
     subject = match["bare"].upper() if match["bare"] else f"{match['port']}/{match['protocol']}"
-    return Entry(text, "allow" if match["action"] == "accept" else "block", subject)
+    if match["action"] == "accept":
+        return Entry(text, "allow", subject)
+    port = match["port"] or ""
+    return Entry(text, "block", subject, (int(port), match["protocol"]) if port.isdecimal() else None)
 
 
 def policy_xml(entries: Sequence[Entry]) -> str:

@@ -308,7 +308,12 @@ def other_table_lines(key: TableKey, other: OtherTable) -> tuple[str, ...]:
 
 def jump_lines(key: TableKey, other: OtherTable) -> tuple[str, ...]:
     """The lines that add the jumps to the chain in the table of another."""
-    return tuple(f"insert rule {' '.join(key)} {chain} {JUMP}" for chain in other.chains)
+    return tuple(jump_line(key, chain) for chain in other.chains)
+
+
+def jump_line(key: TableKey, chain: str) -> str:
+    """The line that adds the jump to one chain."""
+    return f"insert rule {' '.join(key)} {chain} {JUMP}"
 
 
 def remove_jumps(key: TableKey, chain: str) -> Command:

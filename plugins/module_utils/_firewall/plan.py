@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
 from .._core.plan import Plan, Problem, Step
+from .guard import Guard
 from .model import ANY_SOURCE, ESP, FAMILIES, VRRP, Desired, Entry, Layer, is_address
 
 
@@ -29,6 +30,7 @@ class Observed:
     problems: tuple[Problem, ...] = ()
     reading: Any = field(default=None, compare=False)
     previous: Mapping[str, Observed] = field(default_factory=dict)
+    guard: Guard = field(default_factory=Guard, compare=False)
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Docker's own rules on this host: the published ports, their clients, and rules that a reload of firewalld has removed."""
+"""Docker's own rules on this host: the published ports, their clients, and rules that a reload or flush has removed."""
 
 from __future__ import annotations
 
@@ -11,22 +11,31 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from .._core.commands import Command
+from .._core.errors import SwarmError
+from .._kernel import netlink
 from .._membership.ports import IPSEC_MARK
 from .._system.host import Host
+from .docker_encryption import MARKING, RuleKey, encryption_rules
 from .model import Desired
 from .nftables_parse import Rule, read_ruleset
+from .read_overlays import read_encrypted_vnis
 
 SANDBOX = "/run/docker/netns/ingress_sbox"
 """The network namespace of the routing mesh. The firewall of the host does not apply in it."""
 DOCKER_TABLE = "docker-bridges"
 """The table, for each address family, with the published ports of Engines with `firewall-backend: nftables` (29.0.0 and newer)."""
-ENCRYPTION, ISOLATION = "encryption", "isolation"
+GWBRIDGE = "/sys/class/net/docker_gwbridge"
+DAEMON_FILE = "/etc/docker/daemon.json"
+PID_FILE = "/run/docker.pid"
+ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
 Ports = frozenset[tuple[int, str]]
 
 _DNAT = re.compile(r"-A (?:DOCKER|DOCKER-INGRESS) (?P<match>.*)-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j DNAT")
 _LOOPBACK = re.compile(r"-d (127\.|::1/128)")
 _MESH = re.compile(r"-A PREROUTING .*-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j MARK ")
-_ENCRYPTION = re.compile(rf"-A OUTPUT -p udp .*-j MARK --set-xmark {IPSEC_MARK:#x}/", re.MULTILINE)
+_JUMPS = tuple(re.compile(rf"^-A {hook} .*-j DOCKER", re.MULTILINE) for hook in ("PREROUTING", "FORWARD"))
+"""Each Engine has such a jump in the table nat, and one in the table filter."""
+_WITHOUT_IPTABLES = re.compile(r'--iptables=(?i:f|0)|"iptables"\s*:\s*false')
 _ISOLATION = re.compile(r"^-A DOCKER-ISOLATION-STAGE-2 (?!-j RETURN$)", re.MULTILINE)
 _ISOLATION_CHAIN = ":DOCKER-ISOLATION-STAGE-2 "
 
@@ -36,7 +45,7 @@ class DockerRules:
     """The existing and the missing rules of Docker.
 
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
-    ENCRYPTION and ISOLATION, read only with firewalld. `missing` are rules that this host needs: ports of the mesh, and those two.
+    ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING and ports of the mesh.
     """
 
     published: Ports = frozenset()
@@ -51,15 +60,14 @@ class DockerRules:
 
 
 def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = ()) -> DockerRules:
-    """Docker's rules. With `firewalld`, also those that a reload removes. `nftables` are the families in which Docker uses nftables.
+    """Docker's rules, and those that are missing. `nftables` are the families in which Docker uses nftables.
 
-    Runs one program if iptables is installed, one more if the host has IPv6, up to two more on nodes of a swarm with `firewalld`, and one
+    Runs one program if iptables is installed, one more if the host has IPv6, one more on nodes of a swarm with `firewalld`, and one
     more for each address family in `nftables`. Raises CommandFailed.
     """
-    found = replace(_read_ipv4(host, firewalld), published_in_ipv6=_read_ipv6(host)) if host.has("iptables-save") else DockerRules()
-    if nftables:
-        # the rules of encryption are in nftables then, where a reload leaves them alone
-        found = replace(found, missing=tuple(name for name in found.missing if name != ENCRYPTION))
+    found = DockerRules()
+    if host.has("iptables-save"):
+        found = replace(_read_ipv4(host, firewalld, bool(nftables)), published_in_ipv6=_read_ipv6(host))
     ipv4, ipv6 = (_read_nftables(host, family) if family in nftables else frozenset() for family in ("ip", "ip6"))
     return replace(found, published=found.published | ipv4, published_in_ipv6=found.published_in_ipv6 | ipv6)
 
@@ -88,27 +96,49 @@ def _read_ipv6(host: Host) -> Ports:
     return parse_published(host.output(Command(("ip6tables-save",))))
 
 
-def _read_ipv4(host: Host, firewalld: bool) -> DockerRules:
-    if not firewalld:
-        return DockerRules(parse_published(host.output(Command(("iptables-save", "-t", "nat")))))
+def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
+    writes = not nftables and _must_have_rules(host)
+    flushed = writes and not all(jump.search(saved) for jump in _JUMPS)
+    found = parse_rules(saved, _read_mesh(host) if firewalld or flushed else None)
+    missing = list(found.missing)
+    if flushed:
+        missing.append(FORWARDING)
+    if writes and _has_lost_encryption(host, saved):
+        missing.append(ENCRYPTION)
+    return DockerRules(found.published, others=found.others if firewalld else (), missing=tuple(missing))
+
+
+def _must_have_rules(host: Host) -> bool:
+    """Whether Docker runs on a node of a swarm, and may write rules. Otherwise, a restart would not create any."""
+    process = (host.read(PID_FILE) or "").strip() if host.exists(GWBRIDGE) else ""
+    arguments = host.read(f"/proc/{process}/cmdline") if process else None
+    return arguments is not None and not _WITHOUT_IPTABLES.search(arguments + (host.read(DAEMON_FILE) or ""))
+
+
+def _read_mesh(host: Host) -> str | None:
     if not host.exists(SANDBOX):
-        return parse_rules(saved)
+        return None
     done = host.run(Command(("nsenter", f"--net={SANDBOX}", "iptables-save", "-t", "mangle")))
     # Without access to its namespace, the host has no routing mesh.
-    found = parse_rules(saved, done.output if done.status == 0 else "")
-    return replace(found, missing=(*found.missing, ENCRYPTION)) if _has_lost_encryption(host, saved) else found
+    return done.output if done.status == 0 else ""
 
 
 def _has_lost_encryption(host: Host, saved: str) -> bool:
-    """Whether the kernel has IPsec policies of Docker, but no rule that marks packets for them. The host then sends cleartext.
+    """Whether an encrypted network on this host has no rule that marks its packets for IPsec. Without the guard, it sends cleartext.
 
-    Engine 29 restores all other rules after a reload. Older Engines have the chain for isolation, whose rules show a reload. Their
-    policies say nothing, because they can stay after the last task has left.
+    The IPsec policies alone say nothing, because older Engines keep them after the last task has left.
     """
-    if _ENCRYPTION.search(saved) or _ISOLATION_CHAIN in saved or not host.has("ip"):
+    marked = {key.vni for key in encryption_rules(saved, 4) if key.table == MARKING}
+    try:
+        if not any(policy["mark"] == IPSEC_MARK and ":" not in policy["to"] for policy in netlink.ipsec_policies()):
+            return False
+        unmarked = read_encrypted_vnis() - marked
+    except (OSError, SwarmError):
         return False
-    return f"mark {IPSEC_MARK:#x}/" in host.run(Command(("ip", "xfrm", "policy"))).output
+    # A task can have brought its network to this host since the rules were read.
+    again = encryption_rules(host.output(Command(("iptables-save",))), 4) if unmarked else {}
+    return any(RuleKey(vni, MARKING, 4) not in again for vni in unmarked)
 
 
 def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:
@@ -118,7 +148,8 @@ def parse_rules(saved: str, mesh: str | None = None) -> DockerRules:
     docker_gwbridge, so its isolation chain has rules.
     """
     published = parse_published(saved)
-    existing = {ENCRYPTION: bool(_ENCRYPTION.search(saved)), ISOLATION: bool(_ISOLATION.search(saved))}
+    marks = any(key.table == MARKING for key in encryption_rules(saved, 4))
+    existing = {ENCRYPTION: marks, ISOLATION: bool(_ISOLATION.search(saved))}
     no_isolation = mesh is not None and _ISOLATION_CHAIN in saved and not existing[ISOLATION]
     missing = port_names(_ports(_MESH, mesh or "") - published)
     others = tuple(name for name, exists in existing.items() if exists)

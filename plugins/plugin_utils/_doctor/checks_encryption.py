@@ -81,7 +81,7 @@ def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everythi
         seen=f"the kernel has no IPsec state or policy for packets to {', '.join(others)}",
         expected="one policy and one outgoing state for each node on the network",
         cause=observed("the kernel has no IPsec states or no policies at all" if everything else "the kernel cannot encrypt these packets"),
-        impact="packets leave this node unencrypted, and the other nodes drop them",
+        impact="packets leave this node in cleartext, and the other nodes drop them",
         fix=text(change, RESTART_FIX),
         repair=change,
     )

@@ -13,6 +13,7 @@ from dataclasses import replace
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from .cases import BALANCER, CONNECT, ESP, GOSSIP, NODE, PATH, PORT, RULES, SIZE, TASKS, TUNNEL, UNDERLAY, Case
+from .checks_firewall import RUN_THE_ROLE, own_rules
 from .model import Finding, Repair, observed
 from .repairs import RESTART, RESTART_FIX, encryption_rules, parameter, repair, text
 
@@ -287,9 +288,14 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
     states: Mapping[str, Document] = host.firewall.get("encryption") or {}
     unmarked, unguarded = ([int(vni) for vni, found in states.items() if not found[rule]] for rule in ("marked", "guarded"))
     change = encryption_rules(data_path_port, unmarked, unguarded) if encryption and ":" not in host.vtep else RESTART
-    impact = "published ports do not answer on this node, and containers do not reach other networks"
-    if encryption:
-        impact = "packets of encrypted networks leave this node unencrypted and are dropped, or unencrypted ones are accepted"
+    impacts = [] if encryption else ["published ports do not answer on this node, and containers do not reach other networks"]
+    if set(unmarked) - set(own_rules(host).get("marked_vnis", ())):
+        impacts.insert(0, "this node sends the packets of encrypted networks in cleartext")
+    elif unmarked:
+        impacts.append("only the guard keeps the packets of this node encrypted")
+    if unguarded:
+        impacts.append("this node accepts unencrypted packets for encrypted networks")
+    restart = f"{RESTART_FIX}. Then run {RUN_THE_ROLE}" if own_rules(host).get("lost") else RESTART_FIX
     finding = Finding(
         id="F71" if encryption else "F61",
         host=host.name,
@@ -297,8 +303,8 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
         seen=f"{len(missing)} rule{' is' if len(missing) == 1 else 's are'} missing: {'; '.join(missing)}",
         expected="dockerd creates them when it starts",
         cause=observed("these packets reach no such rule in iptables"),
-        impact=impact,
-        fix=text(change, RESTART_FIX),
+        impact="; ".join(impacts),
+        fix=text(change, restart),
         repair=change,
     )
     if not encryption and (host.evidence.get("settings") or {}).get("without_iptables"):

@@ -27,6 +27,7 @@ from .report import report
 
 ENDPOINTS = "_endpoints"
 VARIABLE = "verify_outside_hosts"
+NO_OUTSIDER = f"no host outside of the swarm has tried the ports of the swarm and those of swarm_published. Name one in {VARIABLE}"
 ICC_OPTION = "com.docker.network.bridge.enable_icc"
 SSH = ("", "ssh", "smart", "paramiko", "paramiko_ssh")
 CANDIDATES = 20
@@ -58,7 +59,8 @@ def combine(run: Run) -> Json:
     nodes = [{"node": result["node"], "results": [*result["results"], *judged.pop(name, ())]} for name, result in probed.items()]
     others = [{"node": {"hostname": name}, "results": results} for name, results in judged.items() if name in outsiders]
     answers = read_answers(run.result("checks_found").get("results", ()))
-    others.append({"node": {"hostname": run.live_manager}, "results": check_results(answers, run.live_manager)})
+    untested = [] if outsiders else [skip(CLOSED_PORTS, "from outside", run.live_manager, NO_OUTSIDER).shown()]
+    others.append({"node": {"hostname": run.live_manager}, "results": [*check_results(answers, run.live_manager), *untested]})
     return {"report": report([*nodes, *others], [name for name in run.targeted if name not in run.active], run.info_of(run.live_manager))}
 
 

@@ -80,13 +80,18 @@ argument_specs:
           - Whether to block programs on the host from sending to the data path port, because of CVE-2026-92542.
           - The default is true if a network is encrypted and the Docker Engine is affected.
         type: bool
+      firewall_guard:
+        description: Whether each host runs the guard, which keeps networks encrypted and ports closed after a reload or flush of the firewall.
+        type: bool
+        default: true
+        version_added: 1.5.0
       firewall_confirm_within:
         description: After how many seconds a host restores its previous rules if no new SSH connection succeeds. V(0) turns this off.
         type: int
         default: 60
       firewall_restart_docker:
         description:
-          - Whether to restart Docker, one host at a time, if a reload of firewalld has removed its rules.
+          - Whether to restart Docker, one host at a time, if a reload or flush of the firewall has removed its rules.
           - A manager restarts only if the other managers keep the majority. With autolock, the role unlocks it afterwards.
         type: bool
         default: true

@@ -16,7 +16,7 @@
     firewall_installed: true
   when: firewall_result.left.install | length > 0 and not ansible_check_mode
 
-- name: Wait until Docker has restored its rules after a reload of firewalld
+- name: Wait until Docker has restored its rules after a reload of the firewall
   meshwork.swarm.firewall:
     _phase: docker_rules
   check_mode: true

@@ -6,12 +6,12 @@
 from __future__ import annotations
 
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.work import Outcome
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_published_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.model import Desired, Published
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import (
@@ -21,6 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_publ
     parse_rules,
     read_docker_rules,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._kernel import netlink
 
 SAVED = """*nat
 :PREROUTING ACCEPT [0:0]
@@ -152,28 +153,53 @@ def test_only_nodes_with_firewalld_need_another_program(
     assert results[1]["missing_docker_rules"] == (["8080/tcp", "9000/udp"] if more else [])
 
 
-POLICY = "src 10.0.0.1/32 dst 10.0.0.2/32 proto udp dport 4789 \n\tdir out priority 0 \n\tmark 0xd0c4e3/0xffffffff \n"
-OF_ENGINE_29 = without(OF_A_MEMBER, "DOCKER-ISOLATION")
+OF_ENGINE_29 = (Path(__file__).parents[1] / "doctor/recorded/engine-29.7/node1.iptables").read_text()
+
+
+@pytest.fixture
+def node(host: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
+    """A node with a task on the encrypted network of the recorded rules."""
+    host.paths |= {SANDBOX, read_published_ports.GWBRIDGE}
+    host.files |= {"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd\0"}
+    host.mesh = without(MESH, "9000")
+    monkeypatch.setattr(netlink, "ipsec_policies", lambda: [{"mark": 0xD0C4E3, "to": "10.0.0.2"}])
+    monkeypatch.setattr(read_published_ports, "read_encrypted_vnis", lambda: {4099})
+    return host
+
+
+@pytest.mark.parametrize("firewalld", [True, False])
+@pytest.mark.parametrize(
+    ("saved", "missing"),
+    [
+        (OF_ENGINE_29, ()),
+        (without(OF_ENGINE_29, "MARK"), ("encryption",)),
+        (OF_ENGINE_29.replace(" 4099,", " 4100,"), ("encryption",)),
+        (OF_ENGINE_29.partition("*filter")[0], ("forwarding",)),
+        ("", ("8080/tcp", "forwarding", "encryption")),
+    ],
+    ids=["complete", "reload of firewalld", "only a later network has its rule", "netfilter-persistent", "flush"],
+)
+def test_lost_rules_of_docker_are_noticed_with_each_backend(node: Any, firewalld: bool, saved: str, missing: tuple[str, ...]) -> None:
+    node.nat[4] = saved
+    assert read_docker_rules(node, firewalld).missing == missing
+
+
+def test_policies_that_an_old_engine_has_left_need_no_rule(node: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    node.nat[4] = without(OF_ENGINE_29, "MARK")
+    monkeypatch.setattr(read_published_ports, "read_encrypted_vnis", set)
+    assert read_docker_rules(node, True).missing == ()
 
 
 @pytest.mark.parametrize(
-    ("saved", "policies", "nftables", "missing"),
+    ("files", "nftables"),
     [
-        (without(OF_ENGINE_29, "MARK"), POLICY, (), ("encryption",)),
-        (OF_ENGINE_29, POLICY, (), ()),
-        (without(OF_ENGINE_29, "MARK"), "", (), ()),
-        (without(OF_ENGINE_29, "MARK"), POLICY.replace("0xd0c4e3", "0x2a"), (), ()),
-        (without(OF_A_MEMBER, "MARK"), POLICY, (), ()),
-        (without(OF_ENGINE_29, "MARK"), POLICY, ("ip",), ()),
+        ({"/etc/docker/daemon.json": '{"iptables": false}'}, ()),
+        ({"/proc/7/cmdline": "dockerd\0--iptables=false\0"}, ()),
+        ({"/run/docker.pid": "8"}, ()),
+        ({}, ("ip",)),
     ],
-    ids=["lost", "complete", "no encrypted network", "another VPN", "policies that an old Engine has left", "nftables"],
+    ids=["daemon.json", "option", "stopped", "nftables"],
 )
-def test_engine_29_loses_only_the_rules_of_encryption(saved, policies, nftables, missing):
-    outputs = {"iptables-save": saved, "nsenter": "", "ip": policies, "nft": '{"nftables": []}'}
-    host = SimpleNamespace(
-        has=outputs.__contains__,
-        exists=SANDBOX.__eq__,
-        output=lambda command: outputs[command.argv[0]],
-        run=lambda command: SimpleNamespace(status=0, output=outputs[command.argv[0]]),
-    )
-    assert read_docker_rules(host, True, nftables).missing == missing
+def test_no_rule_is_missing_that_a_restart_would_not_create(node: Any, files: dict[str, str], nftables: tuple[str, ...]) -> None:
+    node.files |= files
+    assert read_docker_rules(node, False, nftables).missing == ()

@@ -1,0 +1,159 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The program of meshwork-swarm-guard.service. The host runs a copy of this file and of all that it imports, without Ansible."""
+
+from __future__ import annotations
+
+import fcntl
+import os
+import signal
+import socket
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+from .._core.errors import SwarmError
+from .._kernel.namespaces import DOCKER_NAMESPACES
+from .._kernel.netfilter import RulesWatch
+from .._system.host import Host
+from . import guard
+from .apply_guard_encryption import Encryption, kernel_can_mark
+from .apply_iptables import read_tables
+from .read_lost_rules import StoredRules
+
+TICK_SECONDS = 0.5
+SETTLE_SECONDS = 2.0
+"""How long a check waits for the rules to stop changing. A repair between `iptables -F` and `iptables -X` would make a script fail."""
+RETRY_SECONDS = 2.0
+FULL_CHECK_SECONDS = 60.0
+"""The fingerprint does not show each change, such as that of an ipset."""
+ERROR, WARNING, INFO = 3, 4, 6
+"""The priorities of the journal (sd-daemon(3))."""
+
+
+class Schedule:
+    """Decides when to check the rules: after a change has settled, after a failure, and from time to time."""
+
+    def __init__(self) -> None:
+        self._last: object = None
+        self._changed_at: float | None = None
+        self._next = 0.0
+        self._pause = RETRY_SECONDS
+
+    def is_due(self, fingerprint: object, now: float) -> bool:
+        """Take the fingerprint of this tick."""
+        if fingerprint == self._last:
+            return self._changed_at is not None or now >= self._next
+        self._last = fingerprint
+        if self._changed_at is None:
+            self._changed_at = now
+        return now - self._changed_at >= SETTLE_SECONDS
+
+    def checked(self, clean: bool, now: float) -> None:
+        """Note a check. Unless it was `clean`, the next one follows soon, with a growing pause."""
+        self._changed_at = None
+        self._next = now + (FULL_CHECK_SECONDS if clean else self._pause)
+        self._pause = RETRY_SECONDS if clean else min(2 * self._pause, FULL_CHECK_SECONDS)
+
+
+def open_lock() -> int:
+    """Open the file of the lock. Raises OSError."""
+    return os.open(guard.LOCK, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
+
+
+def try_lock(lock: int, mode: int) -> bool:
+    """Take the lock if it is free."""
+    try:
+        fcntl.flock(lock, mode | fcntl.LOCK_NB)
+    except BlockingIOError:
+        return False
+    return True
+
+
+def repair(host: Host, encryption: Encryption) -> Iterator[str]:
+    """Restore what is missing, and yield each repair. A failure does not prevent the other repairs. Raises SwarmError at the end."""
+    stored = StoredRules(host)
+    errors = []
+    try:
+        for step in stored.repairs():
+            try:
+                host.do(step.call)
+                yield step.description
+            except SwarmError as error:
+                errors.append(str(error))
+    finally:
+        # These come last, and so at the top: our rule for peers would accept their cleartext.
+        yield from encryption.restore(stored.saved)
+    if errors:
+        raise SwarmError("; ".join(errors))
+
+
+def _release(host: Host, encryption: Encryption) -> Iterator[str]:
+    """Remove what only the guard keeps up to date."""
+    stored = StoredRules(host)
+    for step in stored.fallback([]):
+        host.do(step.call)
+        yield step.description
+    yield from encryption.release(stored.saved)
+
+
+def _logged(priority: int, changes: Iterator[str]) -> bool:
+    """Make the changes, and log each one. Returns True if there was neither a change nor an error."""
+    clean = True
+    try:
+        for line in changes:
+            _log(priority, line)
+            clean = False
+    except (SwarmError, OSError) as error:
+        _log(ERROR, str(error))
+        return False
+    return clean
+
+
+def _log(priority: int, line: str) -> None:
+    sys.stderr.write(f"<{priority}>{line}\n")
+
+
+def _modified(path: str) -> int:
+    try:
+        return os.stat(path).st_mtime_ns
+    except OSError:
+        return 0
+
+
+def _report_ready() -> None:
+    """Tell the module and systemd (sd_notify(3)) that the guard runs."""
+    Path(guard.RUNNING).touch()
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notifying:
+        notifying.sendto(b"READY=1", os.environ["NOTIFY_SOCKET"].replace("@", "\0", 1))
+
+
+def main() -> None:
+    """Watch until systemd stops the service."""
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+    host, watch, schedule, lock = Host(), RulesWatch(), Schedule(), open_lock()
+    can_mark = kernel_can_mark()
+    if not can_mark:
+        _log(WARNING, guard.NO_MARKS_WARNING)
+        Path(guard.NO_MARKS).touch()
+    encryption = Encryption(host, can_mark)
+    _logged(INFO, encryption.mark())
+    # The run that installs the guard can reload firewalld next. So the guard must see the rules of Docker now.
+    _logged(WARNING, encryption.restore(read_tables(host)))
+    _report_ready()
+    while not signal.sigtimedwait([signal.SIGTERM], TICK_SECONDS):
+        encryption.networks.learn(encryption.overlays)
+        fingerprint = (watch.fingerprint(), _modified(DOCKER_NAMESPACES), _modified(guard.LOCK), encryption.networks.known)
+        if schedule.is_due(fingerprint, time.monotonic()) and try_lock(lock, fcntl.LOCK_EX):
+            marked = _logged(INFO, encryption.mark())
+            complete = _logged(WARNING, repair(host, encryption))
+            fcntl.flock(lock, fcntl.LOCK_UN)
+            schedule.checked(marked and complete, time.monotonic())
+    _logged(WARNING, _release(host, encryption))
+
+
+if __name__ == "__main__":
+    main()

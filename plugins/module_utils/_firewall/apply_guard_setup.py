@@ -1,0 +1,74 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the module `firewall` does about the guard: it reads its installation, and pauses it during a change."""
+
+from __future__ import annotations
+
+import fcntl
+import functools
+import inspect
+import os
+import re
+import sys
+from collections.abc import Mapping
+from importlib.util import resolve_name
+
+from .._core.errors import CommandFailed
+from .._core.reconcile import LOCK_SECONDS, look_until
+from .._system.host import Host
+from . import apply_guard, guard
+from .apply_iptables_boot import NOTE
+
+_IMPORT = re.compile(r"^from (\.[\w.]*) import (\([^)]*\)|.*)", re.MULTILINE)
+
+
+@functools.cache
+def program_files() -> Mapping[str, str]:
+    """Return the source of the guard and of all that it imports, by its path on the host."""
+    root = __name__.rsplit(".", 2)[0]
+    files: dict[str, str] = {}
+    waiting = [apply_guard.__name__]
+    while waiting:
+        name = waiting.pop()
+        module = sys.modules.get(name)
+        path = guard.PACKAGE + name.removeprefix(root).replace(".", "/") + ".py"
+        if module is None or hasattr(module, "__path__") or path in files:
+            continue
+        files[path] = inspect.getsource(module)
+        for relative, members in _IMPORT.findall(files[path]):
+            imported = resolve_name(relative, name.rpartition(".")[0])
+            waiting.append(imported)
+            waiting += [f"{imported}.{member}" for member in re.findall(r"\w+", members)]
+    return files
+
+
+def read_guard(host: Host, requested: bool) -> guard.Guard:
+    """Read the installation without running a program. Its files are compared only if the guard is `requested`."""
+    files = {guard.UNIT_FILE: NOTE + guard.unit_text(_python()), **program_files()} if requested else {}
+    return guard.Guard(
+        installed=host.exists(guard.UNIT_FILE),
+        enabled=host.exists(guard.WANTED_LINK),
+        running=host.exists(guard.RUNNING),
+        can_mark=not host.exists(guard.NO_MARKS),
+        outdated={path: text for path, text in files.items() if host.read(path) != text},
+    )
+
+
+def _python() -> str:
+    """Return this interpreter, if possible by the name that survives an upgrade of the distribution."""
+    default, own = "/usr/bin/python3", os.path.realpath(sys.executable)
+    return default if os.path.realpath(default) == own else own
+
+
+def pause_guard() -> None:
+    """Keep the guard from changing rules until this process ends. It checks all rules afterwards. Raises CommandFailed."""
+    try:
+        lock = apply_guard.open_lock()
+    except OSError:
+        # This user cannot read the rules either, which has a better message.
+        return
+    if not look_until(lambda: apply_guard.try_lock(lock, fcntl.LOCK_SH), bool, LOCK_SECONDS):
+        raise CommandFailed(f"Timed out after {LOCK_SECONDS:g} s waiting for a repair by {guard.NAME}. See `journalctl -u {guard.NAME}`.")
+    os.utime(lock)
