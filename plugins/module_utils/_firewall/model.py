@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -36,7 +37,7 @@ OPTIONS: dict[str, Any] = {
         "type": "list",
         "elements": "dict",
         "options": {
-            "port": {"type": "int", "required": True},
+            "port": {"type": "str", "required": True},
             "protocol": {"type": "str", "choices": ["tcp", "udp", "sctp"], "default": "tcp"},
             "sources": {"type": "list", "elements": "str", "required": True},
         },
@@ -90,17 +91,37 @@ class Published:
     """A published port, in the routing mesh or in host mode, and the only clients that can reach it.
 
     `sources` are subnets by address family (4 and 6), sorted by number. With `peers`, all peers can reach it, too.
+    A range begins at `port`, and has `count` ports.
     """
 
     protocol: str
     port: int
     sources: Mapping[int, tuple[str, ...]]
     peers: bool = False
+    count: int = 1
+
+    @property
+    def ports(self) -> range:
+        return range(self.port, self.port + self.count)
 
     @property
     def subject(self) -> str:
         """The port as users write it: "8080/tcp"."""
-        return f"{self.port}/{self.protocol}"
+        return f"{range_text(self.ports)}/{self.protocol}"
+
+
+def port_range(value: object) -> range:
+    """Return the ports of 8080, "8000-8009", or "8000:8009" as iptables writes it. The range is empty if the value is not valid."""
+    found = re.fullmatch(r"([0-9]+)(?:[-:]([0-9]+))?", str(value).strip())
+    if not found:
+        return range(0)
+    first, last = int(found[1]), int(found[2] or found[1])
+    return range(first, last + 1) if first >= 1 and last <= 65535 else range(0)
+
+
+def range_text(ports: range, separator: str = "-") -> str:
+    """Return "8080" or "8000-8009"."""
+    return str(ports[0]) if len(ports) == 1 else f"{ports[0]}{separator}{ports[-1]}"
 
 
 @dataclass(frozen=True)
@@ -114,7 +135,7 @@ class Entry:
     text: str
     verb: str = field(default="", compare=False)
     subject: str = field(default="", compare=False)
-    port: tuple[int, str] | None = field(default=None, compare=False)
+    port: tuple[range, str] | None = field(default=None, compare=False)
     sources: tuple[str, ...] = field(default=(), compare=False)
 
 
@@ -194,20 +215,21 @@ def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ..
     """Published ports, sorted by number. Raises InvalidOption."""
     found: dict[tuple[int, str], Published] = {}
     for index, entry in enumerate(entries):
-        port, protocol = entry["port"], entry.get("protocol") or "tcp"
-        if not 1 <= port <= 65535:
-            raise InvalidOption(f"published[{index}].port", "a port from 1 to 65535", port)
-        if (port, protocol) in found:
-            raise InvalidOption(
-                f"published[{index}].port", "each port only once", f"{port}/{protocol}", "List all its sources in one entry"
-            )
+        ports, protocol = port_range(entry["port"]), entry.get("protocol") or "tcp"
+        where = f"published[{index}].port"
+        if not ports:
+            raise InvalidOption(where, "a port from 1 to 65535, or a range such as 8000-8009", entry["port"])
+        for other in found.values():
+            shared = range(max(ports.start, other.ports.start), min(ports.stop, other.ports.stop))
+            if shared and other.protocol == protocol:
+                raise InvalidOption(where, "each port only once", f"{range_text(shared)}/{protocol}", "List all its sources in one entry")
         sources: dict[int, list[str]] = {family: [] for family in FAMILIES}
         for number, source in enumerate(entry["sources"]):
             if source != PEERS:
                 subnet = _subnet(f"published[{index}].sources[{number}]", source)
                 sources[subnet.version].append(str(subnet.network_address) if subnet.num_addresses == 1 else str(subnet))
         ordered = {family: tuple(sorted(set(subnets), key=_subnet_number)) for family, subnets in sources.items()}
-        found[port, protocol] = Published(protocol, port, ordered, PEERS in entry["sources"])
+        found[ports.start, protocol] = Published(protocol, ports.start, ordered, PEERS in entry["sources"], len(ports))
     return tuple(found[key] for key in sorted(found))
 
 

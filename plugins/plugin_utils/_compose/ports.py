@@ -59,6 +59,8 @@ _LONG = options(
 
 def _parse(value: Any, place: Place) -> list[Json]:
     """The entries for the ports of one entry in the file. A range of container ports becomes an entry each."""
+    if isinstance(value, dict) and re.fullmatch("[0-9]+-[0-9]+", str(value.get("target"))):
+        return _long_range(value, place)
     if isinstance(value, dict):
         return [{"protocol": "tcp", "mode": "ingress", **_LONG.parse(value, place)}]
     found = _SHORT.fullmatch(text(value, place))
@@ -79,6 +81,13 @@ def _parse(value: Any, place: Place) -> list[Json]:
     if len(targets) == 1:
         return [{"target": targets[0], "published": found["published"], **common}]
     return [{"target": target, "published": str(port), **common} for target, port in zip(targets, published)]
+
+
+def _long_range(value: Json, place: Place) -> list[Json]:
+    """The entries for the long syntax with a range of container ports. The short syntax has no host mode."""
+    common = {"protocol": "tcp", "mode": "ingress", **_LONG.parse({**value, "target": value["target"].partition("-")[0]}, place)}
+    ports = _parse(f"{common.get('published', '')}:{value['target']}".lstrip(":"), place)
+    return [{**common, **port, "protocol": common["protocol"], "mode": common["mode"]} for port in ports]
 
 
 def _key(port: Json) -> tuple[Any, ...]:
