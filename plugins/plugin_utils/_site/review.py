@@ -11,6 +11,7 @@ import functools
 import json
 import os
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -99,8 +100,21 @@ def reviewed_plan(run: Run) -> SitePlan:
     unplanned = () if run.selection else tuple(host for host in run.targeted if host not in run.active)
     plan = replace(whole_plan(run), unplanned=unplanned, subject=str(run.selection.get("subject", "")))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
+    plan = _without_renewals(run, plan)
     found = () if plan.problems else sorted({each for host in run.active for each in _unlisted(run, host)})
     return replace(plan, unlisted=tuple({"kind": kind, "name": name, **({"host": host} if host else {})} for kind, name, host in found))
+
+
+def _without_renewals(run: Run, plan: SitePlan) -> SitePlan:
+    """Leave new registry credentials out of a search for drift. Some registries give another token at each login."""
+    renewals = [change.description for change in plan.changes if change.only_credentials]
+    # the task reports a variable that is not valid
+    with suppress(SwarmError):
+        if renewals and read_review(run, "").fail_on_changes:
+            warning = f"New registry credentials do not count as drift, and this run does not send them: {'; '.join(renewals)}."
+            changes = tuple(change for change in plan.changes if not change.only_credentials)
+            return replace(plan, changes=changes, warnings=(*plan.warnings, warning))
+    return plan
 
 
 def _with_variables(run: Run, changes: Sequence[Change]) -> Iterator[Change]:
