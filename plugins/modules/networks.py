@@ -187,6 +187,10 @@ options:
         type: list
         elements: str
         version_added: 1.2.0
+  _proved:
+    description: Private. The parallel networks that the role has tested between the nodes, each with the containers of its test.
+    type: dict
+    version_added: 1.5.0
   _container_nodes:
     description:
       - Set by the role, not by tasks. The IDs of the nodes on which it moves standalone containers while a network is recreated.

@@ -47,7 +47,7 @@ options:
         type: bool
         required: true
       member:
-        description: Whether the host is already in a swarm. Two members send no test packets to each other.
+        description: Whether the host is already in a swarm.
         type: bool
         required: true
   data_path_port:
@@ -65,6 +65,17 @@ options:
   reference_clock:
     description: The current time of another clock in seconds since 1970, such as C({{ now().timestamp() }}) for the controller.
     type: float
+  _members:
+    description: Private. What two hosts test that are already in a swarm.
+    type: str
+    choices: [none, esp, all]
+    default: none
+    version_added: 1.5.0
+  _firewall:
+    description: Private. Whether ESP must also pass the firewall of this host.
+    type: bool
+    default: false
+    version_added: 1.5.0
 notes:
   - The module must run as root.
 """
@@ -86,9 +97,9 @@ facts:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.peers import peer_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.peers import ALL_PORTS, ESP, NO_PORTS, peer_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.read_requirements import read_requirements
-from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.send_test_packets import exchange_packets
+from ansible_collections.meshwork.swarm.plugins.module_utils._preflight.send_test_packets import exchange_with_firewall
 
 
 def main() -> None:
@@ -101,11 +112,13 @@ def main() -> None:
             "encrypted": {"type": "bool", "default": False},
             "seconds": {"type": "int", "default": 60},
             "reference_clock": {"type": "float"},
+            "_members": {"type": "str", "choices": [NO_PORTS, ESP, ALL_PORTS], "default": NO_PORTS},
+            "_firewall": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
     # the clock first, since the wait for the other hosts would count as a difference
-    run_reading(module, lambda module: {"facts": {**read_requirements(module.params), **exchange_packets(module.params)}})
+    run_reading(module, lambda module: {"facts": {**read_requirements(module.params), **exchange_with_firewall(module.params)}})
 
 
 if __name__ == "__main__":

@@ -67,7 +67,7 @@ class BypassWork(Reconciliation[Node]):
         """Apply one step. Raises SwarmError."""
         try:
             if step.action == node.IMPORT:
-                self._engine.transfer(step.call, self.deadline, _empty_archive())
+                self._engine.transfer(step.call, self.deadline, empty_archive())
             elif step.action == node.FORWARD:
                 self._forward(self.read())
             elif step.action == node.RELEASE:
@@ -181,7 +181,7 @@ class BypassWork(Reconciliation[Node]):
         return [f"{route.published}/{route.protocol}" for route in missing]
 
 
-def attach(engine: client.Engine, step: Step, seconds: float) -> None:
+def attach(engine: client.Engine, step: Step, seconds: float, container: str = NAME) -> None:
     """Start or connect the container, again and again for up to `seconds`. Raises EngineError.
 
     Docker cancels an attachment after 20 s. But before Engine 29.6, nodes that join a network at once can wait 30 s for each other.
@@ -196,7 +196,7 @@ def attach(engine: client.Engine, step: Step, seconds: float) -> None:
             # the same for the network with which the container starts
             with suppress(EngineError):
                 engine.do(step.call)
-                engine.do(Call("POST", f"/containers/{NAME}/stop"))
+                engine.do(Call("POST", f"/containers/{container}/stop"))
         try:
             apply_call(engine, step)
         except EngineError as error:
@@ -242,7 +242,8 @@ def _move_udp_flows(address: str) -> None:
     look_until(forget, _is_empty, UDP_SECONDS)
 
 
-def _empty_archive() -> io.BytesIO:
+def empty_archive() -> io.BytesIO:
+    """Return the files of an image without programs."""
     archive, folder = io.BytesIO(), tarfile.TarInfo("usr")
     folder.type, folder.mode = tarfile.DIRTYPE, 0o755
     with tarfile.open(fileobj=archive, mode="w") as tar:

@@ -65,7 +65,7 @@ def plan_start(routes: Sequence[Route], found: Node) -> Plan[Node]:
     if found.nftables:
         fix = "Set `ingress_bypass: false` to replace the ingress network with a gap"
         return Plan(found, found, problems=(Problem("bypass", "it needs iptables, and Docker uses its firewall backend nftables", fix),))
-    steps = [] if found.image else [Step(IMPORT, f"image {NAME}", f"create the empty image {NAME}", _import())]
+    steps = [] if found.image else [Step(IMPORT, f"image {NAME}", f"create the empty image {NAME}", import_call(NAME))]
     item = f"container {NAME}"
     if not found.started:
         steps += [] if found.started is None else _remove_steps(found)
@@ -96,22 +96,28 @@ def _remove_steps(found: Node) -> list[Step]:
     return steps
 
 
-def _import() -> Call:
-    return Call("POST", "/images/create", {"fromSrc": "-", "repo": NAME, "tag": "latest"})
+def import_call(name: str) -> Call:
+    """Return the call that creates an image from an archive."""
+    return Call("POST", "/images/create", {"fromSrc": "-", "repo": name, "tag": "latest"})
 
 
 def _container(found: Node) -> Json:
+    body = idle_container(NAME, NAME, found.folders, 2**31 - 1)
+    return {**body, "Labels": {LABEL: "true"}, "HostConfig": {**body["HostConfig"], "Sysctls": {"net.ipv4.ip_forward": "1"}}}
+
+
+def idle_container(image: str, network: str, folders: Sequence[str], seconds: int) -> Json:
+    """Return a container that runs `sleep` from these folders of the host, without privileges."""
     host = {
-        "NetworkMode": NAME,
-        "Mounts": [{"Type": "bind", "Source": folder, "Target": folder, "ReadOnly": True} for folder in found.folders],
-        "Sysctls": {"net.ipv4.ip_forward": "1"},
+        "NetworkMode": network,
+        "Mounts": [{"Type": "bind", "Source": folder, "Target": folder, "ReadOnly": True} for folder in folders],
         "CapDrop": ["ALL"],
         "ReadonlyRootfs": True,
         "SecurityOpt": ["no-new-privileges"],
         "LogConfig": {"Type": "none"},
     }
-    command = {"Cmd": ["sleep", str(2**31 - 1)], "User": "65534", "StopSignal": "SIGKILL"}
-    return {"Image": NAME, "Labels": {LABEL: "true"}, **command, "HostConfig": host}
+    command = {"Cmd": ["sleep", str(seconds)], "User": "65534", "StopSignal": "SIGKILL"}
+    return {"Image": image, **command, "HostConfig": host}
 
 
 def _comment(routes: Sequence[Route], found: Node) -> str:

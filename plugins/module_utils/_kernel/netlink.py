@@ -19,7 +19,7 @@ from __future__ import annotations
 import errno
 import socket
 import struct
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -188,10 +188,7 @@ def esp_received(sources: Iterable[str], destination: str) -> dict[str, float]:
     found = {}
     with _open(NETFILTER) as netlink:
         for source in sources:
-            addresses = _attribute(1, socket.inet_aton(source)) + _attribute(2, socket.inet_aton(destination))
-            protocol = _attribute(1, bytes([socket.IPPROTO_ESP]))
-            tuples = _attribute(NESTED | 1, _attribute(NESTED | 1, addresses) + _attribute(NESTED | 2, protocol))
-            body = bytes([socket.AF_INET, 0, 0, 0]) + tuples
+            body = bytes([socket.AF_INET, 0, 0, 0]) + _attribute(NESTED | 1, esp_flow(source, destination).key)
             netlink.send(HEADER.pack(HEADER.size + len(body), GET_CONNECTION, REQUEST, 1, 0) + body)
             received = netlink.recv(BUFFER)
             if HEADER.unpack_from(received)[1] != ERROR:
@@ -206,6 +203,13 @@ class Connection(NamedTuple):
     protocol: int
     busy: bool
     key: bytes
+
+
+def esp_flow(source: str, destination: str) -> Connection:
+    """Return the entry that conntrack has for all ESP packets between two IPv4 addresses."""
+    addresses = _attribute(1, socket.inet_aton(source)) + _attribute(2, socket.inet_aton(destination))
+    protocol = _attribute(1, bytes([socket.IPPROTO_ESP]))
+    return Connection(socket.IPPROTO_ESP, False, _attribute(NESTED | 1, addresses) + _attribute(NESTED | 2, protocol))
 
 
 def connections(address: str) -> list[Connection]:
@@ -258,6 +262,22 @@ def unanswered_flows(protocol: int) -> list[Flow]:
             )
             flows.append(flow)
     return flows
+
+
+def untranslated_udp(addresses: Collection[str], ports: Collection[int]) -> list[Connection]:
+    """Return the UDP flows to these IPv4 addresses and ports that no rule has redirected. Raises OSError."""
+    found = []
+    for message in _dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0])):
+        values = _attributes(message[4:])
+        original = _attributes(values[1])
+        transport = _attributes(original[2])
+        if transport[1][0] != socket.IPPROTO_UDP or int.from_bytes(transport[3], "big") not in ports:
+            continue
+        destination = _attributes(original[1])[2]
+        receiver = _attributes(_attributes(values[2])[1])[1]
+        if destination == receiver and _address(destination) in addresses:
+            found.append(Connection(socket.IPPROTO_UDP, False, values[1]))
+    return found
 
 
 def _tcp_state(entry: dict[int, bytes]) -> int | None:

@@ -6,7 +6,9 @@
 
 from __future__ import annotations
 
+import ipaddress
 import itertools
+import os
 import re
 import socket
 import struct
@@ -18,6 +20,8 @@ from pathlib import Path
 
 CONNECT_SECONDS = 3.0
 SOCKETS = Path("/proc/thread-self/net")
+FIRST_FILES = 256
+"""A server opens its ports first. It can have a million other files."""
 QUEUES = 4
 INODE = 9
 """Columns of /proc/net/tcp."""
@@ -33,6 +37,30 @@ def listening() -> dict[str, list[str]]:
             for address, port, _columns in _sockets(name, state):
                 found.setdefault((port, protocol), []).append(address)
     return {f"{port}/{protocol}": sorted(set(addresses)) for (port, protocol), addresses in sorted(found.items())}
+
+
+def programs() -> dict[str, str]:
+    """Return the program on each port that other hosts can reach: {"22/tcp": "sshd"}. It is "" if unknown or in a container."""
+    ports = {}
+    for protocol, state in LISTENING.items():
+        for address, port, columns in (*_sockets(protocol, state), *_sockets(f"{protocol}6", state)):
+            if not ipaddress.ip_address(address.removeprefix("::ffff:")).is_loopback:
+                ports[f"socket:[{columns[INODE]}]"] = f"{port}/{protocol}"
+    found = dict.fromkeys(ports.values(), "")
+    # systemd comes first, so the program that it has started for a socket replaces it
+    for process in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError):
+            if (process / "ns/pid").readlink() == Path("/proc/self/ns/pid").readlink():
+                for file in ports.keys() & _first_files(process):
+                    found[ports[file]] = (process / "comm").read_text(errors="replace").strip()
+    return found
+
+
+def _first_files(process: Path) -> Iterator[str]:
+    with os.scandir(process / "fd") as files:
+        for file in itertools.islice(files, FIRST_FILES):
+            with suppress(OSError):
+                yield os.readlink(file.path)
 
 
 def unaccepted() -> dict[str, int]:

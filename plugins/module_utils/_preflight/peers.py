@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The test packets that the hosts send to each other before they are in a swarm.
+"""The test packets that the hosts send to each other.
 
 Each host waits for the packets of all others, and sends to each of them. So the number of module runs grows with the number of hosts, and
 not with its square.
@@ -18,6 +18,8 @@ from .._firewall.peers import peers
 
 DENIED = "the firewall of the sender denies it"
 MANAGEMENT, GOSSIP_TCP, GOSSIP_UDP, ESP = "2377/tcp", "7946/tcp", "7946/udp", "esp"
+NO_PORTS, ALL_PORTS = "none", "all"
+"""With ESP, these are what two members can test."""
 
 
 @dataclass(frozen=True)
@@ -63,12 +65,12 @@ def list_peers(hosts: Sequence[Mapping[str, Any]], managers: Sequence[str]) -> l
     return found
 
 
-def expected(sender: Peer, receiver: Peer, data_path_port: int, encrypted: bool) -> dict[str, tuple[str, str]]:
+def expected(sender: Peer, receiver: Peer, data_path_port: int, encrypted: bool, members: str = NO_PORTS) -> dict[str, tuple[str, str]]:
     """The packets that one host sends to another one: the source and destination address of each port.
 
-    Members are not tested: their Engines would report unknown packets as errors, and the playbook doctor finds their problems.
+    A member gets no 7946/udp, since its Engine would report the packets as errors. Between two members, `members` chooses the ports.
     """
-    if sender.member and receiver.member:
+    if sender.member and receiver.member and members == NO_PORTS:
         return {}
     ports = {GOSSIP_TCP: (sender.address, receiver.address)}
     if receiver.manager:
@@ -78,5 +80,8 @@ def expected(sender: Peer, receiver: Peer, data_path_port: int, encrypted: bool)
     ports[f"{data_path_port}/udp"] = (sender.data_path, receiver.data_path)
     if encrypted:
         ports[ESP] = (sender.data_path, receiver.data_path)
+    if sender.member and receiver.member and members == ESP:
+        # if ESP is lost, VXLAN shows that the other host has begun its test
+        ports = {port: pair for port, pair in ports.items() if not port.endswith("/tcp")}
     # the test packets are IPv4
     return {port: pair for port, pair in ports.items() if ":" not in "".join(pair)}

@@ -17,6 +17,7 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from .._core.errors import SwarmError
+from .._evidence.send_packets import UNUSED_SPI
 from .._probe.packets import ETH_P_IP
 from .._probe.read_capture import (
     JUMP_EQUAL,
@@ -34,7 +35,9 @@ from .peers import ESP
 LENGTH = 64
 """Bytes of a packet that are read: the headers of IPv4 and of UDP or TCP, and the start of the payload."""
 SO_RCVBUFFORCE, BUFFER_FOR_A_HOST = 33, 64 * 1024
-LOAD_WORD, LONGEST_JUMP = 0x20, 255
+LOAD_WORD, LOAD_WORD_INDEXED, LONGEST_JUMP = 0x20, 0x40, 255
+UNUSED_VNI = 0xFFFFFF00
+"""The second word of a VXLAN header with the last VNI, which Docker does not use."""
 TCP, UDP, UDP_HEADER = socket.IPPROTO_TCP, socket.IPPROTO_UDP, 8
 
 
@@ -71,8 +74,30 @@ def open_capture(sources: Collection[str], ports: Sequence[int]) -> socket.socke
     # The default is too small for the packets of a hundred hosts. Root in a container cannot change it.
     with suppress(PermissionError):
         opened.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, BUFFER_FOR_A_HOST * (len(sources) + 1))
-    attach_filter(opened, (*_from(sources), *program(ports)))
+    attach_filter(opened, (*_from(sources), *_only_tests(), *program(ports)))
     return opened
+
+
+def open_esp() -> socket.socket:
+    """Return a socket that gets the ESP test packets which the firewall of this host has accepted."""
+    opened = socket.socket(socket.AF_INET, socket.SOCK_RAW | socket.SOCK_NONBLOCK, socket.IPPROTO_ESP)
+    attach_filter(opened, (*_only_tests(), (RETURN, 0, 0, LENGTH)))
+    return opened
+
+
+def _only_tests() -> tuple[Instruction, ...]:
+    """A part of a filter that rejects the ESP and UDP packets of Docker. Between members, they would fill the buffer."""
+    return (
+        (LOAD_HEADER_LENGTH, 0, 0, 0),
+        (LOAD_BYTE, 0, 0, 9),
+        (JUMP_EQUAL, 0, 2, socket.IPPROTO_ESP),
+        (LOAD_WORD_INDEXED, 0, 0, 0),
+        (JUMP_EQUAL, 4, 3, UNUSED_SPI),
+        (JUMP_EQUAL, 0, 3, UDP),
+        (LOAD_WORD_INDEXED, 0, 0, UDP_HEADER + 4),
+        (JUMP_EQUAL, 1, 0, UNUSED_VNI),
+        (RETURN, 0, 0, 0),
+    )
 
 
 def _from(sources: Collection[str]) -> tuple[Instruction, ...]:

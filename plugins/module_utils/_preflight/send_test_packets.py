@@ -17,19 +17,33 @@ from contextlib import suppress
 from typing import Any
 
 from .._evidence.send_packets import GOSSIP, MANAGEMENT, UNUSED_SPI
+from .._kernel import netlink
 from .._kernel.host_network import IP_MTU
 from .._probe.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
-from .peers import DENIED, ESP, GOSSIP_UDP, expected, read_peers
-from .read_arrivals import LENGTH, Arrival, open_capture, parse
+from .peers import DENIED, ESP, GOSSIP_UDP, NO_PORTS, expected, read_peers
+from .read_arrivals import BUFFER_FOR_A_HOST, LENGTH, SO_RCVBUFFORCE, UNUSED_VNI, Arrival, open_capture, open_esp, parse
 
 ROUND_SECONDS = 0.5
 LAST_ROUNDS, ROUNDS_WITH_LOSS = 2, 8
 """The rounds after the first packet of the last host: if the packets for all ports have arrived, and otherwise."""
 HEADERS = 28
 """IPv4 and UDP."""
-VXLAN = struct.pack("!BxxxI", 0x08, 0xFFFFFF00)
-"""A VXLAN header with the last VNI, which Docker does not use."""
+VXLAN = struct.pack("!BxxxI", 0x08, UNUSED_VNI)
 ESP_HEADER = struct.pack("!II", UNUSED_SPI, 1)
+
+
+def exchange_with_firewall(params: Mapping[str, Any]) -> dict[str, Any]:
+    """As `exchange_packets`. With `_firewall`, `accepted` has the addresses whose ESP packets have passed the firewall of this host."""
+    if not params["_firewall"]:
+        return exchange_packets(params)
+    accepted = set()
+    with open_esp() as receiver:
+        with suppress(PermissionError):
+            receiver.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, 2 * BUFFER_FOR_A_HOST * len(params["peers"]))
+        found = exchange_packets(params)
+        while select.select([receiver], [], [], 0)[0]:
+            accepted.add(receiver.recvfrom(LENGTH)[1][0])
+    return {**found, "accepted": sorted(accepted)}
 
 
 def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
@@ -42,8 +56,9 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     peers, port = read_peers(params["peers"]), int(params["data_path_port"])
     own = next(peer for peer in peers if peer.name == params["own"])
     others = [peer for peer in peers if peer is not own]
-    outgoing = [(peer.name, name, pair) for peer in others for name, pair in expected(own, peer, port, params["encrypted"]).items()]
-    senders = {(pair[0], name): peer for peer in others for name, pair in expected(peer, own, port, params["encrypted"]).items()}
+    tested = (port, params["encrypted"], params.get("_members", NO_PORTS))
+    outgoing = [(peer.name, name, pair) for peer in others for name, pair in expected(own, peer, *tested).items()]
+    senders = {(pair[0], name): peer for peer in others for name, pair in expected(peer, own, *tested).items()}
     missing, silent = set(senders), set(senders.values())
     sent: dict[str, dict[str, Any]] = {peer.name: {} for peer in others}
     arrived: dict[str, dict[str, int]] = {}
@@ -52,7 +67,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
         while outgoing and rounds < (ROUNDS_WITH_LOSS if missing else LAST_ROUNDS) and time.monotonic() < until:
             rounds += not silent
             for host, name, pair in outgoing:
-                sent[host].update(_send(name, *pair))
+                sent[host].update(_send_esp(*pair) if name == ESP else _send(name, *pair))
             for source, name, size, payload in _captured(capture):
                 sizes = arrived.setdefault(source, {})
                 sizes[name] = max(size, sizes.get(name, 0))
@@ -61,7 +76,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
                 # The Engine of a member keeps calling the address of a node that has failed, and a new host can have this address.
                 if sender and (not sender.member or payload.startswith((VXLAN, ESP_HEADER))):
                     silent.discard(sender)
-    return {"sent": sent, "arrived": arrived}
+    return {"sent": sent, "arrived": arrived, "members": tested[2]}
 
 
 def _captured(capture: socket.socket) -> Iterator[Arrival]:
@@ -71,6 +86,20 @@ def _captured(capture: socket.socket) -> Iterator[Arrival]:
         found = parse(capture.recv(LENGTH))
         if found is not None:
             yield found
+
+
+def _send_esp(source: str, address: str) -> dict[str, Any]:
+    """Send ESP, and leave no new entry in conntrack. For ten minutes, a firewall would accept all ESP of the other host as replies."""
+    try:
+        tracked = bool(netlink.esp_received([address], source))
+    except OSError:
+        # without conntrack, there is no entry
+        return _send(ESP, source, address)
+    sent = _send(ESP, source, address)
+    if not tracked:
+        with suppress(OSError):
+            netlink.forget([netlink.esp_flow(source, address)])
+    return sent
 
 
 def _send(port: str, source: str, address: str) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from itertools import takewhile
 from typing import Any
 
@@ -29,6 +29,7 @@ from .._networks.read import list_local_networks, list_networks, major_version
 from .containers import ContainerMove
 from .model import UsedNetworks
 from .plan import UPDATED, describe_wait, find_replacements, is_settled, plan_networks
+from .proof import NetworkProof
 from .read import read_network_service, read_used_networks
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
 
@@ -53,7 +54,8 @@ class NetworksWork(ManagerWork[Networks]):
         self._container_nodes = None if nodes is None else frozenset(nodes)
         self._unallocated_reads: Counter[str] = Counter()
         self._reasons: dict[str, str] = {}
-        self._move: ContainerMove | None = None
+        self._for_hosts: ContainerMove | NetworkProof | None = None
+        self._proved: Mapping[str, Sequence[str]] | None = module.params["_proved"]
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
         self._host_addresses = parse_host_addresses(module.params)
         super().__init__(module, "networks")
@@ -74,6 +76,11 @@ class NetworksWork(ManagerWork[Networks]):
         self._former.update({each.requested.name: each.existing for each in replacements if each.existing})
         if replacements:
             self.used = replace(read_used_networks(self.engine, found, replacements), container_nodes=self._container_nodes)
+        if replacements and self._proved is not None:
+            # the swarm lists the removed containers of a test for some seconds
+            removed = {container for containers in self._proved.values() for container in containers}
+            attachments = [attachment for attachment in self.used.attachments if attachment["container_id"] not in removed]
+            self.used = replace(self.used, proved=frozenset(self._proved), attachments=attachments)
         return self.used if replacements else found
 
     def swarm_locks(self, holder: Holder) -> Sequence[Lock]:
@@ -84,9 +91,9 @@ class NetworksWork(ManagerWork[Networks]):
         # only a replacement with a parallel network leaves enough in the swarm for the next run to continue
         self.uninterruptible = not any(isinstance(step.call, (ServiceMove, ContainerMove)) for step in plan.steps)
         if not self._checking:
-            # only their hosts can move containers, so the module ends there, and the role runs it again
-            own = tuple(takewhile(lambda step: not isinstance(step.call, ContainerMove), plan.steps))
-            self._move = next((step.call for step in plan.steps[len(own) :]), None)
+            # only the hosts can move containers and test a network, so the module ends there, and the role runs it again
+            own = tuple(takewhile(lambda step: not isinstance(step.call, (ContainerMove, NetworkProof)), plan.steps))
+            self._for_hosts = next((step.call for step in plan.steps[len(own) :]), None)
             plan = replace(plan, steps=own)
         return self.with_assumption(plan)
 
@@ -139,7 +146,9 @@ class NetworksWork(ManagerWork[Networks]):
         return self.results(found)
 
     def apply_results(self) -> Mapping[str, Any]:
-        return {"_move": self._move.shown(self.used)} if self._move else {}
+        if isinstance(self._for_hosts, NetworkProof):
+            return {"_test": asdict(self._for_hosts)}
+        return {"_move": self._for_hosts.shown(self.used)} if self._for_hosts else {}
 
     def _in_scope(self, state: Networks) -> list[Item]:
         return [item for item in state.items if item.values["scope"] == self.requested.scope]
@@ -164,6 +173,7 @@ def options() -> dict[str, Any]:
         "exclusive": {"type": "bool", "default": False},
         "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
         "planned_services": {"type": "dict", "default": {}},
+        "_proved": {"type": "dict"},
         "_container_nodes": {"type": "list", "elements": "str"},
     }
 

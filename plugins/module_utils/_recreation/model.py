@@ -61,7 +61,7 @@ class UsedNetworks(Networks):
     """Networks with the services on those that are recreated, by name, and the number of nodes that accept tasks.
 
     `attachments` are the standalone containers on all networks, as `cluster_info` returns them. The caller of the module moves those on
-    the `container_nodes`; None if it moves none.
+    the `container_nodes`; None if it moves none. It has `proved` these parallel networks; None if it tests none.
     """
 
     services: Mapping[str, NetworkService] = field(default_factory=dict)
@@ -69,6 +69,7 @@ class UsedNetworks(Networks):
     all_nodes: Sequence[Item] = ()
     attachments: Sequence[Mapping[str, str]] = ()
     container_nodes: frozenset[str] | None = None
+    proved: frozenset[str] | None = None
 
 
 @dataclass(frozen=True)

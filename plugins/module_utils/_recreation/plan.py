@@ -26,6 +26,7 @@ from .._services.model import stopping_seconds
 from .containers import container_problems, container_step, container_warnings, containers_on
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 from .problems import capacity_problems, data_verdict, lost_request_warnings, option_problems, replacement_problems, subnet_problems
+from .proof import nodes_to_test, proof_steps
 from .service import ServiceMove, has_saved_settings, names_in_hosts, stops_first, update_settings_for_move
 from .stages import (
     CONNECT,
@@ -132,7 +133,9 @@ def _plan_replacement(replacement: Replacement, current: UsedNetworks, hosts: Ho
     if not problems:
         steps = _resume_steps(replacement, current)
         actions = remaining_actions(stage)
+        first_move = len(steps) + (0 if stage.parallel else 1)
         steps += [_step(before, action, replacement, parallel or new_network, new_network, current) for before, action in actions]
+        steps[first_move:first_move] = proof_steps(stage, parallel, current)
     warnings = (*lost_request_warnings(stage, current), *verdict.warnings, *container_warnings(replacement, stage, current))
     return Plan(current, after, tuple(steps), tuple(problems), warnings)
 
@@ -225,12 +228,13 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
         subnet = current.default_pools.last_free(_prefix_length(current, current.default_pools), used)
     if not subnet:
         return None
+    attachable = containers_on(existing, current) or nodes_to_test(find_stage(replacement, current), current)
     body: Json = {
         "Name": parallel_name(replacement.requested.name),
         "CheckDuplicate": True,
         "Driver": "overlay",
         "Internal": bool(existing.document.get("Internal")),
-        **({"Attachable": True} if containers_on(existing, current) else {}),
+        **({"Attachable": True} if attachable else {}),
         "Options": _options_without_vnis(new_network.document),
         "IPAM": {"Config": [{"Subnet": subnet}]},
         "Labels": {
@@ -245,7 +249,8 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
 def _prefix_length(current: UsedNetworks, pools: DefaultPools) -> int:
     """A subnet with enough addresses for the gateway, for each node and service, and for the old and new tasks."""
     needed = 3 + current.nodes + len(current.attachments) + sum(1 + 2 * service.progress.requested for service in current.services.values())
-    return min(pools.size, 32 - needed.bit_length())
+    for_test = 3 + 2 * current.nodes
+    return min(pools.size, 32 - max(needed, for_test).bit_length())
 
 
 def _resume_steps(replacement: Replacement, current: UsedNetworks) -> list[Step]:

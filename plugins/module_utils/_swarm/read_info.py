@@ -15,6 +15,7 @@ from .._engine.plain import reading_engine
 from .._membership.read_interfaces import interfaces
 from .._networks.read_host_addresses import host_addresses, name_addresses, peer_paths
 from .._networks.read_overlays import overlays, with_services
+from .._services.read_listeners import read_listeners, read_published
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
 from .read_data import read_bound_services, read_machine
 
@@ -30,6 +31,7 @@ INTERFACES = "interfaces"
 ADDRESSES = "addresses"
 OVERLAYS = "overlays"
 DATA = "_data"
+PORTS = "_ports"
 
 
 def read_info(params: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -37,6 +39,8 @@ def read_info(params: Mapping[str, Any]) -> Mapping[str, Any]:
     gather, name = params["gather"], params["_name"]
     host: dict[str, Any] = {INTERFACES: {name: list(found) for name, found in interfaces().items()}} if INTERFACES in gather else {}
     host.update({"_name_addresses": [] if name in host.get(INTERFACES, ()) else name_addresses(name)} if name else {})
+    if PORTS in gather and params["docker_host"].startswith("unix:"):
+        host["_listeners"] = read_listeners()
     try:
         return {**host, **read_engine(params)}
     except (EngineUnreachable, MissingLibrary) as error:
@@ -60,6 +64,8 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
         host[ADDRESSES]["_paths"] = peer_paths({**cluster, **host})
     if DATA in gather and cluster["membership"]["live_manager"]:
         cluster[DATA] = read_bound_services(engine)
+    if PORTS in gather and cluster["membership"]["live_manager"]:
+        cluster["_published"] = read_published(engine)
     if params["_sources"] and engine.on_this_host:
         host["_machine"] = read_machine(engine, params["_sources"])
     if HAS_MASKING:
@@ -74,7 +80,7 @@ def info_options() -> dict[str, Any]:
         "gather": {
             "type": "list",
             "elements": "str",
-            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS, DATA],
+            "choices": [*PARTS, ADDRESSES, INTERFACES, LOCAL_NETWORKS, OVERLAYS, ENDPOINTS, DATA, PORTS],
             "default": [],
         },
         "reference_clock": {"type": "float"},

@@ -88,14 +88,14 @@ def _wrapped(name: str, text: str) -> list[str]:
     return [*wrapped(sentence + colon, WIDTH, f"  {name:<9}"), *(f"{'':<11}{command}" for command in commands.split("; ") if command)]
 
 
-PREFLIGHT_COLORS = {"ok": "green", "warning": "purple", "ignored": "purple", "error": "red"}
+PREFLIGHT_COLORS = {"ok": "green", "untested": "cyan", "warning": "purple", "ignored": "purple", "error": "red"}
 
 
 def render_preflight(results: Sequence[Result]) -> list[Line]:
     """The table of all checks. Each problem has its own lines, with the fix."""
     rows, colors = [("check", "result", "details")], [""]
     for result in results:
-        first, *others = [f"{problem.text}. {problem.fix}." for problem in result.problems] or [result.passed]
+        first, *others = [f"{problem.text}. {problem.fix}." for problem in result.problems] or [result.untested or result.passed]
         rows += [(result.name, result.state, first), *(("", "", text) for text in others)]
         colors += [PREFLIGHT_COLORS[result.state]] * (1 + len(others))
     lines = [(line, color) for row, color in zip(text_table(rows, WIDTH), colors) for line in row]
@@ -108,4 +108,6 @@ def preflight_summary(results: Sequence[Result]) -> str:
     if errors:
         ignore = f'-e \'{{"preflight_ignore": ["{errors[0]}"]}}\''
         return f"{_count(len(errors), 'check')} failed: {', '.join(errors)}. Nothing was changed. To ignore a check, use {ignore}."
-    return f"All checks passed, with warnings: {', '.join(warnings)}." if warnings else "All checks passed."
+    passed = f"All checks passed, with warnings: {', '.join(warnings)}." if warnings else "All checks passed."
+    untested = [result.name for result in results if result.state == "untested"]
+    return f"{passed} Not tested: {', '.join(untested)}." if untested else passed

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import permutations
 
 from ...module_utils._core.clocks import clock_skews
 from ...module_utils._core.errors import SwarmError
@@ -18,7 +19,7 @@ from ...module_utils._host.model import FEATURES
 from ...module_utils._membership.addresses import overlap
 from ...module_utils._networks.address_plan import collect_host_addresses
 from ...module_utils._networks.model import DEFAULT_MTU, container_mtu, is_encrypted, underlay_mtu
-from ...module_utils._preflight.peers import DENIED, Peer, expected
+from ...module_utils._preflight.peers import DENIED, ESP, NO_PORTS, Peer, expected
 from .._hosts.engine_versions import has_other_spi
 
 CLOCK_WARNING, CLOCK_ERROR = 60.0, 3600.0
@@ -45,11 +46,13 @@ class Result:
     problems: tuple[Problem, ...]
     passed: str
     ignored: bool = False
+    untested: str = ""
+    """What the check has left out."""
 
     @property
     def state(self) -> str:
         if not self.problems:
-            return "ok"
+            return "untested" if self.untested else "ok"
         return "ignored" if self.ignored else "warning" if all(problem.warning for problem in self.problems) else "error"
 
 
@@ -72,6 +75,19 @@ class Preflight:
     def encrypted(self) -> bool:
         return self.swarm_encrypts or any(map(is_encrypted, self.networks))
 
+    @property
+    def pairs(self) -> list[tuple[Peer, Peer]]:
+        """Each sender with each receiver."""
+        return list(permutations([peer for peer in self.peers if peer.name in self.facts], 2))
+
+    def needed(self, sender: Peer, receiver: Peer) -> dict[str, tuple[str, str]]:
+        """Return the packets that must arrive. A run that only begins to need ESP does not depend on the other ports."""
+        members = self.facts[sender.name].get("members", NO_PORTS)
+        ports = expected(sender, receiver, self.data_path_port, self.encrypted, members)
+        if members == ESP and sender.member and receiver.member:
+            return {port: pair for port, pair in ports.items() if port == ESP}
+        return ports
+
 
 def port_reachable(preflight: Preflight) -> Iterator[Problem]:
     """Packets that a host sent, and the other one did not receive.
@@ -86,7 +102,7 @@ def port_reachable(preflight: Preflight) -> Iterator[Problem]:
             if sender is receiver or not {sender.name, receiver.name} <= preflight.facts.keys():
                 continue
             arrived, sent = preflight.facts[receiver.name]["arrived"], preflight.facts[sender.name]["sent"].get(receiver.name, {})
-            for port, (source, address) in expected(sender, receiver, preflight.data_path_port, preflight.encrypted).items():
+            for port, (source, address) in preflight.needed(sender, receiver).items():
                 if port in arrived.get(source, {}) or (port == data_path and sent.get(port) == DENIED):
                     continue
                 if port == data_path and sent.get("source", source) != source:
@@ -109,7 +125,21 @@ def port_reachable(preflight: Preflight) -> Iterator[Problem]:
         errors = {preflight.facts[pair[0]]["sent"].get(pair[1], {}).get(port) for pair, each in pairs.items() for port in each}
         reason = next((f" ({error})" for error in sorted(map(str, errors)) if "firewall" in error or "route" in error), "")
         text = f"{', '.join(ports)} between {worst} and {_names(others, len(preflight.peers) - 1, 'other hosts')}: packets are lost{reason}"
-        yield Problem(text, "Open these ports in both directions, in each firewall and security group between the hosts")
+        what = "ESP (IP protocol 50), which encrypted networks need," if ports == [ESP] else "these ports"
+        yield Problem(text, f"Open {what} in both directions, in each firewall and security group between the hosts")
+    yield from _dropped_esp(preflight)
+
+
+def _dropped_esp(preflight: Preflight) -> Iterator[Problem]:
+    """ESP that has arrived at a host, but has not passed its own firewall."""
+    hosts = []
+    for name, facts in preflight.facts.items():
+        arrived = {source for source, ports in facts["arrived"].items() if ESP in ports}
+        if "accepted" in facts and arrived.difference(facts["accepted"]):
+            hosts.append(name)
+    if hosts:
+        text = f"the firewall on {_names(hosts, len(preflight.facts))} drops ESP (IP protocol 50), which encrypted networks need"
+        yield Problem(text, "Run the playbook site with `--tags host,firewall -e firewall_encrypted=true`, or allow it in your own rules")
 
 
 def _names(names: Sequence[str], everyone: int, what: str = "hosts") -> str:
@@ -321,8 +351,38 @@ CHECKS: Mapping[str, tuple[Check, str]] = {
 """All checks in the order of the table, with the text for a passed one."""
 
 
-BETWEEN_HOSTS = ("PortReachable", "PathMTU")
-IN_SWARM = "not tested, since all hosts are in the swarm: run the playbook doctor"
+def _untested(preflight: Preflight) -> dict[str, str]:
+    """Return what the checks have left out, by their names."""
+    found = {}
+    if not _versions(preflight):
+        found = dict.fromkeys(("EngineVersions", "EngineVulnerable"), "Docker is not installed yet")
+    if not preflight.encrypted:
+        found["KernelIPsec"] = "no network is encrypted"
+    if not preflight.pairs:
+        return {**found, **dict.fromkeys(("PortReachable", "PathMTU", "ClockSkew", "HostUnique"), "the run has only one host")}
+    data_path = f"{preflight.data_path_port}/udp"
+    for sender, receiver in preflight.pairs:
+        between = f"from {sender.name} to {receiver.name}"
+        if data_path not in preflight.needed(sender, receiver):
+            reason = "only IPv4 is tested" if ":" in sender.data_path + receiver.data_path else "both are in the swarm"
+            found["PortReachable"] = found["PathMTU"] = f"the path {between}, since {reason}: run the playbook doctor"
+        elif data_path not in preflight.facts[receiver.name]["arrived"].get(sender.data_path, {}):
+            found["PathMTU"] = f"no packet to {data_path} has arrived {between}: run the playbook doctor"
+    return found
+
+
+def _reached(preflight: Preflight) -> str:
+    """Return the text for a passed PortReachable, with the ports that were not tested between all hosts."""
+    left_out = []
+    if any(peer.member for peer in preflight.peers):
+        left_out.append("7946/udp")
+    data_path = f"{preflight.data_path_port}/udp"
+    if any(sent.get(data_path) == DENIED for facts in preflight.facts.values() for sent in facts["sent"].values()):
+        left_out.append(data_path)
+    if not left_out:
+        return CHECKS["PortReachable"][1]
+    tested = sorted({port for pair in preflight.pairs for port in preflight.needed(*pair)}.difference(left_out))
+    return f"{', '.join(tested)} arrive. Not tested on members: {', '.join(left_out)}. For these, run the playbook doctor"
 
 
 def run_checks(preflight: Preflight, ignored: Sequence[str] = ()) -> tuple[Result, ...]:
@@ -330,9 +390,9 @@ def run_checks(preflight: Preflight, ignored: Sequence[str] = ()) -> tuple[Resul
     unknown = sorted(set(ignored) - CHECKS.keys())
     if unknown:
         raise SwarmError(f"preflight_ignore: {', '.join(unknown)} is not the name of a check. Use {', '.join(CHECKS)}.")
-    members = all(peer.member for peer in preflight.peers)
+    untested, texts = _untested(preflight), {"PortReachable": _reached(preflight)}
     return tuple(
-        Result(name, tuple(check(preflight)), IN_SWARM if members and name in BETWEEN_HOSTS else passed, name in ignored)
+        Result(name, tuple(check(preflight)), texts.get(name, passed), name in ignored, untested.get(name, ""))
         for name, (check, passed) in CHECKS.items()
     )
 

@@ -19,8 +19,10 @@ from ...module_utils._membership.ports import DATA_PATH_PORT
 from ...module_utils._networks.model import is_encrypted
 from ...module_utils._preflight.peers import list_peers
 from .._hosts.visibility import read_view, show_view
+from .encryption import newly_encrypted
 from .floating import share
 from .networks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
+from .ports import new_ports
 from .run import Hosts, Run
 from .volume_users import removes_volumes
 from .volumes import mounting_services
@@ -56,6 +58,8 @@ def read_options(run: Run) -> Json:
         local = own.source("networks_local") or own.source("swarm_host_local_networks")
         gather = ["addresses", "overlays", "_data", *(["networks"] if run.limited else [])]
         gather += ["interfaces", "local_networks"] if local else []
+    if run.selection or own.live_manager_gather is None:
+        gather = [*gather, "_ports"]
     if own.source("swarm_checks") and (run.selection or own.live_manager_gather is None):
         # the plan names a check whose service does not exist
         gather = [*gather, "services"]
@@ -96,6 +100,7 @@ def _hosts(run: Run, live: str) -> Hosts:
     ports = (int(run.info_of(name).get("membership", {}).get("data_path_port") or 0) for name in (*managers, *run.names))
     addresses, unclear = run.chosen_addresses
     problems = [*(problem for name in run.names for problem in run.site[name].problems_of(*ADDRESSES)), *unclear]
+    added = new_ports(acting, run.info_of(manager or run.host))
     hosts = Hosts(
         manager=manager or next(iter(managers), ""),
         addresses=addresses,
@@ -108,6 +113,8 @@ def _hosts(run: Run, live: str) -> Hosts:
         data_path_port=next(filter(None, ports), 0) or int(acting.cluster_settings.get("data_path_port") or DATA_PATH_PORT),
         attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
         defined={str(network["name"]): defined_network(network) for network in networks if network.get("attachable")},
+        new_udp_ports=[port.published for port in added if (port.protocol, port.mode) == ("udp", "ingress")],
+        newly_encrypted=newly_encrypted(run, live),
         of_stacks=names(stack_networks(acting)),
         floating=share(run, run.site.groups.hosts),
     )
@@ -126,11 +133,12 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
     images = replace(run, skipped_tags=()).selects("images", "services", "stacks")
     at_once = int(run.own.raw.get("ansible_forks", 0)) >= len(run.active)
     joins = view["new_hosts"] and run.selects("cluster", "preflight") and not hosts.address_problems
+    encrypts = hosts.newly_encrypted and not hosts.address_problems
     needed = {
         ("attachments", "read"): view["managers"] and attachments,
         ("volumes", "read"): view["managers"] and run.selects("volumes") and removes_volumes(run),
         ("images", "resolve"): view["managers"] and images and run.site[hosts.manager].source("swarm_images"),
         ("cluster", "read_data"): view["new_hosts"] and run.selects("cluster") and waiting_services(run, hosts.manager),
-        ("preflight", "hosts" if at_once else "background"): joins,
+        ("preflight", "hosts" if at_once else "background"): joins or encrypts,
     }
     return [{"role": role, "tasks": tasks} for (role, tasks), true in needed.items() if true]

@@ -11,6 +11,9 @@ import time
 
 from ...module_utils._core.table import Json
 from ...module_utils._daemon.role import VARIABLES as ENGINE_VARIABLES
+from .._preflight.checks import site_messages
+from .._preflight.hosts import check_hosts
+from .encryption import member_options, unrelated_checks, untested_hosts
 from .networks import preflight_networks
 from .run import Run
 from .start_order import start_needs
@@ -142,7 +145,8 @@ def after_docker_rules(run: Run, result: Json) -> Json:
 def preflight_host(run: Run) -> Json:
     """Each host exchanges test packets with all others."""
     seconds = run.own.preflight_seconds or 30 + 2 * len(run.active)
-    return {**_preflight(run), "own": run.host, "encrypted": run.hosts.encrypted, "seconds": seconds, "reference_clock": time.time()}
+    options = {"own": run.host, "encrypted": run.hosts.encrypted, "seconds": seconds, "reference_clock": time.time()}
+    return {**_preflight(run), **options, **member_options(run)}
 
 
 def preflight(run: Run) -> Json:
@@ -152,8 +156,14 @@ def preflight(run: Run) -> Json:
         **_preflight(run),
         **preflight_networks(run),
         "default_addr_pool": acting.cluster_settings.get("default_addr_pool") or [],
-        "ignore": [*run.own.preflight_ignore, *(["ManagerCount"] if run.limited else [])],
+        "ignore": [*run.own.preflight_ignore, *unrelated_checks(run), *(["ManagerCount"] if run.limited else [])],
     }
+
+
+def preflight_messages(run: Run) -> Json:
+    """The problems and warnings of the test before a change. Raises SwarmError."""
+    problems, warnings = site_messages(check_hosts(preflight(run), {name: run.site[name].raw for name in run.active}))
+    return {"problems": problems, "warnings": [*warnings, *untested_hosts(run)]}
 
 
 def _preflight(run: Run) -> Json:

@@ -12,6 +12,7 @@ from typing import Any
 from ...module_utils._core.table import Json
 from . import networks
 from .networks import names, present, stack_networks
+from .ports import new_ports
 from .run import Run
 
 NEW_NETWORK = "a network is new"
@@ -49,6 +50,8 @@ def _reasons(run: Run, manager: str, info: Mapping[str, Any]) -> Iterator[str]:
     for service in present([*own.services_list, *(each for stack in own.stacks for each in stack.services)]):
         if _needs_other_mounts(service, listed.get(service["name"], {})):
             yield "a service has new mounts"
+    if "_published" in info and new_ports(own, info):
+        yield "a published port is new"
     if len(info.get("nodes", ())) < len(run.site.groups.hosts):
         yield "the swarm has fewer nodes than the inventory"
 

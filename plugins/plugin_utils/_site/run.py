@@ -44,6 +44,10 @@ class Hosts:
     defined: Mapping[str, Json] = field(default_factory=dict)
     of_stacks: Sequence[str] = ()
     mounts: bool = False
+    new_udp_ports: Sequence[int] = ()
+    """The UDP ports that the routing mesh does not have yet."""
+    newly_encrypted: Sequence[str] = ()
+    """The encrypted networks that a swarm of several nodes does not have yet."""
     preflight_peers: Sequence[Json] = ()
     floating: Mapping[str, Any] = field(default_factory=dict)
     """Which hosts share each floating address. Empty if no node has the variable."""

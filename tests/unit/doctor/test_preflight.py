@@ -160,7 +160,9 @@ def test_nodes_do_not_send_vxlan_from_programs(facts: Facts) -> None:
     """The role firewall denies it on nodes with encrypted networks."""
     facts["node1"]["sent"]["node2"]["4789/udp"] = DENIED
     del facts["node2"]["arrived"]["10.0.0.1"]["4789/udp"]
-    assert {result.state for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS))} == {"ok"}
+    results = {result.name: result for result in run_checks(Preflight(PEERS, facts, networks=NETWORKS))}
+    assert {name: result.state for name, result in results.items() if result.state != "ok"} == {"PathMTU": "untested"}
+    assert "Not tested on members: 4789/udp" in results["PortReachable"].passed
 
 
 def test_a_port_that_the_sender_blocks_is_reported(facts: Facts) -> None:
