@@ -100,3 +100,7 @@ options:
     description: Show the progress of services. By default V(true).
   swarm_task_logs:
     description: Show the last log lines of tasks that exit. By default only with C(-v), because logs can contain secrets.
+  swarm_wait_timeout:
+    description: How many seconds each step can take. It is the default of each C(*_wait_timeout), which otherwise is 120 to 300.
+  swarm_allow_interruption:
+    description: Allow work during which the swarm has no majority, as with one or two managers. It is the default of each C(*_allow_interruption).

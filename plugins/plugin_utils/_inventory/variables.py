@@ -70,6 +70,8 @@ VARIABLES: Mapping[str, Spec] = {
     "swarm_checks": CHECKS,
     "swarm_compare": {"type": "bool"},
     "swarm_compare_timeout": {"type": "int"},
+    "swarm_wait_timeout": {"type": "int"},
+    "swarm_allow_interruption": {"type": "bool"},
     "swarm_progress": {"type": "bool"},
     "swarm_task_logs": {"type": "bool"},
 }
