@@ -24,13 +24,35 @@ limit=$(date --date "$1 days ago" +%s)
 # in the image store of containerd, an image has a digest even if it was never pushed
 store=$(docker info --format '{{.DriverStatus}}')
 
+# sleep keeps the connection open, and is its deadline
+ask_engine() {
+    { printf 'GET %s HTTP/1.0\r\n\r\n' "$1"; sleep 30 2>/dev/null & } | docker system dial-stdio 2>&1 | tr -d '\r'
+}
+
+# The CLI has the logins of root. The Engine knows the insecure registries, the mirrors and the proxy.
+can_be_pulled() {
+    answer=$(ask_engine "/distribution/$1/json")
+    case $answer in "HTTP/1."?" 200 "*) return 0 ;; esac
+    docker manifest inspect "$1" >/dev/null 2>&1 && return 0
+    reason="its registry does not confirm that it has the image: $(printf '%s\n' "$answer" | tail -n 1)"
+    case $answer in
+        "HTTP/1."?" 40"[13]" "* | *"no basic auth credentials"*) ;;
+        *) return 1 ;;
+    esac
+    # nodes do not store the logins of the swarm, but new Engines record where an image came from
+    ask_engine "/images/$id/json" | grep -o '"Pull":\[[^]]*' | grep -qF -e "\"${1%@*}\"" -e "\"docker.io/${1%@*}\"" && return 0
+    reason="its registry needs a login, and Docker has no record of a pull. If the registry has it, run docker login as root"
+    return 1
+}
+
 in_registry() {
+    reason="it was built, loaded, copied or tagged on this host"
     # the tag under which services use an image of swarm_images ends with its ID
     case $1 in *-"$(printf %.12s "${id#sha256:}")") return 1 ;; esac
     for digest in $digests; do
         [ "${digest%@*}" = "${1%:*}" ] || continue
         case $store in
-            *io.containerd*) docker manifest inspect "$digest" >/dev/null 2>&1 && return 0 ;;
+            *io.containerd*) can_be_pulled "$digest" && return 0 ;;
             *) return 0 ;;
         esac
     done
@@ -47,11 +69,13 @@ END
     for time in $created $tagged; do
         [ "$(date --date "$time" +%s)" -lt "$limit" ] || continue 2
     done
-    for name in $names; do
-        case $name in *@*) ;; *) in_registry "$name" || continue 2 ;; esac
-    done
     users=$(docker container ls --all --quiet --filter "ancestor=$id")
-    [ -n "$users" ] || docker image rm ${names:-${digests:-$id}} || true
+    [ -z "$users" ] || continue
+    for name in $names; do
+        case $name in *@*) continue ;; esac
+        in_registry "$name" || { echo "Kept $name: $reason"; continue 2; }
+    done
+    docker image rm ${names:-${digests:-$id}} || true
 done
 docker builder prune --all --force --filter "until=$(($1 * 24))h"
 """

@@ -21,12 +21,14 @@ OFFLOAD_FILE = "/etc/udev/rules.d/90-meshwork-swarm-offload.rules"
 ENGINE_FILE = "/etc/systemd/system/docker.service.d/90-meshwork-swarm.conf"
 FORWARDING_FILE = "/run/sysctl.d/99-zz-meshwork-swarm-forwarding.conf"
 FORWARDING_DROP_IN = "/etc/systemd/system/docker.service.d/90-meshwork-swarm-forwarding.conf"
+NEEDRESTART_FOLDER = "/etc/needrestart/conf.d"
+NEEDRESTART_FILE = f"{NEEDRESTART_FOLDER}/meshwork-swarm.conf"
 PRUNE_TIMER = "meshwork-swarm-prune.timer"
 PRUNE_SCRIPT = "/usr/local/lib/meshwork-swarm-prune.sh"
 PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE = "/etc/systemd/system/meshwork-swarm-prune.service", f"/etc/systemd/system/{PRUNE_TIMER}"
 FILES = (
     *(MODULES_FILE, SYSCTL_FILE, NETWORKD_FILE, NETWORKMANAGER_FILE, OFFLOAD_FILE, ENGINE_FILE),
-    *(FORWARDING_DROP_IN, FORWARDING_FILE),
+    *(FORWARDING_DROP_IN, FORWARDING_FILE, NEEDRESTART_FILE),
     *(PRUNE_SCRIPT, PRUNE_SERVICE_FILE, PRUNE_TIMER_FILE),
 )
 
@@ -75,6 +77,11 @@ def engine_text() -> str:
     this happens in about one of five unlocks. With more, it is rare.
     """
     return f"{NOTE}[Service]\nEnvironment=GOMAXPROCS=2\n"
+
+
+def needrestart_text() -> str:
+    """The file that keeps unattended updates from restarting a floating address or a running backup."""
+    return NOTE + "$nrconf{override_rc}{qr(^meshwork-)} = 0;\n"
 
 
 def ethtool_arguments(features: Sequence[str]) -> str:

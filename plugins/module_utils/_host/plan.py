@@ -19,6 +19,7 @@ from .files import (
     FORWARDING_DROP_IN,
     FORWARDING_FILE,
     MODULES_FILE,
+    NEEDRESTART_FILE,
     NETWORKD,
     NETWORKD_FILE,
     NETWORKMANAGER,
@@ -31,6 +32,7 @@ from .files import (
     SYSCTL_FILE,
     engine_text,
     modules_text,
+    needrestart_text,
     networkd_text,
     networkmanager_text,
     offload_text,
@@ -74,6 +76,7 @@ class Observed:
     - `with_docker`: what the installation of Docker will bring: "iptables", "modules" of the kernel
     - `timer`: the states of the timer that prunes images, of "active" and "enabled". None without systemd
     - `logs_unlimited`: whether container logs will have no size limit
+    - `needrestart`: whether this program is installed
     """
 
     release: str = ""
@@ -95,6 +98,7 @@ class Observed:
     with_docker: tuple[str, ...] = ()
     timer: frozenset[str] | None = frozenset()
     logs_unlimited: bool = False
+    needrestart: bool = False
 
 
 def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
@@ -209,6 +213,7 @@ def _change_files(desired: Desired, found: Observed, parameters: tuple[Parameter
     if desired.prune_days is not None:
         requested.update(prune_files(desired.prune_days))
     requested.update(forwarding_files(found.settings))
+    requested[NEEDRESTART_FILE] = needrestart_text() if found.needrestart else None
     requested[ENGINE_FILE] = engine_text() if found.processors == 1 else None
     return tuple(_change_file(found, path, text) for path, text in requested.items() if found.files.get(path) != text)
 
@@ -219,6 +224,7 @@ def _start_timer(desired: Desired, found: Observed) -> tuple[Step, ...]:
     if not days or (found.timer == TIMER_ON and found.files.get(PRUNE_SERVICE_FILE) == prune_files(days)[PRUNE_SERVICE_FILE]):
         return ()
     impact = f"removes unused images of registries and build cache daily, if older than {days} day{'' if days == 1 else 's'}"
+    impact += "; the journal names those that stay because no node could pull them again"
     return (Step("enable", PRUNE_TIMER, f"enable {PRUNE_TIMER}", SwitchTimer(True), impact),)
 
 
@@ -265,6 +271,7 @@ DESCRIPTIONS = {
     ENGINE_FILE: "start dockerd with GOMAXPROCS=2, from its next start, so that an unlocked manager has its networks",
     FORWARDING_DROP_IN: "override the files that turn forwarding off, after each start of Docker",
     FORWARDING_FILE: "keep forwarding on when the kernel parameters are reloaded",
+    NEEDRESTART_FILE: "keep needrestart from restarting the units of this collection",
     PRUNE_SCRIPT: "keep the script that prunes images and build cache",
     PRUNE_SERVICE_FILE: "keep the service that prunes images and build cache",
     PRUNE_TIMER_FILE: "prune images and build cache daily",

@@ -21,7 +21,17 @@ from .._daemon.plan import DEFAULT_FILE
 from .._system.distribution import lacks_extra_modules
 from .._system.host import Host
 from .disk import logs_unlimited
-from .files import DOCKER_INTERFACES, FILES, FORWARDING_FILE, NETWORKD, NETWORKMANAGER, PRUNE_TIMER, PRUNE_TIMER_FILE, SYSCTL_FILE
+from .files import (
+    DOCKER_INTERFACES,
+    FILES,
+    FORWARDING_FILE,
+    NEEDRESTART_FOLDER,
+    NETWORKD,
+    NETWORKMANAGER,
+    PRUNE_TIMER,
+    PRUNE_TIMER_FILE,
+    SYSCTL_FILE,
+)
 from .forwarding import turned_off
 from .model import FAULTY_DRIVER, MODULES, OFFLOADS, Desired
 from .plan import RP_FILTER, TIMER_ON, Card, Observed
@@ -67,6 +77,7 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         stale=stale_vxlans(CARDS),
         docker_forwards=_docker_forwards(host),
         timer=_timer(host, files),
+        needrestart=host.exists(NEEDRESTART_FOLDER),
         logs_unlimited=desired.daemon is not None and logs_unlimited(_daemon_settings(host), desired.daemon, _daemon_arguments(host)),
     )
 

@@ -21,6 +21,7 @@
   loop:
     - /etc/systemd/system/meshwork-swarm-edge.service
     - /etc/meshwork-swarm-edge
+    - /etc/needrestart/conf.d/meshwork-swarm-edge.conf
 
 - name: Reload systemd
   ansible.builtin.systemd_service:

@@ -50,6 +50,19 @@
     mode: "0644"
   register: edge_unit
 
+- name: Check whether needrestart is installed
+  ansible.builtin.stat:
+    path: /etc/needrestart/conf.d
+  register: __edge_needrestart
+
+- name: Keep unattended updates from restarting HAProxy and the floating addresses
+  ansible.builtin.copy:
+    content: |
+      $nrconf{override_rc}{qr(^meshwork-)} = 0;
+    dest: /etc/needrestart/conf.d/meshwork-swarm-edge.conf
+    mode: "0644"
+  when: __edge_needrestart.stat.exists
+
 - name: Create the configuration directory
   ansible.builtin.file:
     path: /etc/meshwork-swarm-edge

@@ -55,6 +55,9 @@ IMAGES = {
     "by-digest": f'{OLD}|{NEVER}|[]|["web@sha256:2"]',
     "dangling": f"{OLD}|{NEVER}|null|null",
     "not-in-its-registry": f'{OLD}|{OLD}|["shop:1"]|["shop@sha256:unknown"]',
+    "private": f'{OLD}|{OLD}|["login/shop:1"]|["login/shop@sha256:unknown"]',
+    "private-built": f'{OLD}|{OLD}|["login/shop:2"]|["login/shop@sha256:unknown"]',
+    "plain-http": f'{OLD}|{OLD}|["insecure/shop:1"]|["insecure/shop@sha256:unknown"]',
     "built": f'{OLD}|{OLD}|["shop:2"]|[]',
     "renamed": f'{OLD}|{OLD}|["web:3","mine:3"]|["web@sha256:3"]',
     "0123456789abcdef": f'{OLD}|{OLD}|["web:4","web:4-0123456789ab"]|["web@sha256:4"]',
@@ -70,6 +73,14 @@ case "$*" in
     "image inspect"*) cat "images/${5#sha256:}" ;;
     "container ls"*used) echo container ;;
     "container ls"*) ;;
+    "system dial-stdio")
+        read -r request
+        case $request in
+            */distribution/insecure/*) echo "HTTP/1.0 200 OK" ;;
+            */distribution/login/*) echo "HTTP/1.0 401 Unauthorized" ;;
+            */images/sha256:private/*) echo '{"Identity":{"Pull":[{"Repository":"docker.io/login/shop"}]}}' ;;
+            *) echo "HTTP/1.0 404 Not Found"; echo "manifest unknown" ;;
+        esac ;;
     manifest*unknown) exit 1 ;;
     manifest*) ;;
     *) echo "$*" ;;
@@ -78,7 +89,7 @@ esac
 
 
 @pytest.mark.parametrize(
-    ("store", "also"), [("[[Supports d_type true]]", ["shop:1"]), ("[[driver-type io.containerd.snapshotter.v1]]", [])]
+    ("store", "also"), [("[[Supports d_type true]]", ["shop:1", "login/shop:2"]), ("[[driver-type io.containerd.snapshotter.v1]]", [])]
 )
 def test_only_old_unused_images_that_a_node_can_pull_again_are_removed(tmp_path: Path, store: str, also: list[str]) -> None:
     (tmp_path / "images").mkdir()
@@ -88,8 +99,13 @@ def test_only_old_unused_images_that_a_node_can_pull_again_are_removed(tmp_path:
     (tmp_path / "docker").chmod(0o755)
     environment = {"PATH": f"{tmp_path}:{os.defpath}"}
     done = subprocess.run(["/bin/sh", tmp_path / "prune", "7"], env=environment, capture_output=True, text=True, check=True, timeout=60)
-    removed = ["web@sha256:2", "sha256:dangling", *also, "registry:5000/web:1 registry:5000/web:stable"]
-    assert done.stdout.splitlines() == [*(f"image rm {each}" for each in removed), "builder prune --all --force --filter until=168h"]
+    removed = ["web@sha256:2", "sha256:dangling", *also, "insecure/shop:1", "login/shop:1", "registry:5000/web:1 registry:5000/web:stable"]
+    commands = {line for line in done.stdout.splitlines() if not line.startswith("Kept ")}
+    assert commands == {*(f"image rm {each}" for each in removed), "builder prune --all --force --filter until=168h"}
+    assert "Kept shop:2: it was built" in done.stdout
+    if not also:
+        assert "Kept shop:1: its registry does not confirm that it has the image: manifest unknown" in done.stdout
+        assert "Kept login/shop:2: its registry needs a login" in done.stdout
     assert not done.stderr
 
 
@@ -108,3 +124,12 @@ def test_only_old_unused_images_that_a_node_can_pull_again_are_removed(tmp_path:
 def test_only_json_file_without_a_size_is_unlimited(current: Any, requested: Any, arguments: list[str], unlimited: bool) -> None:
     found = replace(READY, logs_unlimited=logs_unlimited(current, requested, arguments))
     assert plan(found).warnings == ((UNLIMITED_LOGS,) if unlimited else ())
+
+
+def test_needrestart_leaves_the_timers_and_other_units_alone() -> None:
+    path = "/etc/needrestart/conf.d/meshwork-swarm.conf"
+    written = plan(replace(READY, needrestart=True)).after
+    program = written.files[path] + 'for $unit (@ARGV) { print grep($unit =~ $_, keys %{$nrconf{override_rc}}) ? "skip " : "restart " }'
+    units = ["meshwork-swarm-floating.service", "nginx.service"]
+    assert subprocess.check_output(["perl", "-e", program, *units], text=True, timeout=60).split() == ["skip", "restart"]
+    assert path not in {**READY.files, **plan(written, state="absent").after.files}
