@@ -22,10 +22,11 @@ from .._files import write_file
 from .._inventory.playbooks import playbook_variables
 from .._inventory.variables import parse_variable
 from .approval import compare_plans, parse_plan
+from .floating import update_warnings
 from .markdown import markdown
 from .plan import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
 from .run import Run
-from .site_plans import RESULT, whole_plan
+from .site_plans import RESULT, host_results, whole_plan
 from .variables import role_variables
 
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
@@ -100,7 +101,8 @@ def reviewed_plan(run: Run) -> SitePlan:
     unplanned = () if run.selection else tuple(host for host in run.targeted if host not in run.active)
     plan = replace(whole_plan(run), unplanned=unplanned, subject=str(run.selection.get("subject", "")))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
-    plan = _without_renewals(run, plan)
+    gaps = update_warnings(run, (part for result in host_results(run).values() for part in result["plans"].values()))
+    plan = _without_renewals(run, replace(plan, warnings=(*plan.warnings, *gaps)))
     found = () if plan.problems else sorted({each for host in run.active for each in _unlisted(run, host)})
     return replace(plan, unlisted=tuple({"kind": kind, "name": name, **({"host": host} if host else {})} for kind, name, host in found))
 

@@ -36,6 +36,11 @@ DRAIN_SECONDS = 1.5
 """How long current connections get to end. A client repeats its SYN after 1 and 3 s, and the next host must answer the latter."""
 LOOPBACK_SEGMENT = 16000
 UNCHECKED = "the first check has not ended"
+TASK_STOPS = "its task stops"
+STOP_SIGNALS = ("2", "3", "15", "28")
+"""SIGINT, SIGQUIT, SIGTERM and SIGWINCH, with which the images of servers stop. Other signals reload them."""
+STOP_SECONDS = 120.0
+"""A task that still runs after this time has ignored the signal."""
 UNANSWERED = (OSError, ValueError, http.client.HTTPException)
 Entry = Mapping[str, Any]
 
@@ -74,6 +79,14 @@ def docker(url: str, **filters: list[str]) -> Any:
     return json.loads(get(DOCKER, f"{url}?filters={quote(json.dumps(filters))}" if filters else url))
 
 
+def signaled(label: str) -> list[str]:
+    """The containers with this label that Docker has just asked to stop. Only its events show this. Raises one of UNANSWERED."""
+    filters, now = quote(json.dumps({"type": ["container"], "event": ["kill"], "label": [label]})), time.time()
+    events = get(DOCKER, f"/events?since={now - LIST_SECONDS:.3f}&until={now:.3f}&filters={filters}")
+    actors = [json.loads(line)["Actor"] for line in events.splitlines()]
+    return [actor["ID"] for actor in actors if actor["Attributes"].get("signal") in STOP_SIGNALS]
+
+
 def answering(address: str, ports: Sequence[int], forwarded: bool = False) -> int:
     """The first port that accepts a connection, 0 if none does.
 
@@ -93,6 +106,7 @@ class Check:
     def __init__(self, entry: Entry) -> None:
         self.entry, self.reason, self._failures = entry, UNCHECKED, 0
         self._ports: list[int] = []
+        self._stopping: dict[str, float] = {}
         self._listed, self._unlisted, self._task = -LIST_SECONDS, "", "Docker does not answer"
 
     def repeat(self) -> None:
@@ -102,7 +116,7 @@ class Check:
         if not reason and entry["port"] and not answering(entry["own"], [entry["port"]], not (entry["service"] or entry["edge"])):
             reason = f"port {entry['port']}/tcp does not answer"
         self._failures = self._failures + 1 if reason else 0
-        if self.reason or self._failures >= FAILURES:
+        if self.reason or reason == TASK_STOPS or self._failures >= FAILURES:
             self.reason = reason
 
     def _haproxy(self) -> str:
@@ -115,9 +129,17 @@ class Check:
     def _service(self) -> str:
         """The tasks still run while Docker is too busy to list them."""
         name = self.entry["service"]
+        label, now = f"com.docker.swarm.service.name={name}", time.monotonic()
         with suppress(*UNANSWERED):
-            tasks = docker("/containers/json", label=[f"com.docker.swarm.service.name={name}"], health=["healthy", "none"])
-            self._task = "" if any(task["State"] == "running" for task in tasks) else f"no healthy task of service {name} runs"
+            tasks = docker("/containers/json", label=[label], health=["healthy", "none"])
+            running = {task["Id"] for task in tasks if task["State"] == "running"}
+            self._stopping = {task: since for task, since in self._stopping.items() if now - since < STOP_SECONDS}
+            with suppress(*UNANSWERED):
+                self._stopping.update(dict.fromkeys(signaled(label), now))
+            if running:
+                self._task = TASK_STOPS if running.issubset(self._stopping) else ""
+            else:
+                self._task = f"no healthy task of service {name} runs"
         return self._task
 
     def _mesh(self) -> str:
@@ -196,7 +218,7 @@ class Supervisor:
         planned = "the unit stops" if self.stopping else planned
         reasons = dict.fromkeys(self._states, "it is removed") | {name: planned or check.reason for name, check in self._checks.items()}
         changed = {name: reason for name, reason in reasons.items() if self._states.get(name, {}).get("reason") != reason}
-        leaving = held(name for name in changed if planned or name not in self._checks)
+        leaving = held(name for name in changed if planned or name not in self._checks or changed[name] == TASK_STOPS)
         for address in leaving:
             print(
                 f"{address}: current connections get {DRAIN_SECONDS} s to end. {new_connections('-I', address).stderr}".strip(), flush=True

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import importlib.util
+import json
 import socket
 from pathlib import Path
 
@@ -76,3 +77,15 @@ def test_an_address_stays_without_an_answer_of_docker_and_after_one_failure(prog
         check.repeat()
         reasons.append(bool(check.reason))
     assert reasons == [False, False, False, False, False, True, False]
+
+
+@pytest.mark.parametrize(("signal", "tasks", "reason"), [("15", ["old"], "its task stops"), ("15", ["old", "new"], ""), ("1", ["old"], "")])
+def test_an_address_leaves_at_the_stop_signal_of_the_last_task(program, signal, tasks, reason):
+    event = json.dumps({"Actor": {"ID": "old", "Attributes": {"signal": signal}}}).encode()
+    events = iter([b"", event, b""])
+    program.get = lambda _socket, _url: next(events)
+    program.docker = lambda _url, **_filters: [{"Id": task, "State": "running"} for task in tasks]
+    check = program.Check({**ENTRY, "service": "traefik"})
+    for expected in ("", reason, reason):
+        check.repeat()
+        assert check.reason == expected

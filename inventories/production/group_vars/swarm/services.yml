@@ -30,6 +30,8 @@ swarm_services:
     secrets: [dns_token]
     configs: [{source: traefik, target: /etc/traefik/traefik.yml}]
     mounts: ["/var/run/docker.sock:/var/run/docker.sock:ro", "/var/lib/traefik:/acme"]
+    # Traefik serves for 8 s after the stop signal, and then gives open requests 10 s.
+    stop_grace_period: 20s
     # A new node gets its own certificate.
     labels: {meshwork.swarm.disposable: /var/lib/traefik}
     # Traefik does not repeat a failed order. Without a certificate, its node does not take the floating address,

@@ -8,9 +8,16 @@ traefik_config:
     web:
       address: ":80"
       http: {redirections: {entryPoint: {to: websecure, scheme: https}}}
+      transport:
+        # After the stop signal, Traefik serves for this long, while the floating address moves to another node.
+        lifeCycle: &stop {requestAcceptGraceTimeout: 8s}
     websecure:
       address: ":443"
       asDefault: true
+      transport:
+        lifeCycle: *stop
+        # The time for a whole request, with its body. The default of 60 s cuts slow uploads.
+        respondingTimeouts: {readTimeout: 1h}
     # The health check and the metrics. This port is not published.
     traefik:
       address: ":8080"
