@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import difflib
+import errno
 import functools
 import json
 import os
@@ -29,6 +30,7 @@ from .run import Run
 from .site_plans import RESULT, host_results, whole_plan
 from .variables import role_variables
 
+MAX_PLAN_MIB = 100
 GUARDS = ("site_approved_plan", "site_fail_on_changes")
 ROLES_OF_SWARM = {"networks": "networks", "services": "services", "secrets": "services", "configs": "services"}
 DRAINING = {"maintenance", "drain"}
@@ -74,7 +76,10 @@ def read_review(run: Run, path: str) -> Review:
 
 def _read_json_text(path: str) -> str:
     """Editors add a byte order mark, and PowerShell writes UTF-16. Raises OSError."""
-    content = Path(path).expanduser().read_bytes()
+    with Path(path).expanduser().open("rb") as file:
+        content = file.read(MAX_PLAN_MIB * 2**20 + 1)
+    if len(content) > MAX_PLAN_MIB * 2**20:
+        raise OSError(errno.EFBIG, f"The file is larger than {MAX_PLAN_MIB} MiB. Use the file that site_plan_path has written")
     return content.decode(json.detect_encoding(content), "replace").removesuffix("\x1a")
 
 

@@ -95,7 +95,7 @@
       register: edge_config_file
   rescue:
     - name: Show why HAProxy refuses the configuration
-      ansible.builtin.fail:
+      meshwork.swarm._fail:
         msg: "{{ edge_config_file | meshwork.swarm._edge_refusal }}"
 
 # After a failed reload in an earlier run, the file is up to date, but HAProxy still uses the old configuration.
@@ -111,7 +111,7 @@
   check_mode: false
 
 - name: Announce the restart of HAProxy
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: >-
       {{ inventory_hostname }}: HAProxy restarts, which ends its current connections. The unit meshwork-swarm-edge.service has changed, and a reload would
       not apply this.

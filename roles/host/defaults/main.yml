@@ -9,4 +9,4 @@ host_interfaces_unmanaged: true
 host_offload_workaround: auto
 host_prune_days: 0
 host_gwbridge_replace: never
-host_wait_timeout: 300
+host_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

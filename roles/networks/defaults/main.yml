@@ -6,4 +6,4 @@
 networks_exclusive: false
 networks_services_follow: false
 networks_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
-networks_wait_timeout: 120
+networks_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"
