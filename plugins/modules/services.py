@@ -91,11 +91,33 @@ options:
     elements: str
     default: []
     version_added: 1.4.0
+  _noted:
+    description: Private. What has answered before the run. If it is set, the comparison at the end of the playbook proves the releases.
+    type: list
+    elements: dict
+    version_added: 1.5.0
+  _timeout_name:
+    description: Private. The variable that sets O(wait_timeout), for messages.
+    type: str
+    default: wait_timeout
+    version_added: 1.5.0
+  _keep_unproved:
+    description: Private. A later wave of the stacks proves the releases.
+    type: bool
+    default: false
+    version_added: 1.5.0
+  _proved:
+    description: Private. The services of earlier waves, whose releases are proved together with these.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.5.0
   supersede_updates:
     description:
       - What to do if a service must change while another update or rollback of it is in progress. With V(false), the module waits for its
         end, up to O(wait_timeout) seconds, even with O(wait=false). With V(true), the new update replaces it immediately, as with
         C(docker service update).
+      - An update that makes no progress is always replaced.
     type: bool
     default: false
   only_possible:

@@ -174,6 +174,21 @@ options:
     elements: dict
     default: []
     version_added: 1.4.0
+  _noted:
+    description: Private. What has answered before the run. If it is set, the comparison at the end of the playbook proves the releases.
+    type: list
+    elements: dict
+    version_added: 1.5.0
+  _timeout_name:
+    description: Private. The variable that sets O(wait_timeout), for messages.
+    type: str
+    default: wait_timeout
+    version_added: 1.5.0
+  supersede_updates:
+    description: Replace an update that still makes progress, as in M(meshwork.swarm.services).
+    type: bool
+    default: false
+    version_added: 1.5.0
   _host_addresses:
     description: Private. The subnets and MTUs of the hosts, with which the networks are compared.
     type: dict

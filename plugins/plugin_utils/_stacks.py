@@ -34,8 +34,8 @@ from ._results import merge_results
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
-FOR_SERVICES = ("_backups", "_checks", "_skip_checks", "_compare_tags")
-"""Private options that the playbooks have for the module `services`."""
+FOR_SERVICES = ("_backups", "_checks", "_skip_checks", "_compare_tags", "_timeout_name", "supersede_updates")
+"""Options that the playbooks have for the module `services`."""
 _ENTRY = re.compile(r"\b(network|secret|config|service)s\[\d+\] \(([^)]+)\)")
 
 
@@ -68,6 +68,8 @@ def load_stacks(options: Mapping[str, Any]) -> Request:
     # the roles give the subnets and MTUs of the hosts, with which the networks are compared
     more = {"networks": {**common, **options.get("_host_addresses", {})}}
     more["services"] = {**common, **{name: options[name] for name in FOR_SERVICES if options.get(name)}}
+    if options.get("_noted") is not None:
+        more["services"]["_noted"] = options["_noted"]
     with_common = tuple({**entry, "options": {**entry["options"], **more.get(entry["module"], common)}} for entry in entries)
     return Request(tuple(stacks), with_common, tuple(problems), tuple(warning for stack in stacks for warning in stack.warnings))
 
@@ -96,9 +98,8 @@ def apply_stacks(request: Request, plans: Mapping[str, Any], waits: bool, run_mo
     services_plan = plans.get(f"{PREFIX}services", {})
     release = Release()
     unfinished = {step["item"] for step in services_plan.get("steps", ())}
-    for module, options in module_runs(waits_last(request.stacks, services_plan, waits), request.entries, plans):
-        if not options[module]:
-            continue
+    runs = module_runs(waits_last(request.stacks, services_plan, waits), request.entries, plans)
+    for module, options in _proved_together([(module, options) for module, options in runs if options[module]]):
         outcome = run_module(module, options)
         release.add(read_release(outcome))
         result = {**merge_results(result, outcome), "_release": asdict(release)}
@@ -116,6 +117,21 @@ def apply_stacks(request: Request, plans: Mapping[str, Any], waits: bool, run_mo
                     result["msg"] += f"\nIn spite of keep_previous, the old contents of these {kind} can still be in use: {names}."
             return result
     return result
+
+
+def _proved_together(runs: list[tuple[str, Json]]) -> list[tuple[str, Json]]:
+    """Return the runs of modules so that the last wave proves those before it that `rollback_all` can still roll back."""
+    waves = [index for index, (module, _options) in enumerate(runs) if module == "services"]
+    runs = list(runs)
+    earlier = []
+    for index in waves[:-1]:
+        options = runs[index][1]
+        if any(service.get("on_failure") == ROLLBACK_ALL for service in options["services"]):
+            runs[index] = ("services", {**options, "_keep_unproved": True})
+            earlier += [service["name"] for service in options["services"]]
+    if earlier:
+        runs[waves[-1]] = ("services", {**runs[waves[-1]][1], "_proved": earlier})
+    return runs
 
 
 def _to_roll_back(stacks: Sequence[Stack], unfinished: Collection[str]) -> dict[str, list[str]]:

@@ -13,17 +13,18 @@ from dataclasses import asdict, replace
 from time import monotonic
 from typing import Any
 
-from .._core.errors import InvalidOption, NotReady, SwarmError
+from .._checks.answers import Answer
+from .._core.errors import NotReady, SwarmError
 from .._core.item import Item, parse_items
-from .._core.plan import Call, Plan, Step
+from .._core.plan import Call, Plan, Step, Wait
 from .._core.progress import Watch
-from .._core.table import Document, argument_spec, check_api, dig, show
+from .._core.table import Document, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork
 from .._registries.image_references import with_references
 from .._registries.logins import Logins, NewCredentials
 from .._registries.pulls import deployed_digest, image_of
-from .._registries.registry import credentials, registry_options
+from .._registries.registry import credentials
 from .._secrets.digest import SALT_BYTES
 from .._secrets.use import CAN_ROLL_BACK
 from .._services.check import check_service
@@ -35,12 +36,12 @@ from .._services.spec import has_placement, with_placement
 from .._services.suspended_ports import mesh_ports
 from .._services.tasks import moved_tasks
 from .apply_ports import VirtualIP
+from .apply_proof import Proofs
 from .apply_wait import Waiting
 from .convergence import Progress, not_started, unfinished
 from .impact import tasks_text
 from .old_objects import ContentRemoval
 from .on_failure import (
-    POLICIES,
     ROLLBACKS,
     ROLLED_BACK,
     RUNS,
@@ -54,8 +55,12 @@ from .plan import RequestedServices, Services, plan_services, updating
 from .port_change import PortChange
 from .read import ServiceList, tasks_held
 from .read_data import DataReader
+from .read_options import failure_timeouts, options, planned_objects
 from .read_pulls import PullTests
 from .release import Release
+from .unproved import CHECK
+
+__all__ = ["ServicesWork", "options"]
 
 
 class ServicesWork(ManagerWork[Services]):
@@ -75,7 +80,7 @@ class ServicesWork(ManagerWork[Services]):
         self.listed: ServiceList | None = None
         self.watch = Watch.read(module.params["_progress"])
         continued = bool(self.watch and self.watch.until is not None)
-        self._continue(self.watch.kept if self.watch else {}, _failure_timeouts(items, entries))
+        self._continue(self.watch.kept if self.watch else {}, failure_timeouts(items, entries))
         self.requested = RequestedServices(
             items,
             module.params["exclusive"],
@@ -86,7 +91,7 @@ class ServicesWork(ManagerWork[Services]):
             force=self.counts,
             wait_timeout=float(module.params["wait_timeout"]) if self.waits else None,
             logins=Logins(self._credentials, {host(each["server"]) for each in module.params["registries"] if each["resend"]}),
-            **_planned(module.params["planned"] if module.check_mode else {}),
+            **planned_objects(module.params["planned"] if module.check_mode else {}),
         )
         # after the removal of a service, the module must create it again
         self.uninterruptible = bool(self.requested.recreate)
@@ -100,6 +105,8 @@ class ServicesWork(ManagerWork[Services]):
         self._tests_images = not (self.watch and self.watch.applied)
         self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
         super().__init__(module, "services")
+        self.timeout_name = module.params["_timeout_name"]
+        self._proofs = Proofs(self.engine, module.params, items, self.watch.kept if self.watch else {})
         self._data = DataReader(self.engine, module.params["_backups"])
         # in the plan for a new host, no Engine is installed yet
         api = getattr(self.engine, "services_api", client.SERVICES_API)
@@ -111,6 +118,8 @@ class ServicesWork(ManagerWork[Services]):
         self.removed: list[str] = kept.setdefault("removed", [])
         self.updated: list[str] = kept.setdefault("updated", [])
         self.created: list[str] = kept.setdefault("created", [])
+        # the unproved releases of earlier runs that this run cannot roll back. The others count as updated
+        self.resumed: list[str] = kept.setdefault("resumed", [])
         self.replacing: dict[str, float | None] = kept.setdefault("replacing", {})
         self.waiting = Waiting(kept, timeouts, bool(self._module.params["logs"]), self._module.params["_checks"])
         self.release = Release(**kept.setdefault("release", asdict(Release())))
@@ -134,6 +143,9 @@ class ServicesWork(ManagerWork[Services]):
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
         services = replace(services, data=self._data.read(self.listed, present))
+        self._proofs.read(self.listed.documents, has_lock=bool(self.updated or self.created))
+        stuck = self.listed.stuck(self._requested(services), self.clock)
+        services = replace(services, stuck=stuck, unproved=frozenset(self._proofs.records))
         # an entry that only scales a service, or waits for it, replaces no task
         defined = {item.name for item in present if {"image", "publish"} & set(item.values)}.difference(self.updated, self.created)
         return services if self.watch and self.watch.applied else replace(services, stale=self.listed.stale(defined, self._announced))
@@ -145,13 +157,16 @@ class ServicesWork(ManagerWork[Services]):
         changed = {*(step.name for step in plan.steps), *self.updated, *self.created, *self.rolled_back}
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
         names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] in ROLLBACKS]
-        rollbacks = found_paused(found.items, self._progress(names))
+        ways_back = self._proofs.ways_back()
+        rollbacks = found_paused(found.items, self._progress(names), ways_back)
         requested = [name for name in self._module.params["_roll_back"] if name not in self.rolled_back]
-        rollbacks += requested_rollbacks(found.items, self._progress(requested), requested)
+        rollbacks += requested_rollbacks(found.items, self._progress(requested), requested, ways_back)
+        releases = [step for step in (*plan.steps, *rollbacks) if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
+        checks = self._proofs.steps([*(step.name for step in releases), *self.rolled_back])
         if self._checking:
             for step in plan.steps:
                 self.release.note(step)
-        return replace(plan, steps=(*plan.steps, *rollbacks))
+        return replace(plan, steps=(*plan.steps, *rollbacks, *checks))
 
     def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
         """Return the plan with what the registries say about its images and credentials."""
@@ -161,11 +176,28 @@ class ServicesWork(ManagerWork[Services]):
         return self._pulls.tested(plan, entries, self._module.params["_compare_tags"])
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
-        return self.listed.progress(names, self.clock, self.only_possible) if self.listed else []
+        if self.listed is None:
+            return []
+        return [
+            self._proofs.with_lost_nodes(service, self.listed) for service in self.listed.progress(names, self.clock, self.only_possible)
+        ]
+
+    def await_unchanged(self, steps: Sequence[Step]) -> None:
+        """Let `pending` describe only the services that the steps of a plan cannot change."""
+        changed = {step.name for step in steps if step.action != CHECK or step.impact}
+        self.awaited = [name for name in self.awaited if name not in changed]
+
+    def for_later_tasks(self) -> dict[str, Any]:
+        """Return what a playbook needs of the plan besides its steps."""
+        awaited = [service.name for service in self.waiting.found if not service.done]
+        return {"awaited": awaited, "unproved": self._proofs.answers_before()}
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, ContentRemoval):
             super().apply(step)
+            return
+        if step.action == CHECK:
+            self._resume(step)
             return
         if step.action in ("create", "update") and step.name:
             step = self._before_change(step)
@@ -175,11 +207,35 @@ class ServicesWork(ManagerWork[Services]):
         self.waiting.restart()
         self._record(step)
 
+    def _resume(self, step: Step) -> None:
+        """Take over the unproved release of an earlier run."""
+        self._note_checks()
+        self._proofs.taken.append(step.name)
+        if step.impact:
+            self.updated.append(step.name)
+            self.release.updated.append(step.name)
+        elif not self._proofs.has_returned(step.name):
+            self.resumed.append(step.name)
+
+    def _note_checks(self) -> list[Answer]:
+        """Return the answers of the checks before the first step."""
+        if self.listed is None or self._module.params["_skip_checks"]:
+            return []
+        return self.waiting.note_checks(self.engine, self.awaited, self.listed.documents, dict(self._proofs.records))
+
+    def _runs(self, name: str) -> bool:
+        """Return False if the tasks of a service do not run, and its last release can be the reason."""
+        service = self.listed.by_id.get(self._ids.get(name, "")) if self.listed else None
+        if name not in self._proofs.records and dig(service, ("UpdateStatus", "State")) not in CAN_ROLL_BACK:
+            return True
+        return all(progress.done for progress in self._progress([name]))
+
     def _before_change(self, step: Step) -> Step:
-        """Note which checks pass before a service is created or updated. Return the step with the digest of its image."""
+        """Record the release before a service is created or updated. Return the step with the digest of its image."""
         self._tests_images = False
-        if self.listed and not self._module.params["_skip_checks"]:
-            self.waiting.checks.begin(self.engine, self.awaited, self.listed.documents)
+        answers = self._note_checks()
+        if not isinstance(step.call, NewCredentials):
+            self._proofs.record(step, answers, self._runs(step.name))
         old_spec = self._specs.get(step.name, {})
         # an entry without an image adds no label to the service of another client
         has_image = any(item.name == step.name and "image" in item.values for item in self.requested.items)
@@ -193,6 +249,7 @@ class ServicesWork(ManagerWork[Services]):
             self.rolled_back.append(step.name)
         if step.action == "remove":
             self.removed.append(self._ids[step.name])
+            self._proofs.forget([step.name])
         if step.action == "update" and step.impact:
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
@@ -252,11 +309,16 @@ class ServicesWork(ManagerWork[Services]):
         return replace(step, call=replace(step.call, auth=auth)) if auth else step
 
     def settled(self, awaited: str, found: Services) -> bool:
+        name = awaited.partition(":")[2]
         if awaited.startswith(ROLLED_BACK):
-            return rollback_ended(awaited, found.items)
-        if awaited.startswith(RUNS):
-            return all(each.done for each in self._progress([awaited.removeprefix(RUNS)]))
-        return not any(updating(item) for item in found.items if awaited == f"updated:{item.name}")
+            has_returned = rollback_ended(awaited, found.items)
+        elif awaited.startswith(RUNS):
+            has_returned = all(progress.done for progress in self._progress([name]))
+        else:
+            return name in found.stuck or not any(updating(item) for item in found.items if item.name == name)
+        if has_returned:
+            self._proofs.forget([name])
+        return has_returned
 
     def pending(self, found: Services) -> Sequence[str]:
         running = tasks_held(self.engine, self.removed) if self.removed and self.waits else 0
@@ -266,17 +328,26 @@ class ServicesWork(ManagerWork[Services]):
             return []
         changed = {*self.updated, *self.created, *self.rolled_back}
         names = [name for name in self.awaited if name in changed or not self._module.params.get("_only_changed")]
-        checked = () if self._module.params["_skip_checks"] else (*self.updated, *self.created)
+        # an old release that fails its checks must not stop the later changes of a playbook
+        resumed = () if self._proofs.is_compared else self.resumed
+        checked = () if self._module.params["_skip_checks"] else (*self.updated, *self.created, *resumed)
         self.waiting.look(self.engine, self.listed, self._progress(names), checked, monotonic())
         since = {name: self.clock if seen is None else seen for name, seen in self.replacing.items()} if self.waits else {}
         self.replacing.update(since)
         try:
-            left = unfinished(self.waiting.found, self.updated)
+            left = unfinished(self.waiting.found, self._released)
         except NotReady:
             if not self._checking:
                 self.waiting.find_causes(self.engine, self.listed)
-            left = unfinished(self.waiting.found, self.updated)
-        return [*left, *not_started(found.items, since, self.clock)]
+            left = unfinished(self.waiting.found, self._released)
+        left += not_started(found.items, since, self.clock)
+        if not left and not self._checking:
+            self._proofs.complete(names, self.clock)
+        return left
+
+    @property
+    def _released(self) -> list[str]:
+        return [*self.updated, *self.resumed]
 
     def unchanged(self) -> bool:
         # the monitor time of a task ends without a change of the task
@@ -290,7 +361,13 @@ class ServicesWork(ManagerWork[Services]):
         return {each.name: each.line for each in self.waiting.found if not each.done or each.name in shown}
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
-        steps, additions = plan_rollback(found.items, self.waiting.found, self.on_failure, self.updated, self.created)
+        steps, additions = plan_rollback(
+            found.items, self.waiting.found, self.on_failure, self.updated, self.created, self._proofs.ways_back()
+        )
+        returning = {step.name for step in steps}
+        # a record that stays costs the next run only a check
+        with suppress(SwarmError):
+            self._proofs.after_failure([service.name for service in self.waiting.found if service.done and service.name not in returning])
         return steps, [*additions, *(f"Service {name} is rolled back to its previous version" for name in self.waiting.paused)]
 
     def apply_results(self) -> Mapping[str, Any]:
@@ -300,10 +377,11 @@ class ServicesWork(ManagerWork[Services]):
         # the Engine can be the reason for the failure
         with suppress(SwarmError):
             rolled_back = {service.name: service for service in self._progress(self.rolled_back)}
-        results = self.waiting.results(self.engine, self.here, self.updated, rolled_back)
-        undone = self.waiting.undone(self.updated)
+        results = self.waiting.results(self.engine, self.here, self._released, rolled_back, self._proofs.docker_can_roll_back)
+        undone = self.waiting.undone(self._released)
         returned = [service.name for service in undone if service.updating.startswith("rollback")]
         release = replace(self.release, returned=[*returned, *self.rolled_back], failed=[service.name for service in undone])
+        release.unproved = self._proofs.remaining()
         return results if release == Release() else {**results, "_release": asdict(release)}
 
     def show(self, state: Services) -> Mapping[str, Any]:
@@ -320,68 +398,3 @@ class ServicesWork(ManagerWork[Services]):
     def _requested(self, state: Services) -> list[Item]:
         names = {item.name for item in self.requested.items}
         return [item for item in state.items if item.name in names]
-
-
-def _failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]) -> dict[str, int | None]:
-    """The option `failure_timeout` by service. Raises InvalidOption."""
-    for item, entry in zip(items, entries):
-        if (entry["failure_timeout"] or 0) < 0:
-            raise InvalidOption(f"{item.where}.failure_timeout", "seconds, or 0 to wait until wait_timeout", entry["failure_timeout"])
-    return {entry["name"]: entry["failure_timeout"] for entry in entries}
-
-
-def _planned(option: Mapping[str, Any]) -> dict[str, Any]:
-    """The option `planned` for the planner."""
-    kinds = [kind for kind in ("networks", "secrets", "configs") if kind in option]
-    newest = {kind: {str(name): str(found) for name, found in (option.get(f"newest_{kind}") or {}).items()} for kind in kinds}
-    encryption = {str(name): bool(value) for name, value in (option.get("_encrypted") or {}).items()}
-    return {"planned": {kind: frozenset(option[kind] or ()) for kind in kinds}, "newest": newest, "planned_encryption": encryption}
-
-
-def options() -> dict[str, Any]:
-    """The argument spec of the module."""
-    names = {"type": "list", "elements": "str", "default": []}
-    suboptions: dict[str, Any] = {
-        **client.named_item(),
-        "exact": {"type": "bool", "default": False},
-        "recreate": {"type": "bool", "default": False},
-        "stack": {"type": "str"},
-        "force": {"type": "bool", "default": False},
-        "on_failure": {"type": "str", "choices": POLICIES, "default": "fail"},
-        # an approved plan compares the options that have a default
-        "failure_timeout": {"type": "int", "default": None},
-        "check_image": {"type": "bool"},
-        **argument_spec(SERVICE),
-    }
-    return {
-        **client.argument_spec(),
-        **client.wait_option(),
-        "services": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
-        "exclusive": {"type": "bool", "default": False},
-        "supersede_updates": {"type": "bool", "default": False},
-        "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
-        "image_references": {"type": "dict", "default": {}},
-        # names of secrets, not their contents
-        "planned": {
-            "type": "dict",
-            "default": {},
-            "options": {
-                "networks": dict(names),
-                "secrets": {**names, "no_log": False},
-                "configs": dict(names),
-                "newest_secrets": {"type": "dict", "default": {}, "no_log": False},
-                "newest_configs": {"type": "dict", "default": {}},
-                "_encrypted": {"type": "dict"},
-            },
-        },
-        "wait": {"type": "bool", "default": True},
-        "only_possible": {"type": "bool", "default": False},
-        "logs": {"type": "bool"},
-        "_backups": {"type": "list", "elements": "dict", "default": []},
-        "_progress": {"type": "dict"},
-        "_only_changed": {"type": "bool", "default": False},
-        "_compare_tags": {"type": "bool", "default": False},
-        "_roll_back": dict(names),
-        "_skip_checks": {"type": "bool", "default": False},
-        "_checks": {"type": "list", "elements": "dict", "default": []},
-    }

@@ -6,10 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+import threading
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from .._checks.answers import Answer, read_answers, show_answers
 from .._core.reconcile import look_until
 from .._core.table import Document
 from .._engine.client import Engine
@@ -18,6 +20,7 @@ from .apply_ports import PortTests
 from .convergence import Progress, with_attempts
 from .failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_repeats
 from .read import ServiceList, read_health, read_log
+from .unproved import Unproved, before_releases
 
 SHOWN_FAILURES = 5
 """For how many services the module reads a log and returns a report."""
@@ -35,12 +38,25 @@ class Waiting:
         self.paused: dict[str, dict[str, Any]] = kept.setdefault("paused", {})
         self.ports = PortTests(kept.setdefault("ports", {}))
         self.checks = CheckTests(kept.setdefault("checks", {}), checks)
+        self._kept = kept["checks"]
+        self._lock = threading.Lock()
         self.found: list[Progress] = []
         self._logs: dict[str, list[str]] = {}
 
     def restart(self) -> None:
         """A step has changed a service, so earlier failures do not count."""
         self._history.clear()
+
+    def note_checks(
+        self, engine: Engine, names: Collection[str], services: Sequence[Document], records: Mapping[str, Unproved]
+    ) -> list[Answer]:
+        """Send the checks before the first step, and return their answers."""
+        with self._lock:
+            if "noted" not in self._kept:
+                self.checks.begin(engine, names, services)
+                self._kept["noted"] = self._kept["before"]
+                self._kept["before"] = show_answers(before_releases(read_answers(self._kept["noted"]), records))
+        return read_answers(self._kept["noted"])
 
     def note_paused(self, found: Progress) -> None:
         """The run rolls back an update that it has found paused. The service still counts as failed."""
@@ -90,12 +106,15 @@ class Waiting:
         """Return the services that do not run as requested, with those that Docker has rolled back."""
         return [each for each in self.found if not each.done or (each.name in updated and each.updating.startswith("rollback"))]
 
-    def results(self, engine: Engine, here: str, updated: Collection[str], rolled_back: Mapping[str, Progress]) -> dict[str, Any]:
+    def results(
+        self, engine: Engine, here: str, updated: Collection[str], rolled_back: Mapping[str, Progress], can_roll_back: Callable[[str], bool]
+    ) -> dict[str, Any]:
         """The return values `logs` and `failures`. Only the node `here` shows the health checks of its containers."""
         failed = sorted(self.undone(updated), key=lambda each: not each.failure)
         reports = {}
         for each in failed[:SHOWN_FAILURES]:
             self._read_log(engine, each)
             health = read_health(engine, each.exited) if can_be_unhealthy(each) and each.exited.get("NodeID") == here else ""
-            reports[each.name] = failure_report(each, health, rolled_back.get(each.name))
+            offers_rollback = (each.name in updated or bool(each.old)) and not each.job and can_roll_back(each.name)
+            reports[each.name] = failure_report(each, health, rolled_back.get(each.name), self._shows_logs, offers_rollback)
         return {name: value for name, value in {"logs": self._logs, "failures": reports}.items() if value}

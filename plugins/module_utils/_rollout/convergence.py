@@ -18,7 +18,7 @@ from .._core.item import Item
 from .._core.table import Document
 from .._membership.model import instant
 from .._secrets.use import IN_PROGRESS
-from .._services.completion import completed_tasks
+from .._services.completion import completed_tasks, is_periodic
 from .._services.model import DEFAULT_UPDATE, is_job
 from .._services.suspended_ports import mesh_ports
 from .._services.tasks import (
@@ -99,6 +99,8 @@ class Progress:
     failures: frozenset[str] = frozenset()
     active: frozenset[str] = frozenset()
     repeats: int = 0
+    failure_timeout: int = 0
+    periodic: bool = False
     closed: str = ""
     fails_check: bool = False
     """Whether `closed` is about a check of the user."""
@@ -106,6 +108,8 @@ class Progress:
     retries: bool = False
     stuck: bool = False
     """Whether a task waits for a pull that Docker does not repeat."""
+    without_nodes: bool = False
+    """Whether the release has left a global service without a node."""
 
     @property
     def done(self) -> bool:
@@ -230,6 +234,7 @@ def progress(
         ended=len(running) < requested and (stuck or given_up),
         stuck=stuck,
         completed=len(completed),
+        periodic=is_periodic(service["Spec"]),
         moved=len(moved_tasks(service, tasks)),
         old=sum(1 for task in tasks if is_running(task) and task not in up),
         **_attempts(service, newest, ends, hostnames, eligible_nodes),
@@ -405,7 +410,7 @@ def _ends(service: Document, tasks: Sequence[Document], completed: Sequence[Docu
     """The tasks that have ended although they should run. Those from before the current update say nothing about it."""
     status = service.get("UpdateStatus") or {}
     since = instant(str(status.get("StartedAt") or "")) if status.get("State") in ("updating", "paused") else None
-    exits = () if is_job(service) else ("complete",)
+    exits = () if is_job(service) or is_periodic(service["Spec"]) else ("complete",)
     ended = [task for task in tasks if (has_failed(task) or task["Status"]["State"] in exits) and task not in completed]
     return [task for task in ended if created(task) >= (since or 0) - STARTS_WITHIN]
 

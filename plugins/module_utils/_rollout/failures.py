@@ -57,7 +57,9 @@ def _judged(found: Progress, seen: Mapping[str, Any], progress: float, timeout: 
     hopeless = stalled and timeout is not None
     deleted = repeats or found.updating in STOPPED_UPDATES
     failure = found.failure or seen["failure"] or (DELETED if deleted else "")
-    return replace(found, failure=failure, ended=found.ended or hopeless, repeats=repeats if hopeless else 0, stalled=stalled)
+    if hopeless:
+        found = replace(found, ended=True, repeats=repeats, failure_timeout=seconds_to_fail(timeout))
+    return replace(found, failure=failure, stalled=stalled)
 
 
 def seconds_to_fail(timeout: int | None) -> int:
@@ -86,13 +88,17 @@ def can_be_unhealthy(found: Progress) -> bool:
     return bool(found.exited) and ("unhealthy" in found.failure or found.exited["Status"]["State"] == "complete")
 
 
-def failure_report(found: Progress, health: str, after_rollback: Progress | None) -> list[str]:
+def failure_report(
+    found: Progress, health: str, after_rollback: Progress | None, shows_logs: bool = False, offers_rollback: bool = False
+) -> list[str]:
     """Return the lines about a service that has failed.
 
     `health` is the output of its last failed health check, if that could be read. `after_rollback` is set if the run has rolled it back.
     """
     cause = found.closed or found.failure or ", ".join(found.waiting[:3]) or f"update {found.updating}"
-    rows = [("Cause", cause + (f"; {found.repeats} attempts without progress (failure_timeout)" if found.repeats else ""))]
+    if found.repeats:
+        cause += f"; {found.repeats} attempts without progress for {found.failure_timeout} s (failure_timeout)"
+    rows = [("Cause", cause)]
     test = health_check(found.exited["Spec"]) if can_be_unhealthy(found) else ()
     rows += [("Check", " ".join(test[1:]))] if test else []
     rows += [("Output", health)] if health else []
@@ -103,7 +109,9 @@ def failure_report(found: Progress, health: str, after_rollback: Progress | None
         rows.append(("Job", f"Docker continues to run it. To stop it: docker service rm {found.name}"))
     else:
         rows.append(("Job", f"It has stopped. To run it again: docker service update --force --detach {found.name}"))
-    rows += [("Next", each) for each in _next_steps(found, bool(health), rolled_back)]
+    rows += [("Next", each) for each in _next_steps(found, bool(health), rolled_back, shows_logs)]
+    if offers_rollback and not rolled_back:
+        rows.append(("Next", f"docker service rollback {found.name}"))
     if after_rollback is not None:
         rows.append(("Note", "This run has rolled it back. Another rollback would return to the failed version."))
     return [f"Service {found.name} has failed.", *(f"  {name + ':':<9}{text}" for name, text in rows)]
@@ -120,11 +128,13 @@ def _serving(found: Progress, rolled_back: bool) -> str:
     return "the previous version, after a rollback"
 
 
-def _next_steps(found: Progress, has_health: bool, rolled_back: bool) -> list[str]:
+def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs: bool) -> list[str]:
     steps = [f"docker service ps --no-trunc {found.name}"]
+    if found.without_nodes:
+        return ["correct the constraints, or the labels of the nodes. To stop the service on purpose, set swarm_compare=false"]
     if found.failure == DELETED or (found.exited and not found.failures and not rolled_back):
         steps = [f"docker service logs --follow {found.name}   (shows the next attempt)"]
-    elif found.fails_check:
+    elif found.fails_check or (found.exited and shows_logs and not found.closed):
         steps = [f"docker service logs --tail 20 {found.name}"]
     elif found.closed:
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
@@ -132,9 +142,11 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool) -> list[st
         steps = [f"docker service logs --tail 20 {found.name}   (or run again with -e swarm_task_logs=true)"]
     if found.stuck and not rolled_back:
         steps.append(f"Docker does not repeat this pull. When the node reaches the registry: docker service update --force {found.name}")
-    if "unhealthy" in found.failure and not has_health:
+    if found.periodic and found.completed and not found.failed and found.updating in ("paused", "rollback_completed"):
+        steps.append("Docker takes the end of a periodic job for a failed update. Set `update_config: {failure_action: continue}`")
+    elif "unhealthy" in found.failure and not has_health:
         steps.append("the playbook meshwork.swarm.doctor shows the output of the health check")
-    elif found.exited and found.exited["Status"]["State"] == "complete" and not has_health:
+    elif found.exited and found.exited["Status"]["State"] == "complete" and not has_health and not found.periodic:
         server = "for a server, set `restart_policy: {condition: any}`; " if stays_ended(found.exited["Spec"]) else ""
         steps.append(f"{server}for a program that runs once, use `mode: replicated-job`")
-    return steps + ([f"docker service rollback {found.name}"] if found.old and not rolled_back else [])
+    return steps

@@ -10,7 +10,7 @@ stay during release 2, for `docker service rollback`, and release 3 removes them
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass
 
 from .._core.item import Item
@@ -29,7 +29,9 @@ class ContentRemoval(Call):
     identity: str = ""
 
 
-def remove_old_objects(steps: Sequence[Step], services: Sequence[Item], objects: Mapping[str, Sequence[Item]]) -> list[Step]:
+def remove_old_objects(
+    steps: Sequence[Step], services: Sequence[Item], objects: Mapping[str, Sequence[Item]], unproved: Container[str] = ()
+) -> list[Step]:
     """Return the removals that follow the steps of services.
 
     `objects` has all secrets and configs by their noun. Only those of a changed service count, so
@@ -45,7 +47,7 @@ def remove_old_objects(steps: Sequence[Step], services: Sequence[Item], objects:
         elif step.action == "create":
             after[step.name] = {"Spec": step.call.body}
         elif step.action == "update":
-            if not _works(after[step.name]):
+            if step.name in unproved or not _works(after[step.name]):
                 failed.append(after[step.name])
             if not isinstance(step.call, NewCredentials):
                 changed.append(after[step.name])

@@ -13,7 +13,7 @@ from typing import Any
 from .._core.errors import InvalidOption, NotReady
 from .._core.item import Item
 from .._core.plan import Call, Step
-from .._core.table import dig
+from .._core.table import Document, dig
 from .._registries.pulls import with_earlier_build
 from .._service_data.data_steps import safe_previous_spec
 from .._services.model import JOBS, forced_updates, with_forced
@@ -30,6 +30,8 @@ ROLLBACK_ALL = "rollback_all"
 """The module rolls back the service that has failed. Its action plugin then rolls back the others."""
 ROLLBACKS = ("rollback", ROLLBACK_ALL)
 POLICIES = ["fail", "pause", *ROLLBACKS]
+WaysBack = Mapping[str, "Document | None"]
+"""The last working spec of the services for which it is not Docker's previous one. None if there is nothing to return to."""
 
 
 def with_on_failure(item: Item, policy: str) -> Item:
@@ -50,7 +52,12 @@ def with_on_failure(item: Item, policy: str) -> Item:
 
 
 def plan_rollback(
-    items: Sequence[Item], found: Sequence[Progress], policies: Mapping[str, str], updated: Container[str], created: Container[str]
+    items: Sequence[Item],
+    found: Sequence[Progress],
+    policies: Mapping[str, str],
+    updated: Container[str],
+    created: Container[str],
+    ways_back: WaysBack,
 ) -> tuple[list[Step], list[str]]:
     """The rollbacks of `updated` services whose tasks do not run, and explanations for services without a rollback.
 
@@ -62,10 +69,18 @@ def plan_rollback(
     explanations: list[str] = []
     for each in found:
         policy = policies.get(each.name, "fail")
-        if each.done or each.job or policy == "fail" or each.name not in by_name or rolls_back(by_name[each.name]):
+        if each.job or policy == "fail" or each.name not in by_name:
+            continue
+        service = by_name[each.name]
+        # Docker's own rollback can have returned to a release that never worked
+        is_settled = not ways_back.get(each.name) if rolls_back(service) else each.done
+        if is_settled:
             continue
         if policy in ROLLBACKS and each.name in updated:
-            steps.append(_roll_back(by_name[each.name], each))
+            if _can_return(service, ways_back):
+                steps.append(_roll_back(service, each, ways_back))
+            else:
+                explanations.append(f"Service {each.name} is not rolled back, because its previous version did not work either")
         elif policy in ROLLBACKS and each.name in created:
             explanations.append(f"Service {each.name} is new, so there is no previous version for a rollback")
         elif policy == "pause" and each.name in updated and each.updating != "paused":
@@ -73,14 +88,15 @@ def plan_rollback(
     return steps, explanations
 
 
-def found_paused(items: Sequence[Item], found: Sequence[Progress]) -> list[Step]:
+def found_paused(items: Sequence[Item], found: Sequence[Progress], ways_back: WaysBack) -> list[Step]:
     """The rollbacks of the updates that Docker has paused before this run."""
     by_name = {item.name: item for item in items}
-    paused = [each for each in found if each.stopped and each.updating == "paused" and by_name[each.name].document.get("PreviousSpec")]
-    return [replace(_roll_back(by_name[each.name], each), impact="its update has failed, and the run fails afterwards") for each in paused]
+    paused = [each for each in found if each.stopped and each.updating == "paused" and _can_return(by_name[each.name], ways_back)]
+    impact = "its update has failed, and the run fails afterwards"
+    return [replace(_roll_back(by_name[each.name], each, ways_back), impact=impact) for each in paused]
 
 
-def requested_rollbacks(items: Sequence[Item], found: Sequence[Progress], names: Sequence[str]) -> list[Step]:
+def requested_rollbacks(items: Sequence[Item], found: Sequence[Progress], names: Sequence[str], ways_back: WaysBack) -> list[Step]:
     """Return the rollbacks of the named services, in this order. A second one would undo the first."""
     services = {item.name: item for item in items}
     progress = {service.name: service for service in found}
@@ -88,9 +104,13 @@ def requested_rollbacks(items: Sequence[Item], found: Sequence[Progress], names:
     for name in names:
         if name not in services or progress[name].job or rolls_back(services[name]):
             continue
-        if services[name].document.get("PreviousSpec"):
-            steps.append(_roll_back(services[name], progress[name]))
+        if _can_return(services[name], ways_back):
+            steps.append(_roll_back(services[name], progress[name], ways_back))
     return steps
+
+
+def _can_return(service: Item, ways_back: WaysBack) -> bool:
+    return bool(ways_back.get(service.name, service.document.get("PreviousSpec")))
 
 
 def _update_state(service: Item) -> str:
@@ -102,11 +122,15 @@ def rolls_back(service: Item) -> bool:
     return _update_state(service).startswith("rollback")
 
 
-def _roll_back(service: Item, found: Progress) -> Step:
+def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
     query: dict[str, Any] = {"version": service.version, "rollback": "previous"}
     call = Call("POST", f"/services/{service.id}/update", query, service.document["Spec"])
     description = f"roll back service {service.name} to its previous version"
-    corrected = safe_previous_spec(service.document)
+    recorded = ways_back.get(service.name)
+    if recorded:
+        service = replace(service, document={**service.document, "PreviousSpec": recorded})
+        description = f"roll back service {service.name} to its last working version"
+    corrected = safe_previous_spec(service.document) or recorded
     previous = corrected or service.document.get("PreviousSpec") or service.document["Spec"]
     earlier_build = with_earlier_build(previous, service.document["Spec"])
     if earlier_build:

@@ -50,6 +50,7 @@ from .problems import (
     names_of_several_services,
     option_conflicts,
     ports_of_several_services,
+    start_first_warnings,
     suspended_ports,
 )
 
@@ -67,6 +68,7 @@ class Services:
     service depends on them. `encrypted` has the names of the encrypted networks, and `ingress` that of the ingress network.
     `tasks` has those of the services that an entry pins, and `stale` the number of tasks with old published ports, both by service ID.
     `contents` has all objects of secrets and configs by their noun, and `broken` the names of the services that use a removed one.
+    `stuck` names the requested services whose update makes no progress, and `unproved` those whose release has not passed its checks.
     """
 
     items: tuple[Item, ...] = ()
@@ -83,6 +85,8 @@ class Services:
     stale: Mapping[str, int] = field(default_factory=dict)
     contents: Mapping[str, Sequence[Item]] = field(default_factory=dict)
     broken: frozenset[str] = frozenset()
+    stuck: frozenset[str] = frozenset()
+    unproved: frozenset[str] = frozenset()
     data: DataFacts = field(default_factory=DataFacts)
 
     @property
@@ -97,7 +101,7 @@ class RequestedServices:
 
     `exact` has the services whose entry defines all options. `recreate` has the services that can be removed and created again, and
     `former` has them as this run has found them: if one is gone, it is created from there. `stacks` has the stack in an entry, by service.
-    `supersede` replaces an update in progress; otherwise the plan waits for its end. `planned` has the names of networks, secrets and
+    `supersede` replaces an update that makes progress; otherwise the plan waits. `planned` has the names of networks, secrets and
     configs that an earlier task creates, and `newest` the names of their newest objects, both only in check mode. `force` has the number of
     forced updates that a service should have. `wait_timeout` is in seconds, None if the run does not wait. `planned_encryption` has
     the networks whose encryption an earlier task sets, also only in check mode.
@@ -187,7 +191,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     _check(draft, present, requested, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *updates, *draft.creations)
-    steps = (*draft.waits, *pins.steps(), *changes, *remove_old_objects(changes, found.items, found.contents))
+    steps = (*draft.waits, *pins.steps(), *changes, *remove_old_objects(changes, found.items, found.contents, found.unproved))
     return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
 
 
@@ -205,6 +209,7 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     entries = {item.name: item for item in present}
     for step in (*draft.updates, *draft.creations):
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)
+        draft.warnings += start_first_warnings(entries[step.name], step)
         if step.impact.startswith("replaces") or step.restore:
             draft.warnings += filter(None, [traefik_gap(step.call.body)])
     steps = [*draft.updates, *draft.creations]
@@ -295,6 +300,8 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     if current.name in found.broken:
         # its rollback never ends, so the update does not wait for it
         draft.warnings.append(f"{item.where}: it uses a removed secret or config. Do not roll back this update: that would stop it again.")
+    elif current.name in found.stuck:
+        draft.warnings.append(f"{item.where}: its current update makes no progress, so this update replaces it.")
     elif updating(current) and not requested.supersede:
         draft.waits.append(_wait(current))
     current = replace(current, document=after.document)
@@ -319,7 +326,7 @@ def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices
     registry = registry_for(current, None)
     if not requested.logins.outdated(registry, current):
         return
-    if updating(current) and not requested.supersede:
+    if updating(current) and not requested.supersede and current.name not in found.stuck:
         draft.waits.append(_wait(current))
     step = _update(current, current, (), dict(current.document["Spec"]), found, requested.logins)
     description = f"update service {current.name}: new credentials of {registry}"
@@ -355,7 +362,7 @@ def _recreate(item: Item, spec: Json, old: Json, found: Services) -> Step:
 
 
 def _wait(current: Item) -> Step:
-    description = f"wait until the current update of service {current.name} has ended (supersede_updates replaces it instead)"
+    description = f"wait until the current update of service {current.name} has ended or makes no progress"
     wait = Wait(f"the update of service {current.name} has ended")
     return Step("wait", f"service {current.name}", description, wait, awaits=f"updated:{current.name}", name=current.name)
 

@@ -10,9 +10,9 @@ import difflib
 from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 
 from .._core.item import STACK_LABEL, Item, owned
-from .._core.plan import Problem
+from .._core.plan import Problem, Step
 from .._core.stack import stack_of
-from .._core.table import Difference
+from .._core.table import Difference, dig
 from .._core.wording import value_text
 from .._services.check import conflicts
 from .._services.model import JOBS, MONITOR, PREDEFINED, SECOND
@@ -168,3 +168,16 @@ def monitor_warnings(present: Iterable[Item], after: Mapping[str, Item], changed
                 f"{wait_timeout:g} s (wait_timeout) and will fail. Set a longer wait_timeout."
             )
     return warnings
+
+
+def start_first_warnings(item: Item, step: Step) -> list[str]:
+    """Return a warning if a step replaces the tasks behind a published port with start-first, but without a health check."""
+    spec = step.call.body
+    if not step.impact.startswith("replaces") or dig(spec, ("UpdateConfig", "Order")) != "start-first":
+        return []
+    # settings without a test are for the HEALTHCHECK of the image
+    settings = dig(spec, ("TaskTemplate", "ContainerSpec", "Healthcheck"))
+    if (settings and settings.get("Test") != ["NONE"]) or not dig(spec, ("EndpointSpec", "Ports")):
+        return []
+    fix = "Enable the health check." if settings else "Add `healthcheck`, unless the image has one."
+    return [f"{item.where}: it has start-first, but no health check. Docker can stop an old task before the new one listens. {fix}"]

@@ -32,8 +32,9 @@ from .._services.references import config_names, secret_names, with_names
 from .._services.scheduling import Candidates
 from .._services.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
 from .convergence import Progress, progress, tasks_by_service
-from .plan import RequestedServices, Services, lists_needed
+from .plan import RequestedServices, Services, lists_needed, updating
 from .port_change import has_old_ports, skipped_tasks
+from .stuck import is_stuck
 
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
@@ -157,6 +158,12 @@ class ServiceList:
         counts = {each: sum(has_old_ports(named[each], task, announced.get(task["ID"])) for task in skipped[each]) for each in named}
         return {each: count for each, count in counts.items() if count or holds_tasks(named[each]["Spec"])}
 
+    def stuck(self, services: Sequence[Item], clock: float | None) -> frozenset[str]:
+        """Return the names of those services whose update makes no progress."""
+        in_progress = [service for service in services if updating(service)]
+        tasks = self.tasks([service.id for service in in_progress])
+        return frozenset(service.name for service in in_progress if is_stuck(self.by_id[service.id], tasks[service.id], clock))
+
     def _announced(self, tasks: set[str]) -> dict[str, Sequence[str]]:
         found: dict[str, Sequence[str]] = {}
         for _read in range(GOSSIP_READS if tasks and self.mesh else 0):
@@ -228,7 +235,7 @@ class ServiceList:
         hostnames = {node.id: hostname(node) for node in self._nodes}
         paused_nodes = frozenset(node.id for node in self._nodes if paused(node))
         found = [
-            progress(each, by_service.get(str(each["ID"]), []), hostnames, self.mesh, clock, self._eligible_nodes(each), paused_nodes)
+            progress(each, by_service.get(str(each["ID"]), []), hostnames, self.mesh, clock, self.eligible_nodes(each), paused_nodes)
             for each in requested
         ]
         return [self._possible(one, each) for one, each in zip(found, requested)] if only_possible else found
@@ -252,6 +259,6 @@ class ServiceList:
         room = nodes * limit if limit or not nodes else found.requested
         return replace(found, requested=max(found.running, min(found.requested, room)))
 
-    def _eligible_nodes(self, document: Document) -> int:
+    def eligible_nodes(self, document: Document) -> int:
         """How many nodes can run a task of the service."""
         return len(self._candidates.active(read(PLACEMENT, document)))

@@ -155,7 +155,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         outcome.planned(work, plan)
         shown.update(_digests(name, spec, options, work, plan, engine, params))
         shown["pending"] = [] if plan.problems else _pending(name, work, current, plan.steps)
-        shown.update({"awaited": [each.name for each in work.waiting.found if not each.done]} if name == "services" else {})
+        shown.update(work.for_later_tasks() if name == "services" else {})
     except NoLeader:
         raise
     except SwarmError as error:
@@ -187,10 +187,10 @@ def _digests(
 
 def _pending(name: str, work: Any, current: Any, steps: Sequence[Step]) -> list[str]:
     """What the module will wait for besides its steps. An update that has failed is no problem: the other changes can be the fix."""
-    changed = {each for step in steps for each in (step.name, step.item.partition(" ")[2])}
     if name == "services":
-        work.awaited = [service for service in work.awaited if service not in changed]
+        work.await_unchanged(steps)
     elif name in ("containers", "networks"):
+        changed = {each for step in steps for each in (step.name, step.item.partition(" ")[2])}
         work.requested = replace(work.requested, items=tuple(item for item in work.requested.items if item.name not in changed))
     elif steps:
         # the module has one object, or waits only for its own steps

@@ -51,11 +51,12 @@ def _objects(engine: Any, kind: str) -> Iterator[tuple[str, str, str]]:
     """The name of each object in Docker and in an inventory, and its stack. Without those that Docker or a run creates for its own use."""
     # only one host compiles these
     from .._engine.lock import NAME as LOCK
+    from .._engine.releases import service_of
     from .._networks.parallel import PARALLEL_LABEL
     from .._secrets.model import NAME_LABEL
 
     for document in engine.get(f"/{kind}", {"filters": {"scope": ["swarm"]}} if kind == "networks" else None) or ():
         spec: Mapping[str, Any] = document.get("Spec") or document
         labels, name = spec.get("Labels") or {}, str(spec["Name"])
-        if not (spec.get("Ingress") or PARALLEL_LABEL in labels or (kind, name) == ("configs", LOCK)):
+        if not (spec.get("Ingress") or PARALLEL_LABEL in labels or service_of(document) or (kind, name) == ("configs", LOCK)):
             yield name, str(labels.get(NAME_LABEL) or name), str(labels.get(STACK_LABEL) or "")

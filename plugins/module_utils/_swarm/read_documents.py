@@ -18,6 +18,7 @@ from .._core.errors import EngineError, InvalidOption
 from .._core.table import Json
 from .._engine.client import Engine
 from .._engine.plain import UNIX, PlainEngine, unix_socket
+from .._engine.releases import service_of
 from .._membership.model import read_membership
 from .._membership.read import joined_with
 from .._networks.model import TASK_LABEL
@@ -54,6 +55,7 @@ def read_documents(engine: Engine) -> Json:
     if not read_membership(info).live_manager:
         return found
     found.update({path: engine.get(path) or [] for path in ("/nodes", "/services", "/secrets", "/configs")})
+    found["/configs"] = [config for config in found["/configs"] if not service_of(config)]
     found["/swarm"] = {key: value for key, value in engine.get("/swarm").items() if key != "JoinTokens"}
     names = network_names(engine, found["/networks"], found["/services"])
     found.update({f"/networks/{identity}": {"Name": name} for identity, name in names.items()})

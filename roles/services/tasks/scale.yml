@@ -21,6 +21,7 @@
       meshwork.swarm.services:
         services: "{{ scale_plan.services }}"
         _backups: "{{ scale_plan._backups | default(omit) }}"
+        _timeout_name: services_wait_timeout
         wait_timeout: "{{ scale_plan.wait_timeout }}"
       run_once: true
       delegate_to: "{{ live_manager_host }}"

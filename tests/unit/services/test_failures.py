@@ -55,7 +55,7 @@ def test_program_that_exits_at_its_start_fails_soon_with_its_cause():
     assert seconds == 42
     assert failure_report(found, "", None) == [
         "Service app has failed.",
-        "  Cause:   node1: task: non-zero exit (3); 8 attempts without progress (failure_timeout)",
+        "  Cause:   node1: task: non-zero exit (3); 8 attempts without progress for 40 s (failure_timeout)",
         "  Serving: no task",
         "  Next:    docker service logs --tail 20 app   (or run again with -e swarm_task_logs=true)",
     ]
@@ -83,7 +83,9 @@ def test_newest_task_is_quoted_with_its_health_check():
     app = service(container=CHECK)
     older = task(app, 1, "failed", **EXIT_3, Timestamp="2026-01-01T09:00:00Z")
     old_version = task(service(), 0, "running")
-    report = failure_report(progress(app, [old_version, older, task(app, 2, "complete")], NODES), "exit code 2: no response", None)
+    report = failure_report(
+        progress(app, [old_version, older, task(app, 2, "complete")], NODES), "exit code 2: no response", None, offers_rollback=True
+    )
     assert report[1:5] == [
         "  Cause:   node1: exit code 0, or stopped as unhealthy",
         "  Check:   pg_isready",

@@ -63,7 +63,7 @@ def test_update_is_rolled_back_if_its_tasks_fail(run_module: Runner, stopped_as:
     assert "(node1: task: non-zero exit (3))" in result["msg"]
     assert result["msg"].endswith("The run then applied this step: roll back service web to its previous version.")
     assert [step["action"] for step in result["steps"]] == ["update", "rollback"]
-    assert (engine.done[-1].query["rollback"], result["services"][0]["image"]) == ("previous", "nginx:1.27")
+    assert (engine.done[-2].query["rollback"], result["services"][0]["image"]) == ("previous", "nginx:1.27")
     assert (run_module.clock.now < 5) == bool(stopped_as), "the module does not wait for a stopped update"
 
 
@@ -102,7 +102,7 @@ def test_rollback_by_docker_is_not_repeated(run_module: Runner) -> None:
     engine = running(run_module, WEB)
     engine.managed().update_outcome = "rollback_completed"
     assert "update rollback_completed" in run_module("services", engine, ROLLBACK)["msg"]
-    assert [call.query.get("rollback") for call in engine.done] == [None]
+    assert [call.query.get("rollback") for call in engine.done if call.path.startswith("/services")] == [None]
 
 
 def test_check_mode_reports_a_paused_update_as_a_real_run_does(run_module: Runner) -> None:
@@ -242,7 +242,9 @@ def test_runs_with_progress_share_one_timeout_and_roll_back_the_first_update(run
     assert runs > 1 and 9 <= run_module.clock.now <= 9 + reconcile.POLL_SECONDS + 9
     assert result["msg"].startswith("Timed out after 9 s: ") and image(engine) == "nginx:1.27"
     assert "2 failed (node1: task: non-zero exit (3))" in lines[-1]["web"] or "rollback" in lines[-1]["web"]
-    assert [call.query.get("rollback") for call in engine.done] == [None, "previous"], "a run that continues the wait changes nothing"
+    assert [call.query.get("rollback") for call in engine.done if call.path.startswith("/services")] == [None, "previous"], (
+        "a run that continues the wait changes nothing"
+    )
 
 
 def test_forced_update_is_not_repeated_by_the_next_run(run_module: Runner) -> None:

@@ -1,7 +1,7 @@
 ---
 steps:
   - action: wait
-    description: wait until the current update of service web has ended (supersede_updates replaces it instead)
+    description: wait until the current update of service web has ended or makes no progress
     call: wait until the update of service web has ended
     awaits: updated:web
   - action: update

@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The record of a release that has not passed its checks. With it, a later run judges the release as the first run would have."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+
+from .._checks.answers import FAILED, PASSED, Answer
+from .._core.item import of_users
+from .._core.plan import Step, Wait
+from .._core.table import Document, Json, dig
+from .._services.spec import with_placement
+from .._services.suspended_ports import holds_tasks, restore_ports
+
+CHECK = "check"
+"""The action of the step with which a run takes over the unproved release of an earlier run."""
+
+
+@dataclass(frozen=True)
+class Unproved:
+    """An unproved release of one service."""
+
+    service_id: str = ""
+    """Empty if the release has created the service."""
+    previous: Document | None = field(default=None, repr=False)
+    """The last spec that has worked. Docker's previous spec is lost with any further update, such as `docker service scale`."""
+    before: Mapping[str, bool] = field(default_factory=dict)
+    """Whether each port and check has passed before the release, by its name."""
+
+    @classmethod
+    def read(cls, content: Document) -> Unproved:
+        """Read a stored record."""
+        return cls(content.get("service_id") or "", content.get("previous"), content.get("before") or {})
+
+    def owes(self, answer: Answer) -> bool:
+        """Return whether an answer fails that the release must give: one that has passed before it, or a new check of its service."""
+        return answer.state == FAILED and self.before.get(answer.name, answer.is_check and bool(answer.service))
+
+
+def before_releases(answers: Iterable[Answer], records: Mapping[str, Unproved]) -> list[Answer]:
+    """Return the answers at the start of a run as they were before the unproved releases, so that their own failures excuse nothing."""
+    restored = []
+    for answer in answers:
+        is_owed = any(record.owes(answer) for service, record in records.items() if answer.service in (service, ""))
+        restored.append(replace(answer, state=PASSED) if is_owed else answer)
+    return restored
+
+
+def summarize(answers: Iterable[Answer]) -> list[Answer]:
+    """Return one answer for each port and check that was tested. It has failed if it has failed on any node."""
+    by_name: dict[str, Answer] = {}
+    for answer in answers:
+        if answer.state == FAILED or (answer.state == PASSED and answer.name not in by_name):
+            by_name[answer.name] = Answer(answer.name, answer.service, state=answer.state, is_check=answer.is_check)
+    return list(by_name.values())
+
+
+def next_record(service: Document | None, earlier: Unproved | None, answers: Iterable[Answer], runs: bool) -> Unproved:
+    """Return the record for a new release. `answers` are those of the service now, and `runs` says whether all its tasks run."""
+    summary = summarize(answers)
+    before = {answer.name: answer.state == PASSED for answer in summary}
+    if service is None:
+        return Unproved(before=before)
+    previous = service["Spec"]
+    if earlier:
+        owed = {answer.name: True for answer in summary if earlier.owes(answer)}
+        before = {**earlier.before, **before, **owed}
+        if not runs or (owed and earlier.previous):
+            previous = earlier.previous
+    elif not runs and dig(service, ("UpdateStatus", "State")) in ("updating", "paused"):
+        previous = service.get("PreviousSpec") or previous
+    if previous and holds_tasks(previous):
+        previous = restore_ports(previous)
+    return Unproved(service["ID"], previous, before)
+
+
+def same_release(spec: Document | None, other: Document | None) -> bool:
+    """Return whether two specs differ only in what a run adds on its way, such as the label of the credentials."""
+    return spec is not None and other is not None and _comparable(spec) == _comparable(other)
+
+
+def _comparable(spec: Document) -> Json:
+    template = {**with_placement(spec)["TaskTemplate"], "ForceUpdate": 0}
+    return {**spec, "Labels": of_users(spec.get("Labels") or {}), "TaskTemplate": template}
+
+
+def check_step(name: str, rolls_back: bool) -> Step:
+    """Return the step that takes over an unproved release. It has an impact only if the run can roll the release back."""
+    description = f"check service {name}: an earlier run has not proved its release"
+    wait = Wait(f"service {name} runs and passes its checks")
+    return Step(CHECK, f"service {name}", description, wait, "rolls it back if it fails" if rolls_back else "", name=name)

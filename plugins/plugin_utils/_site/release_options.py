@@ -1,0 +1,28 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options that decide how the modules `services` and `stacks` wait for a release, and who proves it."""
+
+from __future__ import annotations
+
+from ...module_utils._checks.answers import read_answers
+from ...module_utils._core.table import Json
+from ...module_utils._rollout.unproved import summarize
+from .answers import compares
+from .run import Run
+
+
+def release_options(run: Run, role: str) -> Json:
+    """Return the options for a role. If the comparison follows, they have what has answered before the run."""
+    options: Json = {"supersede_updates": True} if run.own.value("services_supersede_updates") else {}
+    if run.planning:
+        return options
+    options["_timeout_name"] = f"{role}_wait_timeout"
+    note = run.result("__checks_notes").get("notes", {}).get("run")
+    if note and run.in_site and compares(run):
+        options["_noted"] = [
+            {"name": answer.name, "service": answer.service, "state": answer.state, "is_check": answer.is_check}
+            for answer in summarize(read_answers(note["answers"]))
+        ]
+    return options
