@@ -10,6 +10,7 @@ action_groups:
     - _ingress_bypass
     - _maintenance_host
     - _maintenance_swarm
+    - _network_test
     - _node_addresses
     - _rebalance
     - _service_location
@@ -90,6 +91,10 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     volumes:
       action_plugin: meshwork.swarm.run
+    _network_test:
+      action_plugin: meshwork.swarm.read
+    _udp_flows:
+      action_plugin: meshwork.swarm.read
     _drain_impact:
       action_plugin: meshwork.swarm.read
     _node_addresses:

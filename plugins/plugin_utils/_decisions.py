@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
 from ._operations import batches, commands, data, exec_command, readdress, recovery, removal, restarts, turns
-from ._site import cluster, compare, engine, floating, hosts, networks, one_manager, services
+from ._site import cluster, compare, engine, floating, hosts, network_test, networks, one_manager, services
 from ._site.run import Run
 from ._verify import role as verify
 
@@ -38,6 +38,9 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "demoted_restarts": cluster.demoted_restarts,
     "local_networks_used": lambda run: {"used": networks.uses_local_networks(run)},
     "local_networks": lambda run: {"problems": networks.compare_local_networks(run, "networks_info")},
+    "network_test_addresses": network_test.addresses,
+    "network_test_verdict": network_test.verdict,
+    "preflight_messages": hosts.preflight_messages,
     "removal_node": removal.named_node,
     "removal": removal.plan_removal,
     "recover_confirmation": recovery.confirm,

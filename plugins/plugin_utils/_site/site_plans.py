@@ -18,8 +18,7 @@ from ...module_utils._membership.leftovers import plan_restart
 from ...module_utils._networks.address_plan import list_names
 from ...module_utils._nodes.model import NODE, read_node
 from ...module_utils._nodes.plan import RequestedNodes, joining_node, plan_nodes
-from .._preflight.checks import site_messages
-from .._preflight.hosts import REGISTERED, check_hosts
+from .._preflight.hosts import REGISTERED
 from . import cluster, engine, hosts, networks, volumes
 from .groups import CHOICE_VARIABLE
 from .one_manager import deploy_warnings
@@ -80,6 +79,7 @@ def _other_phases(run: Run) -> list[str]:
         "first_images": images and not run.live_manager,
         "choose_again": len(run.view["managers"]) > 1,
         "moved_images": images,
+        "udp_flows": bool(run.hosts.new_udp_ports),
         "floating_holders": bool(run.hosts.floating) and not run.selection,
         "compare_local_networks": not run.selection and networks.uses_local_networks(run),
         "absent_local_networks": any(networks.absent(networks.requested_local(run.site[name])) for name in run.active),
@@ -122,13 +122,14 @@ def _unseen(run: Run) -> list[str]:
 
 
 def _preflight(run: Run) -> tuple[list[str], list[str]]:
-    """The problems and warnings of the role preflight, if the run has tested new hosts."""
+    """The problems and warnings of the role preflight, if the run has tested new hosts or ESP."""
     if not any(each["role"] == "preflight" for each in run.result(HOSTS_RESULT).get("before_plan", ())):
         return [], []
     try:
-        return site_messages(check_hosts(hosts.preflight(run), {name: run.site[name].raw for name in run.active}))
+        found = hosts.preflight_messages(run)
     except SwarmError as error:
         return [str(error)], []
+    return found["problems"], found["warnings"]
 
 
 def _plan_members(run: Run, plans: Plans) -> Json:
