@@ -15,7 +15,7 @@
       when: not groups.all
 
 - name: Write the inventory of an existing swarm
-  hosts: all
+  hosts: "{{ query('meshwork.swarm._hosts', 'all', playbook='adopt') }}"
   strategy: linear
   gather_facts: false
   become: true

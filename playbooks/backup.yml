@@ -5,7 +5,7 @@
 # ansible-playbook -i inventory playbooks/backup.yml
 # Run it for all hosts of the swarm. Docker stops on one manager for some seconds.
 - name: Back up the state of the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='backup') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 
 ---
 - name: Find out why the swarm does not work
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='doctor') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -5,7 +5,7 @@
 # Configures HAProxy on the hosts of the group `edge` from the labels of the running services, one host at a time.
 ---
 - name: Find a live manager
-  hosts: "{{ query('meshwork.swarm._hosts', 'edge') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', 'edge', playbook='edge') }}"
   strategy: linear
   gather_facts: false
   become: true

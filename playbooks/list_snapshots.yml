@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory.yml meshwork.swarm.list_snapshots
 - name: List the snapshots of the backups
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='list_snapshots') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 ---
 # Shows the plan with --check, and repairs nothing then.
 - name: Repair the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='mend') }}"
   strategy: linear
   gather_facts: false
   become: true

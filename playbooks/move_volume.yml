@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory.yml meshwork.swarm.move_volume -e move_volume_service=db -e move_volume_node=worker2
 - name: Move a service with its data to another node
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='move_volume') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 
 ---
 - name: Check all hosts before they join a swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='preflight') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -6,7 +6,7 @@
 # ansible-playbook -i inventory playbooks/readdress.yml
 # The new addresses are in the inventory: swarm_address, swarm_data_path_addr, swarm_listen_addr.
 - name: Move the nodes to the addresses in the inventory
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='readdress') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -5,7 +5,7 @@
 # ansible-playbook -i inventory.yml meshwork.swarm.rebalance
 # Moves tasks to nodes that have too few, where this costs no request.
 - name: Spread the tasks evenly
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='rebalance') }}"
   strategy: linear
   gather_facts: false
   become: true

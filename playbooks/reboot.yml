@@ -5,7 +5,7 @@
 # ansible-playbook -i inventory.yml meshwork.swarm.reboot
 # Drains and reboots the workers in batches, then the managers one at a time.
 - name: Reboot the hosts of the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='reboot') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -2,15 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# ansible-playbook -i inventory playbooks/recover.yml -e recover_host=manager1
+# ansible-playbook -i inventory playbooks/recover.yml -e recover_node=manager1
 - name: Recover a swarm that has lost the majority of its managers
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='recover') }}"
   strategy: linear
   gather_facts: false
   become: true
   vars_prompt:
     - name: recover_confirmation
-      prompt: "This makes recover_host the only manager. Do not start a majority of the lost managers again. To continue, type: force a new cluster"
+      prompt: "This makes recover_node the only manager. Do not start a majority of the lost managers again. To continue, type: force a new cluster"
       private: false
   tasks:
     - name: Make the changes

@@ -5,7 +5,7 @@
 # ansible-playbook -i inventory playbooks/remove_node.yml -e removal_node=worker2
 # Run it for all hosts of the swarm: another manager does the work, and only the named node is removed.
 - name: Remove a node from the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='remove_node') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 
 ---
 - name: Draw the swarm and its state as one page
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='report') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory playbooks/reset.yml
 - name: Remove the swarm from all hosts
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='reset') }}"
   strategy: linear
   gather_facts: false
   become: true

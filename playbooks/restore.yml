@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# ansible-playbook -i inventory playbooks/restore.yml -e restore_host=manager1 -e restore_archive=swarm-backups/ID-TIME.tar.gz
+# ansible-playbook -i inventory playbooks/restore.yml -e restore_node=manager1 -e restore_archive=swarm-backups/ID-TIME.tar.gz
 - name: Restore the state of a swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='restore') }}"
   strategy: linear
   gather_facts: false
   become: true

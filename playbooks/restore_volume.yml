@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory.yml meshwork.swarm.restore_volume -e restore_volume_backup=db
 - name: Restore a backup of volumes and folders
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='restore_volume') }}"
   strategy: linear
   gather_facts: false
   become: true

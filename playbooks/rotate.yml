@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory playbooks/rotate.yml -e '{"rotate_secrets": ["worker_token", "manager_token"]}'
 - name: Rotate the tokens, keys and certificates of the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='rotate') }}"
   strategy: linear
   gather_facts: false
   become: true

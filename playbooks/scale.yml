@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory playbooks/scale.yml -e '{"scale_services": {"web": 5}}'
 - name: Scale services
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='scale') }}"
   strategy: linear
   gather_facts: false
   become: true

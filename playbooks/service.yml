@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory meshwork.swarm.service -e service=web
 - name: Deploy services
-  hosts: "{{ query('meshwork.swarm._hosts', 'managers_first') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', 'managers_first', playbook='service') }}"
   strategy: linear
   gather_facts: false
   become: true

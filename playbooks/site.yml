@@ -5,7 +5,7 @@
 # Reads all hosts, shows one plan, and then runs the phases that have steps. plugins/plugin_utils/_site/phases.py has their order.
 # The plan follows --tags and --skip-tags, so the tasks here always run.
 - name: Configure the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='site') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 ---
 # ansible-playbook -i inventory meshwork.swarm.stack -e stack=shop
 - name: Deploy stacks
-  hosts: "{{ query('meshwork.swarm._hosts', 'managers_first') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', 'managers_first', playbook='stack') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 
 ---
 - name: Show the path of a packet through the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='trace') }}"
   strategy: linear
   gather_facts: false
   become: true

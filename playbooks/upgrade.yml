@@ -5,7 +5,7 @@
 # ansible-playbook -i inventory.yml meshwork.swarm.upgrade
 # Drains the nodes in turn, upgrades their packages, and reboots those that need it.
 - name: Upgrade the hosts of the swarm
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='upgrade') }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -4,7 +4,7 @@
 
 ---
 - name: Test the swarm with real traffic
-  hosts: "{{ query('meshwork.swarm._hosts') }}"
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='verify') }}"
   strategy: linear
   gather_facts: false
   become: true

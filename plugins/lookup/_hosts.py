@@ -19,10 +19,14 @@ options:
     description:
       - V(managers) for the managers, V(outside) for those that are not in the play. Without a term, all hosts.
       - V(managers_first) for all hosts, beginning with the managers.
+      - V(all) for the whole inventory.
       - V(edge) for the group of the edge hosts.
       - V(locked) for the hosts whose locks the host of the task must release.
     type: list
     elements: str
+  playbook:
+    description: The playbook whose first play asks for its hosts. The lookup checks its extra variables, which needs no task.
+    type: str
 """
 
 EXAMPLES = r"""
@@ -45,8 +49,11 @@ from ansible import context
 from ansible.errors import AnsibleLookupError
 from ansible.inventory.manager import InventoryManager
 from ansible.plugins.lookup import LookupBase
+from ansible.utils.display import Display
 from ansible.vars.manager import VariableManager
 from ansible_collections.meshwork.swarm.plugins.filter.swarm_group import WITHOUT_A_RUN, swarm_group
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._command_line import check_extra_variables, chosen_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import groups as names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import targeted_hosts
@@ -57,7 +64,25 @@ class LookupModule(LookupBase):
     """Finds the groups of the swarm."""
 
     def run(self, terms: Sequence[str], variables: Mapping[str, Any], **kwargs: Any) -> list[str]:
-        """The names. Raises AnsibleLookupError if a play would have no hosts."""
+        """The names. Raises AnsibleLookupError if a play would have no hosts. A wrong extra variable ends the run."""
+        playbook = kwargs.get("playbook")
+        if not playbook or any(context.CLIARGS.get(option) for option in WITHOUT_A_RUN):
+            return self._hosts(terms, variables)
+        try:
+            check_extra_variables(playbook, variables, self._loader)
+            hosts = self._hosts(terms, variables)
+            name = f"{playbook}_node"
+            if playbook in ("reboot", "upgrade") and name in variables:
+                return chosen_hosts(name, self._templar.template(variables[name]), hosts)
+            return hosts
+        except SwarmError as error:
+            # For an error in `hosts`, Ansible exits with 4, which pipelines accept for an unreachable host.
+            Display().error(f"{error} Nothing was changed.")
+            raise SystemExit(2) from None
+
+    def _hosts(self, terms: Sequence[str], variables: Mapping[str, Any]) -> list[str]:
+        if "all" in terms:
+            return ["all"]
         if "edge" in terms:
             return [swarm_group(variables["groups"], "edge")]
         own = Variables(variables if "inventory_hostname" in variables else self._with_inventory(variables), self._templar.template)

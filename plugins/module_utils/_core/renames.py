@@ -20,12 +20,15 @@ Names = Mapping[str, str]
 
 VARIABLES: Names = {
     "attachments_wanted": "attachments_list",
+    "backup_manager": "backup_node",
     "firewall_guard": "firewall_block_others",
     "firewall_output_guard": "firewall_block_local_vxlan",
     "networks_allow_encrypted_apart": "networks_skip_encryption_check",
     "networks_wanted": "networks_list",
     "readdress_allow_encrypted_apart": "readdress_allow_unencrypted",
+    "recover_host": "recover_node",
     "recover_patience": "recover_leader_timeout",
+    "restore_host": "restore_node",
     "services_wanted": "services_list",
 }
 VARIABLE_KEYS: Mapping[str, Names] = {

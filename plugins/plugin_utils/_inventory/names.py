@@ -14,6 +14,8 @@ from typing import Any
 
 PREFIX = "swarm_"
 MAX_LISTED = 8
+COMMON = ("wait_timeout", "allow_interruption")
+"""Each variable of a role with such an ending takes its default from swarm_ENDING."""
 OURS = {
     # Compose and the docker CLI
     "ports": "publish",
@@ -104,6 +106,11 @@ ADVICE = {
 """For names of other tools without an option of ours, by an option that shows the kind of the entry."""
 
 
+def common_default(name: str) -> str:
+    """The variable that is the default of this one in all roles, "" if there is none."""
+    return next((PREFIX + ending for ending in COMMON if name.endswith(f"_{ending}")), "")
+
+
 def meant_option(name: str, options: Mapping[str, Any]) -> tuple[str, str]:
     """Our option for an unknown name, if there is one, and the fix."""
     name = name.lower().replace("-", "_")
@@ -145,16 +152,18 @@ def _similar(name: str, known: frozenset[str]) -> str:
     near = {ours: ours.partition("_") for ours in sorted(known) if abs(len(ours) - len(name)) <= 2}
     for ours, (our_prefix, _underscore, our_rest) in near.items():
         # other roles have variables such as service_list and hosts_state
-        if (prefix == our_prefix and _one_slip(rest, our_rest)) or (
-            rest == our_rest and prefix.rstrip("s") != our_prefix.rstrip("s") and _one_slip(prefix, our_prefix)
+        if (prefix == our_prefix and one_slip(rest, our_rest)) or (
+            rest == our_rest and prefix.rstrip("s") != our_prefix.rstrip("s") and one_slip(prefix, our_prefix)
         ):
             return ours
     # the prefix of the collection is rarer than those of its roles, so a name can differ more
     rests = [ours[len(PREFIX) :] for ours in near if ours.startswith(PREFIX) and f"{prefix}_" == PREFIX]
+    # inventories have their own swarm_join_timeout or swarm_init_timeout
+    rests = [ours for ours in rests if ours not in COMMON]
     return "".join(PREFIX + each for each in difflib.get_close_matches(rest, rests, 1, 0.75))
 
 
-def _one_slip(typed: str, ours: str) -> bool:
+def one_slip(typed: str, ours: str) -> bool:
     """Whether one letter is missing, added, swapped with the next, or wrong. In a short word, a wrong letter makes another word."""
     same = next((index for index, (one, other) in enumerate(zip(typed, ours)) if one != other), min(len(typed), len(ours)))
     left, right = typed[same:], ours[same:]

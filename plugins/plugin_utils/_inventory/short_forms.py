@@ -91,7 +91,12 @@ def health_test(text: str) -> list[str]:
     return text.split(",") if re.match(r"(CMD|CMD-SHELL|NONE)(,|\s|$)", text) else ["CMD-SHELL", text]
 
 
-WORDS: Mapping[str, Callable[[str], list[str]]] = {"command": command, "test": health_test}
+WORDS: Mapping[str, Callable[[str], list[str]]] = {
+    "command": command,
+    "restore_command": command,
+    "test_command": command,
+    "test": health_test,
+}
 """The lists of strings that can be one string."""
 
 
@@ -102,6 +107,10 @@ def is_pairs(option: str) -> bool:
 
 def pair(option: str, text: str) -> tuple[str, str]:
     """The name and the value for "NAME=value". Constraints compare the label of a node with a value, so it cannot be empty."""
+    # the form of curl
+    header = re.fullmatch(r"([^\s:=]+):\s*(.*)", text) if option == "headers" else None
+    if header:
+        return header[1], header[2]
     name, equals, value = text.partition("=")
     if not name or (not equals and option in ("env", "sysctls")):
         raise ValueError("this entry has no name or no value. Write NAME=value.")

@@ -21,20 +21,24 @@ DELAY = 5
 
 
 def confirm(run: Run) -> Json:
-    """How often the role looks for a leader (`attempts`) and for the state of the nodes (`retries`). Raises SwarmError."""
-    host = run.own.value("recover_host")
+    """The `node`, and how often the role looks for a leader (`attempts`) and for the other nodes (`retries`). Raises SwarmError."""
+    host = run.own.value("recover_node")
     if run.own.value("recover_confirmation") != CONFIRMATION or host not in run.active:
         raise SwarmError(
-            f"Nothing was changed. Set recover_host to a remaining manager that answers (-e recover_host=manager1), and type: "
+            f"Nothing was changed. Set recover_node to a remaining manager that answers (-e recover_node=manager1), and type: "
             f"{CONFIRMATION} (or set -e '{{recover_confirmation: {CONFIRMATION}}}')."
         )
     own = run.site[host]
-    return {"attempts": -(-own.value("recover_leader_timeout") // DELAY) + 1, "retries": own.value("recover_wait_timeout") // DELAY}
+    return {
+        "node": host,
+        "attempts": -(-own.value("recover_leader_timeout") // DELAY) + 1,
+        "retries": own.value("recover_wait_timeout") // DELAY,
+    }
 
 
 def plan_recovery(run: Run) -> Json:
     """The addresses of the new cluster and the names of the `lost` nodes, or the first reason against it."""
-    host = run.own.value("recover_host")
+    host = run.own.value("recover_node")
     problems = [f"{reason} Nothing was changed." for reason in (*_only_moved(run, host), *_second_swarm(run, host))][:1]
     moved = f"{host}: it no longer has its address, so the other nodes will not find the new cluster. Run the playbook readdress next."
     warnings = [moved] if _address_gone(run, host) and not problems else []

@@ -86,7 +86,7 @@ def backup_manager(run: Run) -> Json:
         # --limit alone does not make the leader stop
         return host not in run.active or (run.limited and node in leaders), data[node], node in leaders
 
-    return {"host": run.own.value("backup_manager") or min(run.view["managers"], key=cost)}
+    return {"host": run.own.value("backup_node") or min(run.view["managers"], key=cost)}
 
 
 def backup(run: Run) -> Json:

@@ -16,6 +16,7 @@ from ansible.module_utils.common.yaml import yaml_load
 from ...module_utils._core import renames
 from ...module_utils._core.table import Json
 from .._compose.convert import Stack
+from .._inventory.names import common_default
 from .._inventory.source import located
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
 from .._stacks import load_stacks
@@ -56,10 +57,19 @@ OLD_NAMES = {new: old for old, new in renames.VARIABLES.items()}
 
 
 @functools.cache
+def variables_by_role() -> Mapping[str, Mapping[str, Json]]:
+    """The variables of each role, from the argument specs."""
+    found = {}
+    for path in ROLES.glob("*/meta/argument_specs.yml"):
+        entries = yaml_load(path.read_bytes())["argument_specs"].values()
+        found[path.parents[1].name] = {name: spec for entry in entries for name, spec in (entry.get("options") or {}).items()}
+    return found
+
+
+@functools.cache
 def role_variables() -> Mapping[str, Json]:
-    """The type and the default of each variable of a role, from the argument specs."""
-    specs = [yaml_load(path.read_bytes())["argument_specs"] for path in ROLES.glob("*/meta/argument_specs.yml")]
-    return {name: spec for role in specs for entry in role.values() for name, spec in (entry.get("options") or {}).items()}
+    """The type and the default of each variable of a role."""
+    return {name: spec for role in variables_by_role().values() for name, spec in role.items()}
 
 
 class Variables:
@@ -168,7 +178,8 @@ class Variables:
 
     def source(self, name: str) -> str:
         """The name under which a variable is set: its own, its old one, or that of the inventory. "" if it is not set."""
-        return next((each for each in (name, OLD_NAMES.get(name), OF_INVENTORY.get(name)) if each and each in self.raw), "")
+        names = (name, OLD_NAMES.get(name), OF_INVENTORY.get(name), common_default(name))
+        return next((each for each in names if each and each in self.raw), "")
 
     def value(self, name: str) -> Any:
         """The value of a variable of the inventory or of a role."""

@@ -5,4 +5,4 @@
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
 attachments_exclusive: false
 attachments_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
-attachments_wait_timeout: 120
+attachments_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"

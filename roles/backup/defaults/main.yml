@@ -3,9 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 backup_folder: "{{ lookup('ansible.builtin.env', 'PWD') }}/swarm-backups"
-backup_manager: ""
-backup_allow_interruption: false
+backup_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 backup_drain: true
 backup_require_autolock: false
 backup_host_path: /root/.meshwork-swarm-backup.tar.gz
-backup_wait_timeout: 180
+backup_wait_timeout: "{{ swarm_wait_timeout | default(180) }}"

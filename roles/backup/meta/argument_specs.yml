@@ -14,7 +14,7 @@ argument_specs:
           - The directory on the controller for the archives, created with mode 0700. Required in AWX.
           - By default C(swarm-backups) in the current directory.
         type: str
-      backup_manager:
+      backup_node:
         description: The manager to back up. By default a live manager without local data of services, if possible not the leader.
         type: str
         default: ""

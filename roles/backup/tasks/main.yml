@@ -27,7 +27,7 @@
   register: backup_swarm
   run_once: true
   delegate_to: "{{ live_manager_host }}"
-  when: not backup_manager
+  when: not backup_node | default(backup_manager) | default('')
 
 - name: Choose the manager for the backup
   meshwork.swarm._decide:
@@ -44,7 +44,7 @@
   ansible.builtin.assert:
     that: backup_host in ansible_play_hosts
     fail_msg: >-
-      {{ backup_host }}: this manager is not in the run, so the role cannot back up its state. Add it to --limit, or set backup_manager to a manager of
+      {{ backup_host }}: this manager is not in the run, so the role cannot back up its state. Add it to --limit, or set backup_node to a manager of
       this run. Nothing was changed.
     quiet: true
   run_once: true

@@ -4,5 +4,5 @@
 ---
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
 cluster_allow_missing_managers: false
-cluster_wait_timeout: 120
+cluster_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"
 cluster_ignored_states: []

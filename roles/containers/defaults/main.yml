@@ -3,4 +3,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
-containers_wait_timeout: 120
+containers_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"

@@ -21,7 +21,7 @@ engine_registry_cas: {}
 engine_wait_for: [mounts, interfaces]
 engine_swarm: true
 engine_restart: drained
-engine_allow_interruption: false
+engine_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 engine_allow_incompatible: false
 engine_rebalance: true
-engine_wait_timeout: 300
+engine_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

@@ -4,4 +4,4 @@
 ---
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
 images_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
-images_wait_timeout: 300
+images_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

@@ -6,4 +6,4 @@
 ingress_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 ingress_replace: unused
 ingress_bypass: true
-ingress_wait_timeout: 120
+ingress_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"

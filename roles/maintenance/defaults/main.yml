@@ -5,6 +5,6 @@
 maintenance_drain: true
 maintenance_availability: ""
 maintenance_services: []
-maintenance_wait_timeout: 300
+maintenance_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"
 maintenance_edge_hosts: "{{ groups['edge'] | default([]) }}"
 maintenance_require_traffic: false

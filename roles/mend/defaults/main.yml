@@ -3,5 +3,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 mend_restart: drained
-mend_allow_interruption: false
-mend_wait_timeout: 300
+mend_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
+mend_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

@@ -7,4 +7,4 @@ nodes_merge_labels: true
 nodes_zone_label: zone
 nodes_manager: ""
 nodes_accept_data_loss: []
-nodes_wait_timeout: 120
+nodes_wait_timeout: "{{ swarm_wait_timeout | default(120) }}"

@@ -4,5 +4,5 @@
 ---
 # meta/argument_specs.yml also has the variables that have an old name, and those whose defaults follow from the inventory.
 readdress_firewall: true
-readdress_allow_interruption: false
-readdress_wait_timeout: 300
+readdress_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
+readdress_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

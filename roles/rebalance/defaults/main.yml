@@ -3,4 +3,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 rebalance_require_healthcheck: true
-rebalance_wait_timeout: 300
+rebalance_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

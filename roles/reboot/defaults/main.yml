@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 reboot_batch_size: 1
-reboot_allow_interruption: false
+reboot_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 reboot_rebalance: true
 reboot_boot_timeout: 900
-reboot_wait_timeout: 300
+reboot_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

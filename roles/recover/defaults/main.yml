@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml also has the variables that have an old name, and those whose defaults follow from the inventory.
-recover_host: ""
 recover_confirmation: ""
 recover_remove: []
 recover_unlock_key: ""
 recover_install: true
 recover_packages: [python3-cryptography, python3-nacl]
-recover_wait_timeout: 180
+recover_wait_timeout: "{{ swarm_wait_timeout | default(180) }}"

@@ -10,7 +10,7 @@ argument_specs:
         automatically.
       - Fails if the swarm has a leader.
     options:
-      recover_host:
+      recover_node:
         description: The remaining manager, which continues alone. Required.
         type: str
         default: ""

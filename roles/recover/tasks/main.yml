@@ -17,7 +17,7 @@
   retries: "{{ recover_waits.attempts }}"
   delay: 5
   any_errors_fatal: true
-  when: inventory_hostname == recover_host
+  when: inventory_hostname == recover_waits.node
 
 # also those outside of --limit: they can still have the majority
 - name: Read all managers
@@ -37,7 +37,7 @@
   vars:
     maintenance_packages: "{{ recover_packages }}"
   when:
-    - inventory_hostname == recover_host
+    - inventory_hostname == recover_waits.node
     - recover_install | bool
     - recover_unlock_key | length > 0
 
@@ -49,20 +49,20 @@
     data_path_addr: "{{ recover_plan.addresses.data_path_addr | default(omit) }}"
     unlock_key: "{{ recover_unlock_key | default(omit, true) }}"
     wait_timeout: "{{ recover_wait_timeout }}"
-  when: inventory_hostname == recover_host
+  when: inventory_hostname == recover_waits.node
 
 - name: Turn autolock on again, since it is off in the new cluster
   meshwork.swarm.cluster:
     autolock_managers: true
     wait_timeout: "{{ recover_wait_timeout }}"
   when:
-    - inventory_hostname == recover_host
+    - inventory_hostname == recover_waits.node
     - recover_unlock_key | length > 0
     - not ansible_check_mode
 
 - name: Remove the lost nodes
   ansible.builtin.include_tasks: remove_nodes.yml
   when:
-    - inventory_hostname == recover_host
+    - inventory_hostname == recover_waits.node
     - recover_plan.lost | length > 0
     - not ansible_check_mode

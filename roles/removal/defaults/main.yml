@@ -5,4 +5,4 @@
 removal_node: ""
 removal_force: false
 removal_accept_data_loss: []
-removal_wait_timeout: 300
+removal_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

@@ -6,7 +6,7 @@ upgrade_scope: all
 upgrade_reboot_policy: needed
 upgrade_package_timeout: 3600
 upgrade_batch_size: 1
-upgrade_allow_interruption: false
+upgrade_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 upgrade_rebalance: true
 upgrade_boot_timeout: 900
-upgrade_wait_timeout: 300
+upgrade_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

@@ -71,7 +71,7 @@ def test_a_host_that_has_left_is_only_touched_if_it_has_leftovers(networks: list
     assert removal.plan_removal(run({"w1": left}, removal_node="w1"))["leaving"] == leaving
 
 
-RECOVERY = {"recover_host": "m1", "recover_confirmation": "force a new cluster"}
+RECOVERY = {"recover_node": "m1", "recover_confirmation": "force a new cluster"}
 
 
 @pytest.mark.parametrize(("managers", "others", "refused"), [(2, 1, False), (3, 1, False), (3, 2, True), (4, 2, False), (5, 3, True)])

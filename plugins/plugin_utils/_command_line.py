@@ -1,0 +1,143 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks the extra variables of a playbook, before its first task."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from ansible import context
+from ansible.inventory.manager import InventoryManager
+from ansible.parsing.vault import is_encrypted
+from ansible.vars.manager import VariableManager
+
+from ..module_utils._core import renames
+from ..module_utils._core.errors import SwarmError
+from ._ansible_internals import extra_variables
+from ._inventory.extra_variables import Command, Extra, Slip, find_slips
+from ._inventory.playbooks import PLAYBOOKS, SPECS, playbook_variables
+from ._inventory.source import located
+from ._inventory.variables import VARIABLES
+from ._output import warn
+from ._site.variables import role_variables, variables_by_role
+
+COLLECTION = "meshwork.swarm."
+
+
+def describe_command(name: str, extras: Sequence[Extra], hosts: Sequence[str]) -> Command:
+    """A run of a playbook, with the variables from the argument specs."""
+    playbook = PLAYBOOKS[name]
+    of_playbooks = {path.stem: playbook_variables(path.stem) for path in SPECS.glob("*.yml") if path.stem in PLAYBOOKS}
+    own = [*of_playbooks.get(name, ()), *variables_by_role().get(playbook.role or name, ())]
+    if playbook.deploys and name != "site":
+        own += of_playbooks["site"]
+    known = frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES)).union(*of_playbooks.values())
+    return Command(playbook, own, known, extras, hosts)
+
+
+def check_extra_variables(name: str, variables: Mapping[str, Any], loader: Any) -> None:
+    """Warn about the variables that a playbook ignores. Raises SwarmError if it would change something that the user has not meant."""
+    extras = _extras(loader)
+    if not extras:
+        return
+    slips = [slip for slip in find_slips(describe_command(name, extras, variables["groups"]["all"])) if not _is_vault(slip.extra.file)]
+    if not slips:
+        return
+    plays = list(_plays(loader))
+    used = referenced_names([plays, *_inventory_values(variables, loader)])
+    # the user's own tasks, and our other playbooks, can read any variable
+    alone = len(plays) == 1 and _imported(plays[0]).startswith(COLLECTION)
+    problems = []
+    for slip in slips:
+        if slip.extra.name in used:
+            continue
+        reserved = slip.extra.name.startswith(PLAYBOOKS[name].reserved) and slip.extra.name not in role_variables()
+        if slip.certain and PLAYBOOKS[name].changes and (alone or reserved):
+            problems.append(_message(name, slip))
+        else:
+            warn(_message(name, slip))
+    if problems:
+        raise SwarmError("\n".join(problems))
+
+
+def chosen_hosts(name: str, value: Any, hosts: Sequence[str]) -> list[str]:
+    """The hosts that a variable such as reboot_node names. Raises SwarmError, since an empty value must not mean all hosts."""
+    chosen = [str(host).strip() for host in (value if isinstance(value, list) else str(value).split(","))]
+    for host in chosen or [""]:
+        if host not in hosts:
+            raise SwarmError(f"{name}: '{host}' is not a host of the swarm. Use its name in the inventory, such as {hosts[-1]}.")
+    return chosen
+
+
+def referenced_names(value: Any) -> set[str]:
+    """The variables that the templates and the conditions in a value use."""
+    expressions: list[str] = []
+    waiting, seen = [value], set()
+    while waiting:
+        value = waiting.pop()
+        # the hosts of a group share its values
+        if id(value) in seen:
+            continue
+        seen.add(id(value))
+        if isinstance(value, Mapping):
+            waiting += value.values()
+            conditions = value.get("when", [])
+            expressions += map(str, conditions if isinstance(conditions, list) else [conditions])
+        elif isinstance(value, list):
+            waiting += value
+        elif isinstance(value, str):
+            expressions += re.findall(r"\{[{%](.*?)[%}]\}", value, re.DOTALL)
+    names: set[str] = set()
+    for expression in expressions:
+        # a text or an attribute is a variable only for hostvars and the lookup vars
+        code = expression if "vars" in expression else re.sub(r"""'[^']*'|"[^"]*"|\.\w+""", " ", expression)
+        names.update(re.findall(r"\w+", code))
+    return names
+
+
+def _message(playbook: str, slip: Slip) -> str:
+    """Without the value, which can be a secret."""
+    return located(slip.extra.file, f"{slip.extra.name}: the playbook {playbook} has no such variable. {slip.fix}")
+
+
+def _extras(loader: Any) -> list[Extra]:
+    """The extra variables with their files. The loader still has the content of these."""
+    values, files = extra_variables(), {}
+    for option in context.CLIARGS.get("extra_vars") or ():
+        if option.startswith("@"):
+            content = loader.load_from_file(option[1:], trusted_as_template=True, unsafe=True)
+            # a later -e can replace a text
+            files.update({name: option[1:] for name, value in content.items() if not isinstance(value, str) or value == values[name]})
+    return [Extra(str(name), value, files.get(name, "")) for name, value in values.items()]
+
+
+def _is_vault(file: str) -> bool:
+    return Path(file).is_file() and bool(is_encrypted(Path(file).read_bytes()))
+
+
+def _inventory_values(variables: Mapping[str, Any], loader: Any) -> list[Mapping[str, Any]]:
+    """The keyword `hosts` does not see the variables of the inventory, so it is read again."""
+    inventory = InventoryManager(loader, variables["ansible_inventory_sources"])
+    manager = VariableManager(loader, inventory)
+    return [manager.get_vars(host=host) for host in inventory.hosts.values()]
+
+
+def _plays(loader: Any) -> Iterator[Any]:
+    """The plays of the command line. Each of our playbooks counts as one import."""
+    for argument in context.CLIARGS.get("args") or ():
+        path = Path(argument).resolve()
+        if not path.is_file():
+            yield {"import_playbook": argument}
+        elif path.parent == SPECS.parent:
+            yield {"import_playbook": COLLECTION + path.stem}
+        else:
+            yield from loader.load_from_file(str(path), cache="none")
+
+
+def _imported(play: Mapping[str, Any]) -> str:
+    return str(play.get("import_playbook") or play.get("ansible.builtin.import_playbook") or "")

@@ -1,0 +1,159 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the extra variables that were meant for a playbook, but that it would ignore."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from ...module_utils._core import renames
+from .names import meant_variable, one_slip
+from .playbooks import PLAYBOOKS, Playbook
+
+OF_OTHERS = ("ansible_", "awx_", "tower_", "vault_", "molecule_", "semaphore_", "_")
+FILLERS = ("swarm", "id", "name", "only", "mode", "to", "target", "new", "is", "do", "use", "list")
+"""Words that do not change what a name means."""
+SYNONYMS = {
+    "node": ("host", "hosts", "hostname", "nodes", "manager", "worker", "workers", "server", "limit"),
+    "check": ("dry_run", "dryrun", "dry", "noop", "simulate", "preview"),
+    "test": ("drill", "testing", "test_run", "verify", "rehearsal", "trial"),
+    "snapshot": ("snap", "date", "time", "at", "from"),
+    "command": ("cmd",),
+    "batch_size": ("serial", "parallel"),
+    "confirmation": ("confirm",),
+    "version": ("docker_version",),
+}
+TARGETS = ("node", "test", "backup", "snapshot", "service")
+"""The variable of another playbook is a slip if it says what to act on."""
+
+
+@dataclass(frozen=True)
+class Extra:
+    """A variable of `-e`. `file` is empty if it is on the command line."""
+
+    name: str
+    value: Any = None
+    file: str = ""
+
+
+@dataclass(frozen=True)
+class Slip:
+    """A variable that the playbook would ignore. If it is not `certain`, it can be the user's own, or ignoring it does no harm."""
+
+    extra: Extra
+    fix: str
+    certain: bool
+
+
+@dataclass(frozen=True)
+class Command:
+    """One run of a playbook. `own` are its variables, `known` those of the whole collection, and `hosts` those of the inventory."""
+
+    playbook: Playbook
+    own: Sequence[str]
+    known: frozenset[str]
+    extras: Sequence[Extra]
+    hosts: Collection[str] = ()
+
+    def gives(self, name: str) -> bool:
+        """Whether a variable is among the extra ones, under any of its names."""
+        return any(renames.VARIABLES.get(extra.name, extra.name) == name for extra in self.extras)
+
+    def is_for_playbook(self, extra: Extra) -> bool:
+        """False for a file without a variable of this playbook. Many playbooks can share it."""
+        return not extra.file or any(other.file == extra.file and other.name in self.own for other in self.extras)
+
+
+def find_slips(command: Command) -> Iterator[Slip]:
+    """The slips, by their names alone. The caller knows which of these names the user's own files use."""
+    for extra in command.extras:
+        name = renames.VARIABLES.get(extra.name, extra.name)
+        if {name, extra.name}.intersection(command.own) or name.startswith(OF_OTHERS):
+            continue
+        slip = _of_other_playbook(command, extra, name) if name in command.known else _unknown(command, extra)
+        if slip:
+            yield slip
+
+
+def _of_other_playbook(command: Command, extra: Extra, name: str) -> Slip | None:
+    if command.playbook.name == "site" and name in ("stack", "service") and not extra.file:
+        return Slip(extra, f"It applies the whole inventory. For one {name}, run the playbook {name}.", False)
+    if extra.file or command.playbook.deploys:
+        return None
+    for playbook in PLAYBOOKS.values():
+        if playbook.stem(name) in TARGETS:
+            return _by_meaning(command, extra, playbook.stem(name))
+    return _guessed(command, extra) if "_" not in name else None
+
+
+def _unknown(command: Command, extra: Extra) -> Slip | None:
+    meant = meant_variable(extra.name, extra.value, command.known)
+    # a single word, such as `files`, is too common for a misspelling
+    if "_" not in meant:
+        return _guessed(command, extra)
+    if command.playbook.deploys and meant not in ("swarm_group", "stack_options", "deploy_queue_timeout"):
+        # the plan reports it, together with the misspellings in the inventory
+        return None
+    meant = renames.VARIABLES.get(meant, meant)
+    close = difflib.SequenceMatcher(None, extra.name.lower(), meant).ratio() > 0.85
+    misspelled = Slip(extra, f"Did you mean {meant}?", meant in command.own or (close and not extra.file))
+    return misspelled if meant in command.own else _guessed(command, extra) or misspelled
+
+
+def _guessed(command: Command, extra: Extra) -> Slip | None:
+    """A name with other words than ours, such as restore_test or snapshot_id."""
+    playbook = command.playbook
+    words = re.split("[-_.]+", re.sub("(?<=[a-z])(?=[A-Z])", "_", extra.name).lower())
+    rest = [word for word in words if not any(_same(word, ours) for ours in playbook.words)]
+    prefixed = len(rest) < len(words)
+    meaning = "_".join(word for word in rest if word not in FILLERS)
+    names_host = isinstance(extra.value, str) and extra.value.split(",")[0] in command.hosts
+    reserved = "_".join(words).startswith(playbook.reserved) and command.is_for_playbook(extra)
+
+    slip = _by_meaning(command, extra, meaning) or _by_meaning(command, extra, "_".join(words))
+    if playbook.deploys:
+        # the templates of an application can use any common word
+        return slip and replace(slip, certain=slip.certain and "_" in meaning and not extra.file)
+    if not slip and names_host and (prefixed or not meaning):
+        slip = _by_meaning(command, extra, "node")
+    if not slip and words[0] in PLAYBOOKS and meaning.partition("_")[2] in ("snapshot", "test", "backup"):
+        slip = _by_meaning(command, extra, meaning.partition("_")[2])
+    if slip:
+        return replace(slip, certain=reserved or (slip.certain and (prefixed or command.is_for_playbook(extra))))
+    if reserved or (words[0] == playbook.words[0] and command.is_for_playbook(extra)):
+        return Slip(extra, f"Its variables are {', '.join(command.own)}.", reserved)
+    return None
+
+
+def _by_meaning(command: Command, extra: Extra, meaning: str) -> Slip | None:
+    """The slip for a name without its prefix, if the playbook has a variable or an option for it."""
+    playbook = command.playbook
+    stems = {playbook.stem(name): name for name in command.own}
+    if meaning not in stems:
+        meaning = next((ours for ours, others in SYNONYMS.items() if any(_same(meaning, word) for word in (ours, *others))), meaning)
+    meant = _variable_for(meaning, stems)
+    if meaning in playbook.advice:
+        return Slip(extra, playbook.advice[meaning], not command.gives(meant))
+    if meant:
+        return Slip(extra, f"Did you mean {meant}?", not command.gives(meant) and not meant.endswith("timeout"))
+    if meaning == "check" or (meaning in ("test", "plan") and not playbook.deploys):
+        return Slip(extra, "To see the plan without a change, use --check.", str(extra.value).lower() not in ("false", "no", "0"))
+    if meaning == "node" and str(extra.value).split(",")[0] in command.hosts:
+        return Slip(extra, "To choose hosts, use --limit.", True)
+    return None
+
+
+def _variable_for(meaning: str, stems: Mapping[str, str]) -> str:
+    same = [name for stem, name in stems.items() if _same(meaning, stem)]
+    longer = [name for stem, name in stems.items() if f"_{meaning}_" in f"_{stem}_"]
+    return next(iter([*same, *longer]), "")
+
+
+def _same(typed: str, ours: str) -> bool:
+    return typed == ours or (len(ours) > 3 and one_slip(typed, ours))

@@ -1,0 +1,123 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which extra variables stop a playbook, which get a warning, and which pass."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._command_line import chosen_hosts, describe_command, referenced_names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.extra_variables import Extra, find_slips
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import PLAYBOOKS, SPECS
+
+HOSTS = ["m1", "w1", "w2"]
+
+
+def slips(command, file=""):
+    playbook, *pairs = command.split()
+    extras = [Extra(*pair.split("="), file) for pair in pairs]
+    return list(find_slips(describe_command(playbook, extras, HOSTS)))
+
+
+@pytest.mark.parametrize(
+    ("command", "fix"),
+    [
+        ("restore_volume restore_volume_tset=true", "restore_volume_test?"),
+        ("restore_volume restore_test=true", "playbook drill"),
+        ("restore_volume restore_volume_drill=true", "playbook drill"),
+        ("restore_volume test=true", "playbook drill"),
+        ("restore_volume testRestore=true", "playbook drill"),
+        ("restore_volume dry_run=true", "--check"),
+        ("restore_volume snapshot=1a", "restore_volume_snapshot?"),
+        ("restore_volume restore_volume_snapshop=1a", "restore_volume_snapshot?"),
+        ("restore_volume restore_volume_snapshot_id=1a", "restore_volume_snapshot?"),
+        ("restore_volume retsore_snapshot=1a", "restore_volume_snapshot?"),
+        ("restore_volume drill_snapshot=1a", "restore_volume_snapshot?"),
+        ("restore_volume restore_volume_host=w2", "restore_volume_node?"),
+        ("restore_volume restore_host=w2", "restore_volume_node?"),
+        ("restore_volume target=w2", "restore_volume_node?"),
+        ("restore_volume restore_volume_carefully=true", "Its variables are"),
+        ("drill drill_backup=db", "restore_volume_backup?"),
+        ("undo_restore undo_restore_backup=db", "restore_volume_backup?"),
+        ("restore restore_volume_test=true", "--check"),
+        ("reboot reboot_host=w1", "reboot_node?"),
+        ("reboot reboot_nodes=w1,w2", "reboot_node?"),
+        ("reboot node=w1", "reboot_node?"),
+        ("reboot reboot=w1", "reboot_node?"),
+        ("reboot reboot_exclude=w1", "reboot_node?"),
+        ("upgrade reboot_node=w1", "upgrade_node?"),
+        ("upgrade upgrade_reboot=never", "upgrade_reboot_policy?"),
+        ("upgrade docker_version=28", "engine_version?"),
+        ("upgrade engine_verison=28", "engine_version?"),
+        ("remove_node remove_node=w1", "removal_node?"),
+        ("move_volume service=db", "move_volume_service?"),
+        ("reset reset_node=w1", "playbook remove_node"),
+        ("reset removal_node=w1", "playbook remove_node"),
+        ("mend mend_node=w1", "--limit"),
+        ("stack swarm_gruop=staging", "swarm_group?"),
+        ("site approved_plan=plan.json", "site_approved_plan?"),
+        ("site dry_run=true", "--check"),
+    ],
+)
+def test_a_slip_is_certain_and_has_the_right_form(command, fix):
+    (slip,) = slips(command)
+    assert slip.certain and fix in slip.fix
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "reboot reboot_reason=kernel",
+        "reboot reboot_timeout=900",
+        "backup backup_password=x",
+        "remove_node node=w1 removal_node=w1",
+        "stack stack=shop files=a.yml",
+        "site node=w1",
+        "site stack=shop",
+    ],
+)
+def test_a_name_in_doubt_is_not_certain(command):
+    assert [slip.certain for slip in slips(command)] == [False]
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "stack stack=shop tag=2 stack_version=2 image_tag=2 env=prod domain=a.org test=true site_approved_plan=a",
+        "site site_name=shop site_url=a host=a.org version=2",
+        "restore_volume restore_volume_backup=db restic_password=x ticket=7 vault_restore_test=1 awx_job_id=1 ansible_host=w1",
+        "reboot rebalance_wait_timeout=5 swarm_wait_timeout=5 engine_version=28 env=prod target=production",
+        "recover recover_host=m1 recover_patience=0",
+        "restore restore_host=m1",
+        "backup backup_manager=m1",
+    ],
+)
+def test_other_variables_pass(command):
+    assert slips(command) == []
+
+
+def test_a_common_word_in_a_file_is_certain_only_beside_a_variable_of_the_playbook():
+    assert [slip.certain for slip in slips("restore_volume snapshot=1", "all.yml")] == [False]
+    assert [slip.certain for slip in slips("restore_volume snapshot=1 restore_volume_backup=db", "restore.yml")] == [True]
+    assert slips("reboot removal_node=w1", "all.yml") == []
+
+
+def test_only_the_variables_of_a_template_count_as_used():
+    value = {"a": ["snapshot {{ tag | default('test') }} {{ x.node }}", "{{ lookup('vars', 'drill') }}"], "when": "force"}
+    assert referenced_names(value) & {"snapshot", "tag", "test", "node", "drill", "force"} == {"tag", "drill", "force"}
+
+
+@pytest.mark.parametrize("value", ["", [], None, "w9", "w1,w9", "w*"])
+def test_a_node_that_does_not_exist_never_means_all(value):
+    with pytest.raises(SwarmError, match="is not a host of the swarm"):
+        chosen_hosts("reboot_node", value, HOSTS)
+
+
+@pytest.mark.parametrize("path", sorted(SPECS.parent.glob("*.yml")), ids=lambda path: path.stem)
+def test_each_playbook_checks_its_extra_variables(path):
+    first = next(play for play in yaml.load(path.read_text(), yaml.CSafeLoader) if play["hosts"] != "localhost")
+    assert path.stem in PLAYBOOKS and f"playbook='{path.stem}'" in first["hosts"]
+    assert describe_command(path.stem, [], []).own
