@@ -14,6 +14,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Json
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._planning import decide, plan_host, read_host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.compare import compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.one_manager import needed_hosts
@@ -29,6 +30,7 @@ class ActionModule(ActionBase):
     _supports_async = False
     _VALID_ARGS = frozenset(("read",))
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the results for the later tasks."""
         super().run(tmp, task_vars)

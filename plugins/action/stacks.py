@@ -34,6 +34,7 @@ def options() -> dict[str, Any]:
         "image_references": {"type": "dict", "default": {}},
         "_host_addresses": {"type": "dict", "default": {}},
         "_planned": {"type": "dict", "default": {}},
+        "_listeners": {"type": "list", "elements": "dict", "default": []},
         "_backups": {"type": "list", "elements": "dict", "default": []},
         "_plans": {"type": "dict", "default": {}},
         "_only_changed": {"type": "bool", "default": False},

@@ -58,6 +58,12 @@ options:
     description:
       - For internal use by the action plugin of this module, which shows the progress.
     type: dict
+  _listeners:
+    description: Private. The ports that the programs of each host use.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.5.0
   _backups:
     description: Private. What the backups of the inventory save of each service.
     type: list

@@ -154,6 +154,12 @@ options:
     description: Private. The plans that the playbook has just shown, so that the stacks are not planned again.
     type: dict
     default: {}
+  _listeners:
+    description: Private. The ports that the programs of each host use.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.5.0
   _backups:
     description: Private. What the backups of the inventory save of each service.
     type: list

@@ -34,7 +34,7 @@ from ._results import merge_results
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
-FOR_SERVICES = ("_backups", "_checks", "_skip_checks", "_compare_tags", "_timeout_name", "supersede_updates")
+FOR_SERVICES = ("_backups", "_listeners", "_checks", "_skip_checks", "_compare_tags", "_timeout_name", "supersede_updates")
 """Options that the playbooks have for the module `services`."""
 _ENTRY = re.compile(r"\b(network|secret|config|service)s\[\d+\] \(([^)]+)\)")
 

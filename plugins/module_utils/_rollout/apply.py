@@ -10,6 +10,7 @@ import secrets
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
+from functools import cache, partial
 from time import monotonic
 from typing import Any
 
@@ -32,8 +33,10 @@ from .._services.image_names import host, registry_of
 from .._services.model import SERVICE, forced_updates, is_job, read_service
 from .._services.mounts import without_defaults
 from .._services.ports import read_ports, show_ports
+from .._services.read_listeners import known_listeners
 from .._services.spec import has_placement, with_placement
 from .._services.suspended_ports import mesh_ports
+from .._services.taken_ports import with_taken_ports
 from .._services.tasks import moved_tasks
 from .apply_ports import VirtualIP
 from .apply_proof import Proofs
@@ -105,6 +108,7 @@ class ServicesWork(ManagerWork[Services]):
         self._tests_images = not (self.watch and self.watch.applied)
         self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
         super().__init__(module, "services")
+        self._listeners = cache(partial(known_listeners, self.engine, module.params["_listeners"]))
         self.timeout_name = module.params["_timeout_name"]
         self._proofs = Proofs(self.engine, module.params, items, self.watch.kept if self.watch else {})
         self._data = DataReader(self.engine, module.params["_backups"])
@@ -152,6 +156,7 @@ class ServicesWork(ManagerWork[Services]):
 
     def plan(self, found: Services) -> Plan[Services]:
         plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
+        plan = with_taken_ports(plan, self.requested.items, self._listeners)
         if self._tests_images and not plan.problems and not self.assumed:
             plan = self._with_tested_images(plan)
         changed = {*(step.name for step in plan.steps), *self.updated, *self.created, *self.rolled_back}

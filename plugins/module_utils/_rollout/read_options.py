@@ -73,6 +73,7 @@ def options() -> dict[str, Any]:
         "wait": {"type": "bool", "default": True},
         "only_possible": {"type": "bool", "default": False},
         "logs": {"type": "bool"},
+        "_listeners": {"type": "list", "elements": "dict", "default": []},
         "_backups": {"type": "list", "elements": "dict", "default": []},
         "_progress": {"type": "dict"},
         "_only_changed": {"type": "bool", "default": False},

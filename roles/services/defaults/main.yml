@@ -6,4 +6,4 @@
 services_exclusive: false
 services_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
 services_supersede_updates: false
-services_wait_timeout: 300
+services_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

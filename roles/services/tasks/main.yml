@@ -9,3 +9,11 @@
 
 - name: Manage secrets, configs and services
   ansible.builtin.import_tasks: services.yml
+
+- name: Lead earlier clients to new UDP ports
+  ansible.builtin.include_role:
+    name: meshwork.swarm.ingress
+    tasks_from: udp
+    apply:
+      tags: [always]
+  when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0

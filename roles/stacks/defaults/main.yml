@@ -4,4 +4,4 @@
 ---
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
 stacks_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
-stacks_wait_timeout: 300
+stacks_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

@@ -7,5 +7,21 @@
     name: meshwork.swarm.live_manager
     tasks_from: once
 
+- name: Test ESP before a network is encrypted
+  ansible.builtin.include_role:
+    name: meshwork.swarm.preflight
+    tasks_from: encryption
+    apply:
+      tags: [always]
+  when: __live_manager_hosts.hosts.newly_encrypted | default([]) | length > 0
+
 - name: Deploy the stacks
   ansible.builtin.import_tasks: stacks.yml
+
+- name: Lead earlier clients to new UDP ports
+  ansible.builtin.include_role:
+    name: meshwork.swarm.ingress
+    tasks_from: udp
+    apply:
+      tags: [always]
+  when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
