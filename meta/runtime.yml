@@ -59,6 +59,8 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     cluster_info:
       action_plugin: meshwork.swarm.read
+    evidence:
+      action_plugin: meshwork.swarm.read
     image_references:
       action_plugin: meshwork.swarm.read
     preflight_host:

@@ -57,7 +57,10 @@ def role_specs(role: str) -> Specs:
 
 
 def specs_of(name: str) -> Specs:
-    return playbook_variables(name) if (SPECS / f"{name}.yml").exists() else role_specs(name)
+    of_playbook = playbook_variables(name) if (SPECS / f"{name}.yml").exists() else {}
+    # the variables of the playbook trace replace those of its role
+    has_role = name != "trace" and (CHECKOUT / "roles" / name).exists()
+    return {**of_playbook, **(role_specs(name) if has_role else {})}
 
 
 def markdown(description: str | list[str]) -> str:
