@@ -13,7 +13,7 @@ import docs_site
 import pytest
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-MANUAL = [CHECKOUT / "README.md", CHECKOUT / "inventories" / "production" / "README.md", *CHECKOUT.glob("docs/**/*.md")]
+MANUAL = [CHECKOUT / "README.md", *CHECKOUT.glob("inventories/*/README.md"), *CHECKOUT.glob("docs/**/*.md")]
 PAGES = [*MANUAL, CHECKOUT / "CONTRIBUTING.md", CHECKOUT / "inventories" / "README.md", *CHECKOUT.glob("roles/*/README.md")]
 
 
@@ -49,6 +49,11 @@ def test_each_block_of_code_is_closed():
 def test_a_reader_finds_each_page():
     linked = {target for page in MANUAL for target, _anchor in links(page) if target != page}
     assert [page.name for page in MANUAL[1:] if page not in linked] == []
+
+
+def test_each_playbook_has_its_page():
+    listed = {target.stem for target, _anchor in links(CHECKOUT / "docs" / "playbooks.md") if target.parent.name == "playbooks"}
+    assert listed == {path.stem for path in CHECKOUT.glob("playbooks/*.yml")}
 
 
 def test_an_empty_line_ends_each_table():

@@ -21,6 +21,8 @@ from .machines import LAB, eventually, run
 
 ADDRESS = "10.97.0.1"
 ACME, HOOKS, RESTIC = f"https://{ADDRESS}:14000/dir", f"http://{ADDRESS}:8100", f"http://{ADDRESS}:8101"
+FIRST_NODE = "10.97.0.11"
+"""Where the ACME server sends an HTTP challenge, for any name."""
 DNS_TOKEN = "token-of-the-dns-provider"
 
 
@@ -68,7 +70,7 @@ def serving(netns: str, folder: Path) -> Iterator[Outside]:
     # by default, pebble waits and refuses requests at random
     pebble = ("env", "PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", program("pebble"))
     servers = {
-        "dns": (program("pebble-challtestsrv"), *only_dns),
+        "dns": (program("pebble-challtestsrv"), *only_dns, f"-defaultIPv4={FIRST_NODE}", "-defaultIPv6="),
         "hooks": (sys.executable, str(Path(__file__).with_name("outside_hooks.py")), ADDRESS, "8100", DNS_TOKEN, str(folder)),
         "pebble": (*pebble, "-dnsserver=127.0.0.1:8053", f"-config={_configure_pebble(outside)}"),
     }
@@ -110,5 +112,5 @@ def _configure_pebble(outside: Outside) -> Path:
         request = f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=pebble -addext subjectAltName=IP:{ADDRESS}"
         run([*request.split(), "-keyout", str(key), "-out", str(certificate)])
     addresses = {"listenAddress": f"{ADDRESS}:14000", "managementListenAddress": f"{ADDRESS}:15000"}
-    config.write_text(json.dumps({"pebble": {**addresses, "certificate": str(certificate), "privateKey": str(key)}}))
+    config.write_text(json.dumps({"pebble": {**addresses, "httpPort": 80, "certificate": str(certificate), "privateKey": str(key)}}))
     return config

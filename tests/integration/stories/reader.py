@@ -35,7 +35,7 @@ def blocks(language: str) -> list[str]:
 
 @dataclass
 class Reader:
-    """A user who follows the page, in a folder outside of the checkout, without an ansible.cfg."""
+    """A user who follows the page, in a folder outside of the checkout."""
 
     machines: Machines
     home: Path
@@ -70,7 +70,7 @@ def commands() -> list[tuple[str, str]]:
 
 
 @contextmanager
-def reading(machines: Machines, home: Path, name: str) -> Iterator[Reader]:
+def installed(machines: Machines, home: Path, name: str) -> Iterator[Reader]:
     """A reader who has installed the collection. `name` is the folder of the transcript."""
     programs = Path(os.environ.get("STORY_ANSIBLE_PLAYBOOK") or sys.executable).absolute().parent
     lab = yaml.safe_load(run([str(LAB), "--name", machines.name, "inventory"]).stdout)
@@ -87,12 +87,20 @@ def reading(machines: Machines, home: Path, name: str) -> Iterator[Reader]:
     user.transcript.write_text("")
     user.types(f"ansible-playbook --version && ansible-galaxy collection build {shlex.quote(str(CHECKOUT))}")
     user.types("ansible-galaxy collection install -p ~/.ansible/collections meshwork-swarm-*.tar.gz")
+    yield user
+    # The shared connections of Ansible would keep the network namespace of the lab.
+    for connection in home.glob(".ansible/cp/*"):
+        run(["ssh", "-S", str(connection), "-O", "exit", "node"], check=False)
+
+
+@contextmanager
+def reading(machines: Machines, home: Path, name: str) -> Iterator[Reader]:
+    """The same, with the ansible.cfg and the image of the page."""
     (inventory,) = blocks("yaml")
     (service,) = yaml.safe_load(inventory)["swarm"]["vars"]["swarm_services"]
     folder = "/etc/systemd/system/docker.service.d"
     for node in machines.nodes:
         machines.shell(node, f"cat > {folder}/stand-in.conf", stdin=STAND_IN.format(image=service["image"]))
-    yield user
-    # The shared connections of Ansible would keep the network namespace of the lab.
-    for connection in home.glob(".ansible/cp/*"):
-        run(["ssh", "-S", str(connection), "-O", "exit", "node"], check=False)
+    (home / "ansible.cfg").write_text(blocks("ini")[0])
+    with installed(machines, home, name) as user:
+        yield user

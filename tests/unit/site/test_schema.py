@@ -165,7 +165,7 @@ def examples() -> Iterator[Any]:
     files = [*CHECKOUT.glob("inventories/*/*.yml"), *CHECKOUT.glob("inventories/*/group_vars/**/*.yml")]
     for file in [*files, CHECKOUT / "tests/unit/inventory/samples/shop.yml"]:
         yield pytest.param(file.read_text(encoding="utf-8"), id=str(file.relative_to(CHECKOUT)))
-    for file in [CHECKOUT / "README.md", *CHECKOUT.glob("docs/*.md"), *CHECKOUT.glob("roles/*/README.md")]:
+    for file in [CHECKOUT / "README.md", *CHECKOUT.glob("docs/**/*.md"), *CHECKOUT.glob("roles/*/README.md")]:
         for number, text in enumerate(re.findall(r"^```yaml\n(.*?)^```", file.read_text(encoding="utf-8"), re.DOTALL | re.MULTILINE)):
             if "swarm" in text and isinstance(load(text), dict):
                 yield pytest.param(text, id=f"{file.relative_to(CHECKOUT)}:{number}")
@@ -181,6 +181,7 @@ def validator() -> Any:
 def with_settings(text: str) -> str:
     """An example in which the references to the production settings have their values, as after Ansible's templating."""
     settings = load((CHECKOUT / "inventories/production/group_vars/swarm/settings.yml").read_text(encoding="utf-8"))
+    settings |= load((CHECKOUT / "inventories/one-server/hosts.yml").read_text(encoding="utf-8"))["swarm"]["vars"]
     for name, value in settings.items():
         text = text.replace(f'"{{{{ {name} }}}}"', json.dumps(value)) if isinstance(value, (dict, int, str)) else text
     return text
