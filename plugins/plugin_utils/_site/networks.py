@@ -141,6 +141,8 @@ def networks(run: Run) -> Json | None:
     options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "exclusive", "wait_timeout")}
     rolling = run.active if any(each.get("replace", "never") != "never" for each in own.networks_list) else ()
     nodes = [listed_node(run, name).get("id") for name in rolling if availability(run, name) == "active"]
+    if rolling and "preflight" not in run.skipped_tags:
+        options["_proved"] = run.result("__networks_verdict").get("proved", {}) if "_test" in run.result("networks_result") else {}
     return {**options, **host_addresses(run), "_container_nodes": [*filter(None, nodes)]}
 
 

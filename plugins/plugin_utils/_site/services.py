@@ -16,6 +16,7 @@ from .._compose.plan import planned_encryption
 from .._stacks import load_stacks
 from .answers import compares, service_checks
 from .networks import absent, host_addresses, names, present, requested_ingress
+from .ports import listeners_option
 from .run import Run
 from .service_backups import backups_option
 from .variables import Variables
@@ -158,6 +159,7 @@ def services(run: Run) -> Json | None:
         **_references(run, "services"),
         **_tests(run),
         **_backups(run),
+        **listeners_option(run),
         **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
     }
 
@@ -168,6 +170,7 @@ def stacks(run: Run) -> Json | None:
         return None
     options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run), **_tests(run)}
     options.update(_backups(run))
+    options.update(listeners_option(run))
     options.update({"_planned": planned_objects(run.own)} if run.check_mode or run.planning else {})
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
 

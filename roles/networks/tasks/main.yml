@@ -7,6 +7,14 @@
     name: meshwork.swarm.live_manager
     tasks_from: once
 
+- name: Test ESP before a network is encrypted
+  ansible.builtin.include_role:
+    name: meshwork.swarm.preflight
+    tasks_from: encryption
+    apply:
+      tags: [always]
+  when: __live_manager_hosts.hosts.newly_encrypted | default([]) | length > 0
+
 - name: Check if any host has local networks
   meshwork.swarm._decide:
     what: local_networks_used

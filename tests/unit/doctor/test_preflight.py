@@ -234,3 +234,31 @@ def test_the_site_stops_for_a_closed_port_and_warns_of_a_full_disk(facts: Facts)
     assert problem.startswith("PortReachable: esp between node2 and all other hosts")
     assert warning.startswith("DiskSpace: node3")
     assert site_messages(run_checks(preflight, ["PortReachable", "DiskSpace"])) == ([], [])
+
+
+MEMBERS = tuple(replace(peer, member=True) for peer in PEERS)
+
+
+def refusals_for_members(facts: Facts, tested: str) -> str:
+    with_ports = {name: {**own, "members": tested} for name, own in facts.items()}
+    return " ".join(site_messages(run_checks(Preflight(MEMBERS, with_ports, networks=NETWORKS)))[0])
+
+
+def test_a_new_encrypted_network_depends_only_on_esp_between_members(facts: Facts) -> None:
+    del facts["node2"]["arrived"]["10.0.0.1"]["4789/udp"]
+    assert not refusals_for_members(facts, "esp")
+    assert "4789/udp between" in refusals_for_members(facts, "all")
+    close_esp(facts)
+    assert "PortReachable: esp between node2 and all other hosts" in refusals_for_members(facts, "esp")
+
+
+def test_esp_that_the_firewall_of_a_member_drops(facts: Facts) -> None:
+    facts["node1"]["accepted"] = ["10.0.0.2", "10.0.0.3"]
+    facts["node2"]["accepted"] = []
+    assert "the firewall on node2 drops ESP" in refusals_for_members(facts, "esp")
+
+
+@pytest.mark.parametrize("peers", [MEMBERS, PEERS[:1], tuple(replace(peer, data_path="fd00::1") for peer in PEERS)])
+def test_a_path_without_test_packets_is_not_ok(facts: Facts, peers: tuple[Peer, ...]) -> None:
+    states = {result.name: result.state for result in run_checks(Preflight(peers, facts, networks=NETWORKS))}
+    assert states["PortReachable"] == states["PathMTU"] == "untested"

@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Published ports that SSH, the swarm or another program uses."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.item import parse_items
+from ansible_collections.meshwork.swarm.plugins.module_utils._nodes.plan import joining_node
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.plan import RequestedServices, Services, plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.listeners import Listeners
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.model import SERVICE
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.taken_ports import with_taken_ports
+
+HOSTS = [
+    Listeners("m1", "m1", True, 7789, {"22/tcp": "sshd", "80/tcp": "nginx"}, ["22/tcp"]),
+    Listeners("w1", "w1", False, 7789, {"2222/tcp": "systemd"}, ["2222/tcp"]),
+    Listeners("w2", "w2", False, 7789, ssh=["2200/tcp"], unread=True),
+]
+NODES = tuple(joining_node({"id": host.name, "name": host.name, "role": "manager" if host.manager else "worker"}) for host in HOSTS)
+
+
+def judged(port: str, mode: str = "ingress", exists: bool = False, **options: Any) -> tuple[str, str]:
+    """Return the problems and the warnings for a service with this port."""
+    number, protocol = port.split("/")
+    publish = [{"target_port": 80, "published_port": number, "protocol": protocol, "mode": mode}]
+    entries = parse_items(SERVICE, [{"name": "git", "image": "git:1", "state": "present", "publish": publish, **options}], "services")
+    plan = plan_services(RequestedServices(entries), Services(nodes=NODES))
+    plan = with_taken_ports(type(plan)(plan.after if exists else plan.before, plan.after), entries, lambda: HOSTS)
+    return " ".join(map(str, plan.problems)), " ".join(plan.warnings)
+
+
+@pytest.mark.parametrize(
+    ("port", "reason"),
+    [
+        ("22/tcp", "22/tcp is the SSH port of m1"),
+        ("20-25/tcp", "22/tcp is the SSH port of m1"),
+        ("2222/tcp", "2222/tcp is the SSH port of w1"),
+        *((port, f"the swarm itself uses {port}") for port in ("2377/tcp", "7946/tcp", "7946/udp", "7789/udp")),
+    ],
+)
+def test_a_vital_port_is_refused_unless_it_is_already_published(port: str, reason: str) -> None:
+    assert reason in judged(port)[0]
+    problems, warnings = judged(port, exists=True)
+    assert not problems and reason in warnings
+
+
+@pytest.mark.parametrize(
+    ("port", "warning"),
+    [("80/tcp", "nginx listens on 80/tcp on m1"), ("2200/tcp", "can be the SSH port of w2"), ("22/udp", "conntrack -D -p udp --dport 22")],
+)
+def test_other_users_of_a_new_port_are_named_once(port: str, warning: str) -> None:
+    problems, warnings = judged(port)
+    assert not problems and warning in warnings
+    assert judged(port, exists=True) == ("", "")
+
+
+def test_host_mode_counts_only_the_nodes_of_the_service() -> None:
+    assert judged("22/tcp", "host", placement={"constraints": ["node.role == worker"]}) == ("", "")
+    assert "A task cannot start" in judged("22/tcp", "host", placement={"constraints": ["node.role == manager"]})[0]
+    assert "A task cannot start" in judged("22/tcp", "host")[1]
