@@ -93,7 +93,7 @@ def firewall(run: Run) -> Json:
         "block_local_vxlan": encrypted and not any(first <= version < last for first, last in FIXED_ENGINES),
         "start_firewalld": _starts_firewalld(run),
         **({"vrrp": bool(hosts.floating["shared"])} if hosts.floating and not hosts.floating["problems"] else {}),
-        **own.options("firewall", *given),
+        **own.options("firewall", *given, "guard"),
     }
 
 
@@ -121,7 +121,7 @@ def after_firewall(run: Run, result: Json) -> Json:
     notes = {
         f"The swarm has nodes that are not in the inventory: {', '.join(run.hosts.unlisted)}. The firewalls still allow them. Add them to "
         "the inventory, or remove them with the playbook remove_node.": run.hosts.unlisted and run.host == run.active[0],
-        f"A reload of firewalld has removed rules of Docker: {', '.join(missing)}. "
+        f"A reload or flush of the firewall has removed rules of Docker: {', '.join(missing)}. "
         "Run `systemctl restart docker` on this host to restore them.": missing and not restarts,
         "firewalld starts, and Docker restarts. The role changes one host at a time.": run.check_mode and result.get("starts_firewalld"),
         f"Any client can reach {', '.join(open_ports)}. To limit the clients, set swarm_published.": open_ports,
@@ -138,8 +138,10 @@ def docker_rules(run: Run) -> Json | None:
 
 def after_docker_rules(run: Run, result: Json) -> Json:
     """Adds the rules of Docker that are still `lost`."""
-    expected = dict.fromkeys([*run.result("firewall_result")["left"].get("at_risk", ()), *result.get("missing_docker_rules", ())])
-    return {**result, "changed": False, "lost": [rule for rule in expected if rule not in result.get("docker_rules", ())]}
+    before = run.result("firewall_result")
+    existed = before.get("docker_rules", ()) if before.get("reloads_firewalld") else ()
+    gone = [rule for rule in existed if rule not in result.get("docker_rules", ())]
+    return {**result, "changed": False, "lost": list(dict.fromkeys([*gone, *result.get("missing_docker_rules", ())]))}
 
 
 def preflight_host(run: Run) -> Json:

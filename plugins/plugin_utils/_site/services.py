@@ -17,6 +17,7 @@ from .._stacks import load_stacks
 from .answers import compares, service_checks
 from .networks import absent, host_addresses, names, present, requested_ingress
 from .ports import listeners_option
+from .release_options import release_options
 from .run import Run
 from .service_backups import backups_option
 from .variables import Variables
@@ -158,6 +159,7 @@ def services(run: Run) -> Json | None:
         "planned": {**planned_objects(own), **newest},
         **_references(run, "services"),
         **_tests(run),
+        **release_options(run, "services"),
         **_backups(run),
         **listeners_option(run),
         **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
@@ -169,6 +171,7 @@ def stacks(run: Run) -> Json | None:
     if not run.own.stacks_list:
         return None
     options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run), **_tests(run)}
+    options.update(release_options(run, "stacks"))
     options.update(_backups(run))
     options.update(listeners_option(run))
     options.update({"_planned": planned_objects(run.own)} if run.check_mode or run.planning else {})

@@ -77,7 +77,7 @@ def web(port: int, *sources: str) -> dict[str, Any]:
             {"published": [web(80), web(80, "peers")]},
             "published[1].port: '80/tcp' is not valid. Use each port only once. List all its sources in one entry.",
         ),
-        ({"published": [web(0)]}, "published[0].port: 0 is not valid. Use a port from 1 to 65535."),
+        ({"published": [web(0)]}, "published[0].port: 0 is not valid. Use a port from 1 to 65535, or a range such as 8000-8009."),
         ({"peers": []}, "peers: [] is not valid. Use the addresses of all hosts of the cluster."),
         (
             {"peers": ["10.9.0.11", "10.9.0.300"]},
