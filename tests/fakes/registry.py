@@ -26,6 +26,7 @@ class Registry:
     passwords: set[str] = field(default_factory=set)
     missing: set[str] = field(default_factory=set)
     builds: dict[str, str] = field(default_factory=dict)
+    architectures: dict[str, list[str]] = field(default_factory=dict)
     error: Exception | None = None
     asked: list[str] = field(default_factory=list)
 
@@ -41,4 +42,8 @@ class Registry:
             raise Refusal(401, "unauthorized: authentication required")
         if image in self.missing:
             raise Refusal(404, "manifest unknown: manifest unknown")
-        return {"Descriptor": {"digest": "sha256:" + hashlib.sha256(self.builds.get(image, image).encode()).hexdigest()}}
+        platforms = [{"architecture": name, "os": "linux"} for name in self.architectures.get(image.partition("@")[0], ())]
+        return {
+            "Platforms": platforms or None,
+            "Descriptor": {"digest": "sha256:" + hashlib.sha256(self.builds.get(image, image).encode()).hexdigest()},
+        }

@@ -16,10 +16,11 @@ from .._core.plan import Plan, Step
 from .._core.work import Reconciliation
 from .._engine import client
 from .._membership.apply_manager import apply_call
+from .._registries.read_machines import read_machines
 from .._registries.registry import credentials, registry_options
 from .._services.image_names import familiar
 from .plan import Image, Images, listed_as, missing_copies, old_images, plan_images
-from .read import in_containerd, read_digests, read_free_space, read_images, read_layers, read_machines
+from .read import in_containerd, read_digests, read_free_space, read_images, read_layers
 
 
 class ImagesWork(Reconciliation[Images]):

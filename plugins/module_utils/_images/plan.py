@@ -11,14 +11,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from .._core.plan import Call, Plan, Problem, Step
+from .._registries.architectures import architecture_of, runs_on
 from .._registries.image_references import ID_LENGTH
 from .._services.image_names import familiar, registry_of, repository
 
 DEPLOYED = re.compile(f":.*-([0-9a-f]{{{ID_LENGTH}}})$")
 """The tag under which services use a copied image."""
-MACHINES = {"amd64": "x86_64", "arm64": "aarch64", "386": "i386", "loong64": "loongarch64"}
-"""The architectures of images for which the kernel and QEMU have other names."""
-ALSO_RUNS = {"x86_64": ("i386",), "aarch64": ("arm",), "armv7l": ("arm",), "armv6l": ("arm",), "i686": ("i386",)}
 
 
 @dataclass(frozen=True)
@@ -69,21 +67,16 @@ def plan_images(
         for image in missing
         if image.copied and not image.id
     ]
-    foreign = [(image.certain, _foreign(image, found)) for image in available if not _runs(found.architectures.get(image.name), found)]
+    foreign = [
+        (image.certain, _foreign(image, found)) for image in available if not runs_on(found.architectures.get(image.name), found.machines)
+    ]
     warnings += [str(problem) for certain, problem in foreign if not certain]
     return Plan(found, replace(found, ids=after), tuple(steps), tuple(problem for certain, problem in foreign if certain), tuple(warnings))
 
 
-def _runs(architecture: str | None, found: Images) -> bool:
-    """Whether the host can run an image of this architecture. True if one of the two is unknown."""
-    if not architecture or not found.machines:
-        return True
-    return MACHINES.get(architecture, architecture) in (*found.machines, *ALSO_RUNS.get(found.machines[0], ()))
-
-
 def _foreign(image: Image, found: Images) -> Problem:
     machine = found.machines[0]
-    own = next((name for name, each in MACHINES.items() if each == machine), "arm" if machine.startswith("arm") else machine)
+    own = architecture_of(machine)
     return Problem(
         f"image {image.name}",
         f"it is built for {found.architectures[image.name]}, and this host is {own}, so its tasks cannot start here",

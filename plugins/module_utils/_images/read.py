@@ -11,7 +11,6 @@ import shutil
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from itertools import zip_longest
-from pathlib import Path
 from typing import Any, Callable
 
 from .._core.errors import EngineError, EngineUnreachable, OptionErrors, SwarmError
@@ -30,7 +29,6 @@ from .plan import Images, listed_as
 KEEP, DIFFER = "services keep the digest that they have", "the nodes can run different versions"
 IMAGE = ("TaskTemplate", "ContainerSpec", "Image")
 CONTAINERD_ROOT = "/var/lib/containerd"
-BINARY_FORMATS = Path("/proc/sys/fs/binfmt_misc")
 
 
 def read_images(engine: Engine, with_containers: bool) -> Images:
@@ -45,12 +43,6 @@ def read_images(engine: Engine, with_containers: bool) -> Images:
 def in_containerd(info: Mapping[str, Any]) -> bool:
     """Whether containerd stores the images of the host, as on new installations of Engine 29."""
     return any("containerd" in str(value) for _name, value in info.get("DriverStatus") or ())
-
-
-def read_machines(info: Mapping[str, Any]) -> tuple[str, ...]:
-    """The architecture of the host, and those that it emulates with QEMU."""
-    emulated = [path.name.partition("-")[2] for path in BINARY_FORMATS.glob("qemu-*")]
-    return (str(info["Architecture"]), *emulated) if info.get("Architecture") else ()
 
 
 def read_free_space(info: Mapping[str, Any]) -> int:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import copy
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum
 
@@ -15,22 +16,26 @@ from .._core.errors import EngineError
 from .._core.item import OUR_LABELS
 from .._core.plan import Problem
 from .._core.table import Document, Json, dig
+from .._networks.address_plan import list_names
 from .._services.image_names import HUB, familiar, registry_of
+from .architectures import architecture_of, runs_on
 
 DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
 """The image of a service with the digest that its tag had when the tasks were last replaced."""
 WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry"
 # The Engine returns some answers of a registry as HTTP 500, with their text.
 _DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
+_LIMITED = re.compile("toomanyrequests|too many requests|HTTP 429", re.IGNORECASE)
 _MISSING = re.compile("manifest unknown|name unknown|unknown: .*not found", re.IGNORECASE)
 
 
 class Reply(Enum):
-    """What a registry says about an image. SILENT includes its own errors and rate limits."""
+    """What a registry says about an image. SILENT includes its own errors."""
 
     FOUND = "found"
     MISSING = "missing"
     DENIED = "denied"
+    LIMITED = "limited"
     SILENT = "silent"
 
 
@@ -41,6 +46,21 @@ class Answer:
     reply: Reply
     digest: str = ""
     error: str = ""
+    architectures: tuple[str, ...] = ()
+    """Empty if they are unknown: the Engine does not read that of a single manifest in the OCI format."""
+
+
+@dataclass(frozen=True)
+class Target:
+    """A node on which a new task can start. `machines` are as for `runs_on`. Only this node's emulators and images are all known."""
+
+    hostname: str
+    machines: Sequence[str]
+    has_image: bool
+    is_here: bool
+
+    def can_run(self, answer: Answer) -> bool:
+        return not answer.architectures or any(runs_on(architecture, self.machines) for architecture in answer.architectures)
 
 
 @dataclass(frozen=True)
@@ -59,6 +79,8 @@ class Pull:
     has_login: bool
     replaces_login: bool
     starts_tasks: bool
+    stops_first: bool = False
+    """Whether an old task stops before the new one has started."""
 
     @property
     def registry(self) -> str:
@@ -88,9 +110,18 @@ def image_of(spec: Document) -> str:
     return str(dig(spec, ("TaskTemplate", "ContainerSpec", "Image")) or "")
 
 
+def read_answer(document: Document) -> Answer:
+    """Return the answer of a registry from GET /distribution/IMAGE/json."""
+    architectures = {str(platform.get("architecture") or "unknown") for platform in document.get("Platforms") or ()}
+    # an attestation is a manifest for the platform unknown/unknown
+    return Answer(Reply.FOUND, document["Descriptor"]["digest"], architectures=tuple(sorted(architectures - {"unknown"})))
+
+
 def read_refusal(error: EngineError) -> Answer:
     """Return the answer of a registry from an error of GET /distribution/IMAGE/json."""
     text = " ".join(error.message.split()).removeprefix("errors: ")
+    if error.status == 429 or _LIMITED.search(text):
+        return Answer(Reply.LIMITED, error=text[:200])
     # the page of a proxy says nothing about the image
     if "error parsing HTTP" in text and not _DENIED.search(text):
         return Answer(Reply.SILENT, error=text[:200])
@@ -129,6 +160,37 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
     if certain and pull.starts_tasks and not copies.on_a_node:
         return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
     return f"{pull.where}: {reason}. Tasks can fail on nodes that do not have the image. {fix}."
+
+
+def judge_rate_limit(pull: Pull, answer: Answer, targets: Sequence[Target]) -> Problem | str:
+    """Return a problem if an old task would stop for an image that its node cannot get. A limit lasts for hours."""
+    lacking = [target for target in targets if not target.has_image]
+    if not lacking:
+        return ""
+    reason = f"the rate limit of {pull.registry} withholds the image {pull.image} from {_hostnames(lacking)} ({answer.error})"
+    fix = "Wait until the limit ends, or use a mirror" + ("" if pull.has_login else " or a login in swarm_registries")
+    # other nodes can have an image that was built or loaded there
+    from_registry = bool(pull.old_digest) or all(target.is_here for target in targets)
+    if pull.starts_tasks and pull.stops_first and from_registry and len(lacking) == len(targets):
+        return Problem(pull.where, reason, f"{fix}. {WAY_AROUND}")
+    return str(Problem(pull.where, f"{reason}. Tasks can fail there", fix))
+
+
+def judge_architecture(pull: Pull, answer: Answer, targets: Sequence[Target], unfit: Sequence[Target]) -> Problem | str:
+    """Return a problem if none of the nodes can run the image, and a warning if some are `unfit`."""
+    machine = unfit[0].machines[0]
+    reason = f"the image {pull.image} is built for {', '.join(answer.architectures)}, so its tasks cannot start on {_hostnames(unfit)}"
+    build = f"Build it for linux/{architecture_of(machine)}"
+    if len(unfit) < len(targets):
+        return str(Problem(pull.where, reason, f"{build}, too, or add the constraint `node.platform.arch != {machine}`"))
+    # another node can have an emulator, and a new service has no task to lose
+    if pull.old_image or all(target.is_here for target in targets):
+        return Problem(pull.where, reason, f"{build}. {WAY_AROUND}")
+    return str(Problem(pull.where, reason, build))
+
+
+def _hostnames(targets: Sequence[Target]) -> str:
+    return list_names(sorted(target.hostname for target in targets))
 
 
 def deployed_digest(spec: Document) -> str:

@@ -18,6 +18,7 @@ from .._core.plan import Call, Plan, Problem, Step
 from .._core.reconcile import PARALLEL_STEPS
 from .._core.table import Document, dig
 from .._engine.client import Engine
+from .._nodes.model import hostname
 from .._nodes.read import list_nodes
 from .._registries.logins import Logins
 from .._registries.pulls import (
@@ -25,14 +26,19 @@ from .._registries.pulls import (
     Copies,
     Pull,
     Reply,
+    Target,
     deployed_digest,
     image_of,
+    judge_architecture,
     judge_pull,
+    judge_rate_limit,
     moved_tag_warning,
     new_build_warning,
+    read_answer,
     read_refusal,
     with_deployed_digest,
 )
+from .._registries.read_machines import read_machines
 from .._services.image_names import familiar, registry_of, repository
 from .._services.scheduling import Candidates
 from .._services.tasks import is_running, same_template
@@ -73,6 +79,7 @@ class PullTests:
                 has_login=registry in self._logins.headers,
                 replaces_login=bool(old_spec) and spec is not old_spec and self._logins.may_differ(registry, before[entry.name]),
                 starts_tasks=replaces_tasks and after[entry.name].values.get("replicas") != 0,
+                stops_first=bool(old_spec) and dig(spec, ("UpdateConfig", "Order")) != "start-first",
             )
             if replaces_tasks or pull.replaces_login:
                 pulls.append(pull)
@@ -94,7 +101,9 @@ class PullTests:
         for pull in pulls:
             answer = self._answers[pull.image]
             if answer.reply is Reply.FOUND:
-                verdict: Problem | str = new_build_warning(pull, answer)
+                verdict: Problem | str = self._architecture(pull, answer, services[pull.service]) or new_build_warning(pull, answer)
+            elif answer.reply is Reply.LIMITED:
+                verdict = judge_rate_limit(pull, answer, self._targets(services[pull.service], self._nodes_with(pull.image)))
             else:
                 verdict = judge_pull(pull, answer, self._copies(pull, services[pull.service]))
             if isinstance(verdict, Problem):
@@ -102,6 +111,40 @@ class PullTests:
             elif verdict:
                 warnings.setdefault(pull.image, verdict)
         return list(problems.values()), list(warnings.values())
+
+    def _architecture(self, pull: Pull, answer: Answer, service: Item) -> Problem | str:
+        if not answer.architectures or not pull.starts_tasks:
+            return ""
+        targets = self._targets(service)
+        unfit = [target for target in targets if not target.can_run(answer)]
+        if unfit and self._is_emulated(pull, service, answer):
+            return ""
+        return judge_architecture(pull, answer, targets, unfit) if unfit else ""
+
+    def _is_emulated(self, pull: Pull, service: Item, answer: Answer) -> bool:
+        """Whether a task already runs an image with these architectures on a node of another one."""
+        tasks = [task for task in self._tasks if task.get("ServiceID") == service.id and is_running(task)]
+        nodes = {task["NodeID"] for task in tasks if dig(task, ("Spec", "ContainerSpec", "Image")) == pull.old_image}
+        if not any(target.has_image and not target.can_run(answer) for target in self._targets(service, nodes)):
+            return False
+        # the tag can have moved to the new build
+        old = f"{pull.old_image.partition('@')[0]}@{pull.old_digest}" if pull.old_digest else pull.old_image
+        self._ask([old])
+        return self._answers[old].architectures == answer.architectures
+
+    def _targets(self, service: Item, with_image: Collection[str] = ()) -> list[Target]:
+        targets = []
+        for node in self._candidates.active(service.values):
+            platform = dig(node.document, ("Description", "Platform")) or {}
+            machines = read_machines(platform, emulated=node.id == self._here and self._engine.on_this_host)
+            targets.append(Target(hostname(node), machines, node.id in with_image, node.id == self._here))
+        return targets
+
+    def _nodes_with(self, image: str) -> set[str]:
+        """The IDs of the nodes that are known to have an image."""
+        started = [task for task in self._tasks if dig(task, ("Status", "ContainerStatus", "ContainerID"))]
+        nodes = {str(task.get("NodeID")) for task in started if dig(task, ("Spec", "ContainerSpec", "Image")) == image}
+        return nodes if self._read_local_digests(image) is None else {*nodes, self._here}
 
     def labeled(self, step: Step, old_spec: Document) -> Step:
         """Return a step that creates or updates a service, with the digest that its new tasks pull."""
@@ -156,7 +199,7 @@ class PullTests:
             return self._silent[registry]
         call = Call("GET", f"/distribution/{image}/json", auth=self._logins.headers.get(registry, ""))
         try:
-            return Answer(Reply.FOUND, json.loads(self._engine.raw(call, ANSWER_SECONDS))["Descriptor"]["digest"])
+            return read_answer(json.loads(self._engine.raw(call, ANSWER_SECONDS)))
         except EngineError as error:
             return read_refusal(error)
         except EngineUnreachable:
@@ -164,7 +207,7 @@ class PullTests:
             return self._silent[registry]
 
     def _copies(self, pull: Pull, service: Item) -> Copies:
-        on_a_node = self._read_local_digests(pull.image) is not None or pull.image in self._started_images
+        on_a_node = bool(self._nodes_with(pull.image))
         if on_a_node or self._answers[pull.image].reply is Reply.SILENT:
             return Copies(on_a_node, only_here=False, from_registry=False)
         nodes = [node.id for node in self._candidates.suitable(service.values)]
@@ -193,12 +236,6 @@ class PullTests:
     @cached_property
     def _tasks(self) -> Sequence[Document]:
         return self._engine.get("/tasks") or ()
-
-    @cached_property
-    def _started_images(self) -> set[str]:
-        """The images from which a node has created the container of a task."""
-        started = [task for task in self._tasks if dig(task, ("Status", "ContainerStatus", "ContainerID"))]
-        return {dig(task, ("Spec", "ContainerSpec", "Image")) for task in started}
 
     @cached_property
     def _container_images(self) -> dict[str, str]:

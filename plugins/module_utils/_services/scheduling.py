@@ -24,6 +24,8 @@ def depends_on_nodes(values: Mapping[str, Any]) -> bool:
         values.get("placement.constraints")
         or values.get("placement.platforms")
         or values.get("placement.replicas_max_per_node")
+        or values.get("reservations.memory")
+        or values.get("reservations.cpus")
         or any(port.mode == "host" and port.published for port in values.get("publish") or ())
     )
 

@@ -16,6 +16,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._images import read
+from ansible_collections.meshwork.swarm.plugins.module_utils._registries import read_machines
 from ansible_collections.meshwork.swarm.plugins.module_utils._registries.image_references import requested_images
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -155,7 +156,7 @@ def test_the_disk_of_containerd_counts(monkeypatch: pytest.MonkeyPatch, tmp_path
 
 
 def test_a_copy_for_another_architecture_gets_no_reference(run_module: Runner, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(read, "BINARY_FORMATS", tmp_path)
+    monkeypatch.setattr(read_machines, "BINARY_FORMATS", tmp_path)
     (tmp_path / "images.tar").write_bytes(b"layers")
     host, options = Host(built_for="arm64"), {"images": [SHOP], "archive": str(tmp_path / "images.tar")}
     for check in (False, True):

@@ -310,7 +310,6 @@ def test_local_builds_need_no_registry(shop: Shop) -> None:
     "error",
     [
         EngineUnreachable("timed out"),
-        Refusal(429, "toomanyrequests: rate limit"),
         Refusal(500, "dial tcp 192.0.2.1:443: connect: permission denied"),
     ],
 )
