@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
@@ -27,8 +28,9 @@ from .._networks.read_overlays import read_endpoints
 from .._nodes.model import platform
 from .._nodes.read import list_nodes, show_node
 from .._rollout.convergence import tasks_by_service
+from .._service_data.read_containers import read_loose_database
 from .._services.completion import completed_tasks
-from .._services.local_data import HOLD_LABEL, local_data
+from .._services.local_data import ABANDON_LABEL, HOLD_LABEL, label_entries, local_data
 from .._services.names import aliases_of
 from .._services.placement import meets
 from .cluster import CURRENT, ENDED
@@ -169,10 +171,16 @@ def read_containers(engine: Any, systems: FileSystems) -> list[Shown]:
             "full": full_mounts(engine, each, systems),
             "covered": covered_mounts(engine, each, systems),
             "volumes": {str(mount["Destination"]): str(mount["Name"]) for mount in each.get("Mounts") or () if mount.get("Name")},
+            "loose_database": _loose_database(engine, each),
             "listening": read_program_ports(engine, each["Id"]) if _publishes(each) else None,
         }
         for each in engine.get("/containers/json") or ()
     ]
+
+
+def _loose_database(engine: Any, container: Document) -> Shown | None:
+    database = read_loose_database(engine, container)
+    return asdict(database) if database else None
 
 
 def _owners(labels: Document | None) -> dict[str, str]:
@@ -311,6 +319,7 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "checks": [check.without_secrets() for check in collect_checks((), labels).by_name.values()],
         "held": HOLD_LABEL in (spec.get("Labels") or {}),
         "data": [each.target for each in local_data(spec) if each.kind == "volume"],
+        "abandoned": label_entries(spec, ABANDON_LABEL),
         "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),
         "order": str((spec.get("UpdateConfig") or {}).get("Order") or ""),
         "suitable": [node.id for node in nodes if all(meets(str(each), node) for each in constraints)] if constraints else None,

@@ -17,6 +17,8 @@ from .._nodes.model import NODE, Nodes, hostname, ready
 from .._rollout.convergence import progress
 from .._service_data.data_change import Change
 from .._service_data.data_rule import judge, with_order
+from .._service_data.lost_data import anonymous_volume
+from .._service_data.risks import report
 from .._services.local_data import DISPOSABLE_LABEL, SHARED_LABEL, Storage
 from .hold import Hold
 from .move import constraints, replicas, uses_slots
@@ -106,6 +108,10 @@ def data_problems(
                 yield _loss(service, hostname(node), kind, option)
             elif kind in RETURNING and node.id in service.placed and service.data and service.replicated:
                 yield from _cannot_wait(service, nodes, node, kind)
+            if service.name not in accepted and node.id in service.placed and ready(node):
+                # also on the same node, the next task gets a new anonymous volume
+                risks = anonymous_volume(Change(service.spec, service.spec, nodes, service.tasks))
+                yield from report((service.name, risk) for risk in risks).problems
 
 
 def _loss(service: Service, host: str, kind: str, option: str) -> Problem:

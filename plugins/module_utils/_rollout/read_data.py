@@ -6,15 +6,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 
+from .._core.errors import EngineError
 from .._core.item import Item
-from .._core.table import Document
+from .._core.table import Document, dig
 from .._engine.client import Engine
+from .._registries.pulls import image_of
 from .._service_data.data_steps import Backup, DataFacts
 from .._service_data.read_filesystems import filesystems
 from .._services.local_data import Storage, written_data
+from .._services.tasks import is_running
 from .read import ServiceList
 
 
@@ -24,15 +27,49 @@ class DataReader:
     def __init__(self, engine: Engine, backups: Sequence[Document]) -> None:
         self._engine = engine
         self._backups = [Backup(**entry) for entry in backups]
+        self._configs: dict[str, Document] = {}
 
     def read(self, listed: ServiceList, entries: Sequence[Item]) -> DataFacts:
         """The facts for the services of these entries."""
         names = {entry.name for entry in entries}
-        requested = [service for service in listed.documents if service["Spec"]["Name"] in names]
-        ids = [str(service["ID"]) for service in requested if written_data(service["Spec"])]
-        if not ids:
+        mounting = [entry for entry in entries if any(mount.get("source") for mount in entry.values.get("mounts") or ())]
+        # a new service can share the volume of any other one, or take its place
+        creates = {entry.name for entry in mounting} - {service["Spec"]["Name"] for service in listed.documents}
+        relevant = [service for service in listed.documents if creates or service["Spec"]["Name"] in names]
+        specs = {str(service["ID"]): service["Spec"] for service in relevant if written_data(service["Spec"])}
+        if not specs and not mounting:
             return DataFacts(backups=self._backups)
-        return DataFacts(listed.tasks(ids), self._storage, self._backups)
+        tasks = listed.tasks(specs)
+        requested = {identity: spec for identity, spec in specs.items() if spec["Name"] in names}
+        with_data = creates | {spec["Name"] for spec in requested.values()}
+        references = {entry.values.get("image", "") for entry in entries if entry.name in with_data}
+        references.update(map(image_of, requested.values()))
+        images = {reference: self._config(reference) for reference in sorted(references) if self._config(reference)}
+        running = {identity: self._running_config(spec, tasks[identity]) for identity, spec in requested.items()}
+        return DataFacts(tasks, self._storage, self._backups, images, running)
+
+    def _running_config(self, spec: Document, tasks: Sequence[Document]) -> Document:
+        """The Config of the image with which a current task runs on this node."""
+        for task in tasks:
+            if is_running(task) and dig(task, ("Spec", "ContainerSpec", "Image")) == image_of(spec):
+                image = self._container_images.get(dig(task, ("Status", "ContainerStatus", "ContainerID")))
+                if image:
+                    return self._config(image)
+        return {}
+
+    def _config(self, image: str) -> Document:
+        """The Config of an image, {} if this node does not have it. The Engine cannot read it from a registry."""
+        if image and image not in self._configs:
+            try:
+                document = self._engine.get(f"/images/{image}/json") or {}
+            except EngineError:
+                document = {}
+            self._configs[image] = self._configs[document.get("Id", image)] = document.get("Config") or {}
+        return self._configs.get(image, {})
+
+    @cached_property
+    def _container_images(self) -> Mapping[str, str]:
+        return {container["Id"]: container.get("ImageID", "") for container in self._engine.get("/containers/json") or ()}
 
     @cached_property
     def _storage(self) -> Storage:

@@ -6,17 +6,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
 from .._core.item import Item
 from .._core.table import Document, dig, read
 from .._nodes.model import takes_tasks
-from .._services.local_data import Storage
+from .._registries.pulls import image_of
+from .._services.local_data import LocalData, Storage
 from .._services.model import SERVICE
 from .._services.scheduling import Candidates
 from .._services.tasks import is_running, last_created
+from .database_mounts import Files
 
 _PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
 
@@ -41,6 +43,38 @@ class Change:
     """The specs of other services whose tasks run at that time, or are still stopping."""
     changes_nodes: bool = False
     """Whether the step changes the labels or roles of nodes, and not the service."""
+    images: Mapping[str, Document] = field(default_factory=dict)
+    """The Config of the images that could be read, by their reference."""
+    running_image: Document | None = None
+    """The Config of the image of a running container. Its tag can have moved since."""
+    reverts: bool = False
+    """Whether the step returns to the image from before a failed update."""
+
+    @cached_property
+    def old(self) -> Files:
+        spec = self.before or {}
+        return Files(spec, self.running_image or self.images.get(image_of(spec), {}), self.dumped)
+
+    @cached_property
+    def new(self) -> Files:
+        image = image_of(self.after)
+        same_image = self.old.config if image == image_of(self.old.spec) else {}
+        return Files(self.after, self.images.get(image, same_image), self.dumped)
+
+    def others_on(self, data: LocalData) -> list[Files]:
+        """The other services that can have a database in the source of a mount."""
+        others = [Files(spec, self.images.get(image_of(spec), {})) for spec in self.others]
+        return [other for other in others if any(mount.source == data.source for mount in other.databases)]
+
+    def databases(self, files: Files) -> list[LocalData]:
+        """The mounts with a database of this service. A sidecar only mounts that of another one."""
+        if files.runs_server or self.dumped:
+            return files.databases
+        return [data for data in files.databases if not self.belongs_to_server(data)]
+
+    def belongs_to_server(self, data: LocalData) -> bool:
+        """Whether another service runs a known server on this mount."""
+        return any(other.runs_server for other in self.others_on(data))
 
     @property
     def name(self) -> str:

@@ -7,19 +7,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from .._core.item import Item
 from .._core.plan import Problem, Step
 from .._core.table import Document, dig
 from .._nodes.model import hostname
 from .._registries.logins import Logins, registry_for
+from .._registries.pulls import image_of
 from .._secrets.use import CAN_ROLL_BACK
 from .._services.local_data import AWAITS_LABEL, PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
+from .._services.model import is_job
 from .data_change import Change, requested_tasks
-from .data_rule import Verdict, judge, must_stop_first, with_order
-from .database_mounts import runs_server
+from .data_rule import must_stop_first, risks_of, with_order
+from .lost_data import lost_data
 from .pinning import node_label
+from .renamed import is_renamed, predecessor
+from .risks import Risk, Verdict, report
+from .writers import second_writers
 
 
 @dataclass(frozen=True)
@@ -43,25 +48,29 @@ class DataFacts:
     tasks: Mapping[str, Sequence[Document]] = field(default_factory=dict)
     storage: Storage = field(default_factory=Storage)
     backups: Sequence[Backup] = ()
+    images: Mapping[str, Document] = field(default_factory=dict)
+    """The Config of the images that this manager has, by their reference."""
+    running_images: Mapping[str, Document] = field(default_factory=dict)
+    """The same for the containers that run on this manager, by service ID."""
 
 
 def judge_steps(
     entries: Sequence[Item], steps: Sequence[Step], current: Mapping[str, Item], nodes: Sequence[Item], facts: DataFacts, logins: Logins
 ) -> Verdict:
-    """Judge the requested services. `steps` update or create some of them, and `current` has all services by name."""
+    """Judge the requested services. `steps` update, create or remove services, and `current` has all services by name."""
     before = {name: service.document["Spec"] for name, service in current.items()}
-    planned = {step.name: step.call.body for step in steps}
+    planned = {step.name: step.call.body for step in steps if step.action != "remove"}
     created = {step.name for step in steps if step.action == "create"}
     with_data = [spec for spec in {**planned, **before}.values() if written_data(spec)]
-    changes = []
+    removed = [before[step.name] for step in steps if step.action == "remove" and step.name not in created]
+    first_starts = {name: spec for name, spec in planned.items() if name not in before or _awaits_restore(before[name])}
+    risks: list[tuple[str, Risk]] = []
     warnings: list[str] = []
     for entry in entries:
         after = planned.get(entry.name) or before[entry.name]
         service = current.get(entry.name)
         backups = [backup for backup in facts.backups if backup.service == entry.name]
         warnings += _unmounted_volumes(after, backups)
-        if not (mounts_of(after) or mounts_of(before.get(entry.name, {})) or runs_server(after)):
-            continue
         # the old tasks of a recreated service stop while its new ones start
         recreated = service is not None and entry.name in created
         change = Change(
@@ -73,10 +82,34 @@ def judge_steps(
             replaces_all=recreated or bool(service and entry.name in planned and _replaces_all(service, after, logins)),
             dumped=any(backup.dump for backup in backups),
             others=[spec for spec in with_data if recreated or spec["Name"] != entry.name],
+            images=facts.images,
+            running_image=facts.running_images.get(service.id) if service else None,
+            reverts=bool(service and _reverts(service.document, after)),
         )
-        changes.append(change)
-    verdict = judge(*changes)
+        old = predecessor(after, removed, [*first_starts.values()]) if entry.name in first_starts else None
+        if old and not is_job({"Spec": after}):
+            certain = is_renamed(old, after, removed, [*first_starts.values()])
+            risks += [(entry.name, risk) for risk in _risks_of_new_name(change, current[old["Name"]], facts, certain)]
+        else:
+            risks += [(entry.name, risk) for risk in risks_of(change)]
+    verdict = report(risks)
     return Verdict(verdict.problems, (*verdict.warnings, *warnings))
+
+
+def _risks_of_new_name(creation: Change, old: Item, facts: DataFacts, certain: bool) -> Iterator[Risk]:
+    """For the data, a new name is an update of the old service, whose tasks still run when the new ones start."""
+    update = replace(creation, before=old.document["Spec"], tasks=facts.tasks.get(old.id, ()), replaces_all=True)
+    for risk in lost_data(update):
+        yield replace(risk, certain=risk.certain and certain)
+    yield from second_writers(creation)
+
+
+def _reverts(service: Document, after: Document) -> bool:
+    """A server that crashes counts as running for a moment, which must not block the way to its last version."""
+    failed = dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK
+    previous, current = service.get("PreviousSpec") or {}, service["Spec"]
+    same_tag = image_of(after).partition("@")[0] == image_of(previous).partition("@")[0]
+    return failed and same_tag and image_of(after) != image_of(current) and mounts_of(after) == mounts_of(previous)
 
 
 def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: Sequence[Item], backups: Sequence[Backup]) -> Verdict:

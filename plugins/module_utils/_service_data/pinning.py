@@ -6,11 +6,12 @@
 
 The constraint of the service decides which node that is, so a client that moves the data only replaces the constraint. It names the
 hostname, because a host that joins again keeps its data and gets a new ID. A label of the node outlives the service, as its data does.
+Its value is "true". After the removal of the service, it lists the volumes and folders, for a service that takes them over.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -21,10 +22,13 @@ from .._nodes.model import hostname
 from .._nodes.plan import DATA_LABELS
 from .._services.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
 from .._services.model import SERVICE
+from .._services.node_size import fits
 from .._services.placement import meets
 from .._services.scheduling import Candidates
+from .._services.spec import service_spec
 from .._services.tasks import is_running
-from .data_change import data_nodes
+from .data_change import data_nodes, is_global
+from .sharing import User, group_of, split_warnings, user_of
 
 CONSTRAINTS = "placement.constraints"
 _HELD = (CONSTRAINTS, "placement.replicas_max_per_node")
@@ -36,6 +40,17 @@ def node_label(service: str) -> str:
     return DATA_LABELS + service
 
 
+def new_pins(before: Sequence[Item], after: Sequence[Item]) -> dict[str, str]:
+    """The constraint of each new pinned service. A run that creates them in several waves follows these."""
+    existing = {service.name for service in before}
+    return {service.name: _pin(service.values) for service in after if service.name not in existing and _pin(service.values)}
+
+
+def _pin(values: Mapping[str, Any]) -> str:
+    constraints = values.get(CONSTRAINTS, ()) if values.get("pinned") else ()
+    return next((str(constraint) for constraint in constraints if constraint.startswith(ONE_NODE)), "")
+
+
 @dataclass
 class Pins:
     """Plans the pins of one list of services. `tasks` are by service ID. `labels` has the labels of each node as they will be, by ID."""
@@ -43,11 +58,49 @@ class Pins:
     nodes: Sequence[Item]
     tasks: Mapping[str, Sequence[Document]]
     storage: Storage = field(default_factory=Storage)
+    planned: Mapping[str, str] = field(default_factory=dict)
+    """The `new_pins` of the plan that the user has seen."""
     problems: list[Problem] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         self.labels = {node.id: dict(node.values["labels"]) for node in self.nodes}
+        self._users: dict[str, User] = {}
+
+    def entries(
+        self, items: Sequence[Item], known: Mapping[str, Item], exact: Collection[str], removed: Sequence[Item]
+    ) -> tuple[Item, ...]:
+        """All entries with their pins. `known` has the current services, of which the plan has `removed` some."""
+        present = {item.name: item for item in items if item.state == "present"}
+        if any(item.values.get("pinned") for item in (*present.values(), *known.values())):
+            for name in {**known, **present}:
+                self._add_user(name, present.get(name), known.get(name), name in exact)
+        for service in removed:
+            self._note_removal(service.name)
+        entries = tuple(self.entry(item, known.get(item.name), item.name in exact) if item.name in present else item for item in items)
+        for service in removed:
+            self._users.pop(service.name, None)
+        self.warnings += split_warnings([item.name for item in entries if item.values.get("pinned")], self._users)
+        return entries
+
+    def _add_user(self, name: str, item: Item | None, current: Item | None, exact: bool) -> None:
+        if not any(source and source.values.get("mounts") for source in (item, current)):
+            return
+        spec = old = current.document["Spec"] if current else {}
+        if item:
+            spec = write(SERVICE, item.values, current.document)["Spec"] if current and not exact else service_spec(item, False)
+        if not is_global(spec):
+            self._users[name] = user_of(spec, old, self.tasks.get(current.id, ()) if current else (), self.nodes, self.storage)
+
+    def _note_removal(self, service: str) -> None:
+        """Let the label of a pinned service say what it leaves on its node."""
+        user = self._users.get(service)
+        if not user:
+            return
+        user.serves = False
+        for labels in self.labels.values():
+            if user.written and node_label(service) in labels:
+                labels[node_label(service)] = ",".join(sorted(user.written))
 
     def entry(self, item: Item, current: Item | None, exact: bool) -> Item:
         """The entry with the constraints that its option `pinned` needs. Without the option, a pinned service stays pinned."""
@@ -59,7 +112,7 @@ class Pins:
         if current and HOLD_LABEL in (current.document["Spec"].get("Labels") or {}):
             return self._held(item, current, exact)
         pinned = item.values.get("pinned", managed and before.get("pinned"))
-        bound = next((each for each in before.get(CONSTRAINTS, ()) if each.startswith(ONE_NODE)), "") if before.get("pinned") else ""
+        bound = _pin(before)
         own = item.values.get(CONSTRAINTS, ()) if managed else tuple(each for each in before.get(CONSTRAINTS, ()) if each != bound)
         if not pinned:
             if "pinned" in item.values:
@@ -70,7 +123,12 @@ class Pins:
             self.problems.append(Problem(item.where, "a global service cannot be pinned, and its tasks never move", "remove `pinned`"))
             return item
         node = next((each for each in self.nodes if meets(bound, each)), None) if bound else self._choose(item, current, values)
+        joined = self._joined_node(item, current, node) if current and node else None
+        if joined:
+            node, bound = joined, ""
         if node:
+            if item.name in self._users:
+                self._users[item.name].home = node
             self._check(item, node, own)
             self.remember(item.name, node)
         constraint = bound or (self.constraint(node) if node else "")
@@ -108,7 +166,7 @@ class Pins:
         return _with(item, {option: current.values[option] for option in ("pinned", *_HELD)})
 
     def _choose(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
-        """The node of the running tasks, else the one that had the service before, else the one with the fewest pinned services."""
+        """The node of the running tasks, else the one that had the service before, else one for a new pin."""
         tasks = self.tasks.get(current.id, ()) if current else ()
         running = data_nodes(list(filter(is_running, tasks)), self.nodes)
         known = [node for node in self.nodes if node_label(item.name) in node.values["labels"]]
@@ -119,7 +177,41 @@ class Pins:
         if current and running and known and running[0] not in known:
             return self._one_of_two_copies(item, current, known[0], running[0])
         homes = running or known or data_nodes(tasks, self.nodes)
-        return homes[0] if homes else self._emptiest(item, current, values)
+        return homes[0] if homes else self._first_node(item, current, values)
+
+    def _joined_node(self, item: Item, current: Item, node: Item) -> Item | None:
+        """The node of the services with the same data, if the user gives up the copy on this node."""
+        abandoned = label_entries(_with_labels(item, current), ABANDON_LABEL)
+        if hostname(node) not in abandoned:
+            return None
+        homes = [user.home for user in group_of(item.name, self._users) if user.home]
+        return next((home for home in homes if hostname(home) not in abandoned), None)
+
+    def _first_node(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
+        """The node that has the volumes of a new service, else the one with the fewest pinned services."""
+        group = group_of(item.name, self._users)
+        homes = [node for node in self.nodes if meets(self.planned.get(item.name, ""), node)]
+        # a service that only reads can run on a node with an empty copy
+        homes += [user.home for user in sorted(group, key=lambda user: not user.written) if user.home]
+        suitable = Candidates(self.nodes).suitable(values)
+        homes = [node for node in homes or self._left_behind(item, group) if node in suitable]
+        return homes[0] if homes and not current else self._emptiest(item, current, values, group)
+
+    def _left_behind(self, item: Item, group: Sequence[User]) -> list[Item]:
+        """The nodes on which removed services have left the data of a group."""
+        sources = {source for user in group for source in user.mounted}
+        own_labels = {node_label(user.name) for user in group}
+        rivals = [user for user in self._users.values() if user.serves and user not in group and user.written & sources]
+        nodes = []
+        for node in self.nodes:
+            notes = {name: value for name, value in self.labels[node.id].items() if name.startswith(DATA_LABELS)}
+            has_data = own_labels.intersection(notes) or sources.intersection(",".join(notes.values()).split(","))
+            if has_data and not any(rival.home == node for rival in rivals):
+                nodes.append(node)
+        if len(nodes) > 1:
+            reason = f"removed services have left its data on {', '.join(map(hostname, nodes))}"
+            self.warnings.append(f"{item.where}: {reason}. To choose the copy, add the constraint `node.hostname == NODE` for one run.")
+        return nodes
 
     def _one_of_two_copies(self, item: Item, current: Item, earlier: Item, running: Item) -> Item:
         """The node for a service that has lost its pin and moved. Only the user knows which copy counts."""
@@ -140,9 +232,11 @@ class Pins:
             self.problems.append(Problem(item.where, reason, fix))
         return running
 
-    def _emptiest(self, item: Item, current: Item | None, values: Mapping[str, Any]) -> Item | None:
-        def load(node: Item) -> tuple[int, bool, str]:
-            return sum(name.startswith(DATA_LABELS) for name in self.labels[node.id]), node.values["role"] == "manager", hostname(node)
+    def _emptiest(self, item: Item, current: Item | None, values: Mapping[str, Any], group: Sequence[User]) -> Item | None:
+        def load(node: Item) -> tuple[bool, int, int, bool, str]:
+            excluded = sum(node not in user.suitable for user in group)
+            pins = sum(name.startswith(DATA_LABELS) for name in self.labels[node.id])
+            return not fits(values, node), excluded, pins, node.values["role"] == "manager", hostname(node)
 
         candidates = Candidates(self.nodes)
         if self.nodes and not candidates.active(values):
@@ -184,7 +278,8 @@ def _with_labels(item: Item, current: Item) -> Document:
 
 def _label_step(node: Item, labels: Mapping[str, str]) -> Step:
     before = node.values["labels"]
-    changed = {name.removeprefix(DATA_LABELS): name in labels for name in sorted(set(labels) ^ set(before))}
+    names = sorted(name for name in {*labels, *before} if labels.get(name) != before.get(name))
+    changed = {name.removeprefix(DATA_LABELS): name in labels for name in names}
     notes = [f"{'note' if has else 'forget'} that it has the data of service {name}" for name, has in changed.items()]
     call = Call("POST", f"/nodes/{node.id}/update", {"version": node.version}, {**node.document["Spec"], "Labels": dict(labels)})
     return Step("update", f"node {hostname(node)}", f"update the labels of node {hostname(node)}: {', '.join(notes)}", call)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Any
 
 from .._core.errors import CommandFailed, EngineError
@@ -20,7 +20,7 @@ from .._core.work import Reconciliation
 from .._engine import client
 from .._membership.apply_manager import apply_call
 from .model import FOLDER, VOLUME, parse_users, parse_volumes
-from .plan import DEFAULT_MODE, RequestedVolumes, SetFolder, Volumes, local_volumes, plan_volumes
+from .plan import DEFAULT_MODE, RequestedVolumes, SetFolder, Volumes, plan_volumes
 from .read import read_holders, read_services, read_volumes, users_here
 
 
@@ -73,8 +73,15 @@ class VolumesWork(Reconciliation[Volumes]):
 
     def results(self, state: Volumes) -> Mapping[str, Any]:
         listed = [{"path" if name.startswith("/") else "name": name, **shown} for name, shown in self.show(state).items()]
-        local = local_volumes(self.requested, state.items)
-        return {"volumes": listed, **({"_local_volumes": local} if local else {})}
+        loose = self._loose_databases() if self.requested.users else []
+        return {"volumes": listed, **({"_loose_databases": loose} if loose else {})}
+
+    def _loose_databases(self) -> list[dict[str, Any]]:
+        """The databases of this host that miss their volume. The manager that plans the services cannot read their images."""
+        from .._service_data.read_containers import read_loose_database
+
+        found = [read_loose_database(self.engine, container) for container in self.engine.get("/containers/json") or ()]
+        return [asdict(database) for database in found if database and database.misplaced and not database.known_by_name]
 
     def final_results(self, found: Volumes) -> Mapping[str, Any]:
         return self.results(found)

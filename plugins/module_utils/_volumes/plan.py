@@ -217,13 +217,3 @@ def _source_problems(requested: RequestedVolumes, found: Volumes) -> Iterator[Pr
         if path in found.paths and found.paths[path] is None and not planned:
             other = ", or keep the service off this node with placement.constraints" if name.startswith("service ") else ""
             yield Problem(name, f"the bind source {path} does not exist", f"Add `{{path: {path}}}` to swarm_volumes{other}")
-
-
-def local_volumes(requested: RequestedVolumes, volumes: Mapping[str, Item]) -> list[list[str]]:
-    """The replicated services, each with a volume whose data would stay behind if a task moved from this host to another one."""
-    return [
-        [user.name, mount["source"]]
-        for user, mount in requested.mounts("volume")
-        if user.name.startswith("service ") and user.values.get("mode", "replicated").startswith("replicated")
-        if is_local(volumes[mount["source"]].values if mount["source"] in volumes else volume_of(mount))
-    ]

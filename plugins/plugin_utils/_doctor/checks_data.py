@@ -10,6 +10,7 @@ from collections.abc import Iterator
 
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import Cluster, HostState
+from ...module_utils._service_data.risks import LooseDatabase, rescue
 from ...module_utils._services.local_data import ABANDON_LABEL, DISPOSABLE_LABEL
 from .cases import TASKS, Case
 from .model import Finding, duration, listed
@@ -68,6 +69,34 @@ def _new_volume(host: HostState, service: str, volume: str, older: dict[str, flo
         f"set `pinned: true`, and save and remove the older volume. For a cache, add the label {DISPOSABLE_LABEL}={volume}",
     )
     return Case(finding, TASKS, frozenset((host.name,)), proven=True)
+
+
+def check_databases(cluster: Cluster) -> Iterator[Case]:
+    """Databases that end with their task."""
+    abandoned = {service["name"]: service.get("abandoned") or () for service in cluster.services}
+    for host in cluster.active:
+        found = {
+            container["service"]: container["loose_database"]
+            for container in host.evidence["containers"]
+            if container.get("loose_database")
+        }
+        for database in (LooseDatabase(**document) for document in found.values()):
+            if database.folder in abandoned.get(database.service, ()):
+                continue
+            cause = "the service mounts no volume there"
+            if database.misplaced:
+                cause = f"the service mounts its storage at {listed(database.misplaced)}, and the image needs it at {database.target}"
+            finding = Finding(
+                id="F150",
+                host=host.name,
+                subject=f"service {database.service}",
+                seen=f"its database in {database.folder} is on no named volume",
+                expected="",
+                cause=cause,
+                impact="the next update, crash or reboot deletes the database",
+                fix=f"{rescue(database.folder, database.target)}. For a database that may be lost, add only the label",
+            )
+            yield Case(finding, TASKS, frozenset((host.name,)), proven=True)
 
 
 def check_covered(cluster: Cluster) -> Iterator[Case]:

@@ -8,9 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 
+from ...module_utils._core.plan import Problem
 from ...module_utils._core.table import Json
 from ...module_utils._core.values import labels
 from ...module_utils._networks.address_plan import list_names
+from ...module_utils._service_data.risks import LooseDatabase, rescue
+from ...module_utils._services.local_data import ABANDON_LABEL, label_entries
 from .._inventory.variables import parse_variable
 from .networks import absent, availability, listed_node, names, present
 from .run import Run
@@ -88,6 +91,30 @@ def _changed_earlier(run: Run) -> list[str]:
     if run.changes_swarm and run.selects("stacks"):
         found += [f"service {name}" for stack in acting.stacks for name in names(stack.services)]
         found += [f"stack {each['name']}" for each in acting.stacks_list if each.get("prune") or each.get("state") == "absent"]
+    return found
+
+
+def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[str, list[str]]:
+    """The problems and warnings for databases that miss their volume, as only the hosts of their tasks can see."""
+    found: dict[str, list[str]] = {"problems": [], "warnings": []}
+    manager = run.hosts.manager
+    reports = [own.get("volumes", {}).get("results", {}) for host, own in plans.items() if host != manager]
+    databases = {entry["service"]: LooseDatabase(**entry) for report in reports for entry in report.get("_loose_databases", ())}
+    if not databases:
+        return found
+    steps = [step for plan in plans.get(manager, {}).values() for step in plan["steps"]]
+    replaced = {step["item"] for step in steps if (step.get("impact") or "").startswith("replaces")}
+    acting = run.site[manager]
+    for service in present([*acting.services_list, *(service for stack in acting.stacks for service in stack.services)]):
+        database = databases.get(service["name"])
+        if not database or database.folder in label_entries({"Labels": labels(service.get("labels") or {})}, ABANDON_LABEL):
+            continue
+        where = f"service {database.service}"
+        reason = (
+            f"its storage is mounted at {', '.join(database.misplaced)}, but the database is in {database.folder}, on no named volume. "
+            "Each new task starts with an empty database"
+        )
+        found["problems" if where in replaced else "warnings"].append(str(Problem(where, reason, rescue(database.folder, database.target))))
     return found
 
 

@@ -21,7 +21,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._volumes.read impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import containers as site_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import volumes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.host_plans import requested_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
 from fakes import containers
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -120,26 +119,6 @@ def test_a_planned_folder_is_a_bind_source(run_module: Runner, engine: FakeEngin
     services = [service("/nosuch:/www", mount(type="none", o="bind", device="/nosuch/b"))]
     assert "/nosuch/b does not exist" in planned(run_module, engine, swarm_services=services, swarm_volumes=[{"path": "/nosuch/a"}])["msg"]
     assert not planned(run_module, engine, swarm_services=services, swarm_volumes=[{"path": "/nosuch/b"}])["failed"]
-
-
-@pytest.mark.parametrize(
-    ("entry", "warned"),
-    [
-        (service("data:/data"), True),
-        (service("data:/data", mode="global"), False),
-        (service("data:/data", placement={"constraints": ["node.labels.db == true"]}), False),
-        (service("data:/data", pinned=True), False),
-        (service("data:/data", pinned=False), True),
-        (service(mount(**NFS)), False),
-        (service("/data"), False),
-    ],
-)
-def test_the_plan_warns_if_a_task_can_leave_its_data(entry: dict[str, Any], warned: bool, run_module: Runner, engine: FakeEngine) -> None:
-    plans = {host: {"volumes": {"results": planned(run_module, engine, host, swarm_services=[entry])}} for host in HOSTS}
-    pinned = volumes.pinned_services(Variables({"swarm_services": [entry]}, lambda value: value))
-    assert [text.partition(", but")[0] for text in volumes.move_warnings(plans, pinned)] == [
-        "service web: its tasks can move between m1, w1"
-    ] * warned
 
 
 def test_a_volume_is_removed_only_when_nothing_needs_it(run_module: Runner, engine: FakeEngine) -> None:

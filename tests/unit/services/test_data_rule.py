@@ -133,7 +133,7 @@ CASES = {
     "other node while stopped": (WEB | {"replicas": 0}, on("node3"), ("warned", "is on node2")),
     "other node with a folder": (WEB | mount("/var/log/web", "/log"), on("node3"), ("warned", "is on node2")),
     "other node with a share": (DB | mount("db", **NFS), on("node3"), SILENT),
-    "wider constraint": (DB, {"placement": {"constraints": ["node.role == worker"]}}, SILENT),
+    "wider constraint": (DB, {"placement": {"constraints": ["node.role == worker"]}}, ("warned", "database is not pinned")),
     "any node": (FREE_DB, NEW_ENV, ("warned", "Set `pinned`")),
 }
 

@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.model imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.traefik import traefik_gap
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import with_stack_options
 
-DB = {"name": "db", "image": "postgres:17", "mounts": [{"type": "volume", "source": "db", "target": "/data"}]}
+DB = {"name": "db", "image": "store:1", "mounts": [{"type": "volume", "source": "db", "target": "/data"}]}
 PINNED = {**DB, "pinned": True}
 NOTE = "io.meshwork.swarm.pinned.db"
 
@@ -81,7 +81,7 @@ def test_service_is_pinned_to_the_node_of_its_task_without_a_restart(swarm):
 def test_pin_survives_other_changes_while_its_node_is_down(swarm, option):
     swarm.deploy(PINNED)
     swarm.running, swarm.nodes["n3"]["Status"]["State"] = [], "down"
-    swarm.deploy({**DB, **option, "image": "postgres:18", "placement": {"constraints": ["node.role == worker"]}})
+    swarm.deploy({**DB, **option, "image": "store:2", "placement": {"constraints": ["node.role == worker"]}})
     assert swarm.constraints() == ["node.hostname == node3", "node.role == worker"]
 
 
@@ -131,12 +131,12 @@ def test_hostname_of_two_nodes_is_not_used():
 def test_placement_of_a_service_that_waits_for_its_node_stays(swarm):
     swarm.specs["db"]["Labels"]["io.meshwork.swarm.hold"] = "{}"
     swarm.specs["db"]["TaskTemplate"]["Placement"] = {"Constraints": ["node.id==n3"]}
-    plan = swarm.deploy({**DB, "image": "postgres:18", "placement": {"constraints": []}})
+    plan = swarm.deploy({**DB, "image": "store:2", "placement": {"constraints": []}})
     assert swarm.constraints() == ["node.id==n3"] and "waits for the node with its data" in plan.warnings[0]
 
 
 def test_update_that_can_leave_the_data_behind_has_a_warning(swarm):
-    newer = {"image": "postgres:18"}
+    newer = {"image": "store:2"}
     assert "on another node, where volume db is empty or old. Set `pinned`" in swarm.plan({**DB, **newer}).warnings[0]
     assert swarm.plan({**PINNED, **newer}).warnings == swarm.plan({**DB, "labels": {"a": "b"}}).warnings == ()
     assert swarm.plan({**DB, **newer, "labels": {"meshwork.swarm.disposable": "db"}}).warnings == ()
