@@ -778,12 +778,12 @@ F67-iptables-off:
 # --- encrypted networks ---
 
 F71-unencrypted-packets-accepted:
-  inject: on node2 "rules save; iptables-save -t filter | sed -n 's/^-A \(INPUT .*--pol none.*\)/-D \1/p' | xargs -L1 iptables"
-  undo: on node2 rules restore
+  inject: on node2 "systemctl stop meshwork-swarm-guard; rules save; iptables -S INPUT | sed -n '/--pol none/s/^-A/-D/p' | xargs -L1 iptables"
+  undo: on node2 "rules restore; systemctl start meshwork-swarm-guard"
 
 F71-packets-not-marked:
-  inject: on node2 "rules save; iptables -t mangle -F OUTPUT"
-  undo: on node2 rules restore
+  inject: on node2 "systemctl stop meshwork-swarm-guard; rules save; iptables -t mangle -F OUTPUT"
+  undo: on node2 "rules restore; systemctl start meshwork-swarm-guard"
 
 F71-no-tunnel-to-one-node:
   inject: on node2 ip xfrm state deleteall src 10.97.0.12 dst 10.97.0.13

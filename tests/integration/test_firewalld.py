@@ -80,7 +80,8 @@ def test_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
     assert before[0] > 0 and before[1] == 0, before
     running = processes(cluster)
 
-    cluster.shell(member, "firewall-cmd --reload", timeout=120)
+    # test_guard.py has the same reload with the guard
+    cluster.shell(member, "systemctl stop meshwork-swarm-guard; firewall-cmd --reload", timeout=120)
     if int(cluster.engine_versions()[0].partition(".")[0]) >= RESTORING_ENGINE:
         lost = "removed: encryption"
         eventually(lambda: cluster.curl(address(cluster, member)), bool, 120, "Docker restores the rules of the mesh")
@@ -93,7 +94,7 @@ def test_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
     figures.append(f"an encrypted network after a reload of firewalld: {esp} ESP packets, {clear} cleartext packets")
 
     dry = ansible.playbook(*ROLE, "--check", timeout=900).succeeded()
-    (planned,) = dry.planned("firewall")
+    (planned,) = [step for step in dry.planned("firewall") if "meshwork-swarm-guard" not in step]
     assert "rules of Docker" in planned and lost in planned
     assert processes(cluster) == running
 

@@ -76,7 +76,7 @@ def test_the_firewall_still_allows_nodes_that_are_not_in_the_inventory(
     monkeypatch.setitem(ansible.environment, "LAB_WITHOUT", missing)
     only_firewall = ("site.yml", "--tags", "firewall", "--extra-vars", "{swarm_networks: []}")
     assert not any(result.changed for result in ansible.playbook(*only_firewall).succeeded().results)
-    cluster.shell(cluster.manager, f"ipset del meshwork-swarm-4 {cluster.addresses[missing]}")
+    cluster.shell(cluster.manager, f"systemctl stop meshwork-swarm-guard; ipset del meshwork-swarm-4 {cluster.addresses[missing]}")
     run = ansible.playbook(*only_firewall).succeeded()
     assert [result.host for result in run.of("firewall") if result.changed] == [cluster.manager]
     assert run.shows(f"not in the inventory: {missing} (worker, {cluster.addresses[missing]}). ")

@@ -10,14 +10,14 @@ The tests run in their order. They need the commit of that release in the clone.
 from __future__ import annotations
 
 import json
-import os
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from stories.machines import CHECKOUT, Machines, eventually, run
-from stories.playing import CALLBACKS, LOGS, Ansible, Run
+from stories.earlier_release import Release, has_commit
+from stories.machines import Machines, eventually, run
+from stories.playing import Ansible
 
 RELEASE = "81e35ac9"
 CONTENT = "written by the first release"
@@ -39,41 +39,7 @@ VARIABLES = {
 PYTHON = '#!/bin/sh\necho $$ > /run/story-module.pid\nexec /usr/bin/python3 "$@"\n'
 """Records the process of a module, so that the test can kill it."""
 
-pytestmark = pytest.mark.skipif(
-    run(["git", "-C", str(CHECKOUT), "cat-file", "-e", RELEASE], check=False).returncode != 0, reason=f"the clone has no commit {RELEASE}"
-)
-
-
-class Release:
-    """Runs the collection as it was released, with today's inventory of the lab."""
-
-    def __init__(self, lab: str, folder: Path) -> None:
-        self.folder = folder / "ansible_collections" / "meshwork" / "swarm"
-        self.folder.mkdir(parents=True)
-        run(
-            [
-                "git",
-                "-C",
-                str(CHECKOUT),
-                "archive",
-                "--output",
-                str(folder / "release.tar"),
-                RELEASE,
-                "meta",
-                "playbooks",
-                "plugins",
-                "roles",
-            ]
-        )
-        run(["tar", "-xf", str(folder / "release.tar"), "-C", str(self.folder)])
-        self.ansible = Ansible(lab, LOGS / RELEASE)
-        # without the callback warm_start, whose cache has today's modules under the same names
-        (folder / "story_results.py").symlink_to(CALLBACKS / "story_results.py")
-        self.ansible.environment.update(ANSIBLE_COLLECTIONS_PATH=str(folder), ANSIBLE_CALLBACK_PLUGINS=str(folder))
-
-    def playbook(self, name: str, **variables: object) -> Run:
-        path = os.path.relpath(self.folder / "playbooks" / name, CHECKOUT / "playbooks")
-        return self.ansible.playbook(path, "-e", json.dumps({**VARIABLES, **variables}))
+pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has no commit {RELEASE}")
 
 
 def manifest(archive: Path) -> dict[str, object]:
@@ -82,7 +48,7 @@ def manifest(archive: Path) -> dict[str, object]:
 
 @pytest.fixture(scope="module")
 def release(machines: Machines, bare: None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Release]:
-    released = Release(machines.name, tmp_path_factory.mktemp("release"))
+    released = Release(machines.name, tmp_path_factory.mktemp("release"), RELEASE, VARIABLES)
     released.playbook("site.yml").succeeded()
     yield released
     machines.leave()

@@ -12,7 +12,7 @@ from ...module_utils._evidence.cluster import Cluster, HostState
 from ...module_utils._evidence.read_own_rules import OwnRules
 from ...module_utils._firewall import guard
 from ...module_utils._firewall.model import FAMILIES, Published, parse_published
-from ...module_utils._firewall.nftables_parse import subnet_ranges
+from ...module_utils._firewall.nftables_parse import format_addresses, subnet_ranges
 from .._site.run import Run
 from .cases import RULES, Case
 from .model import HINT, NOT_CHECKED, Finding, Note, observed
@@ -60,10 +60,13 @@ def _is_enforced(limit: Published, stored: Sequence[Published]) -> bool:
     """Whether the stored rules limit the port, and admit no other client."""
     for rule in stored:
         if rule.subject == limit.subject and (limit.peers or not rule.peers):
-            allowed = [source for family in FAMILIES for source in limit.sources[family]]
-            admitted = [source for family in FAMILIES for source in rule.sources[family]]
-            return subnet_ranges([*allowed, *admitted]) == subnet_ranges(allowed)
+            return all(_covers(limit.sources[family], rule.sources[family]) for family in FAMILIES)
     return False
+
+
+def _covers(allowed: Sequence[str], admitted: Sequence[str]) -> bool:
+    """nftables merges adjacent subnets, so the texts can differ."""
+    return format_addresses(subnet_ranges([*allowed, *admitted])) == format_addresses(subnet_ranges(allowed))
 
 
 def _lost(host: str, found: OwnRules) -> Finding:

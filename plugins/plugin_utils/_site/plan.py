@@ -170,7 +170,7 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
             f"set the availability to {saved} again, after an interrupted run",
             "",
         ),
-        ("missing_docker_rules", "restart", f"restore rules of Docker that a reload of firewalld has removed: {lost}", RESTORES),
+        ("missing_docker_rules", "restart", f"restore rules of Docker that a reload or flush has removed: {lost}", RESTORES),
         ("needs_drain", "replace", "recreate docker_gwbridge", "its tasks move to other nodes"),
     )
     yield from (Change(phase.name, place, action, text, impact) for key, action, text, impact in others if results.get(key))

@@ -11,5 +11,6 @@ from __future__ import annotations
 
 _POLKIT = "/usr/share/dbus-1/system-services/org.freedesktop.PolicyKit1.service"
 
-START = f"systemctl stop polkit; mv {_POLKIT} {_POLKIT}.away; systemctl reload dbus; systemctl start firewalld"
+WITHOUT_POLKIT = f"systemctl stop polkit; mv {_POLKIT} {_POLKIT}.away; systemctl reload dbus"
+START = f"{WITHOUT_POLKIT}; systemctl start firewalld"
 STOP = f"systemctl stop firewalld; mv {_POLKIT}.away {_POLKIT}; systemctl reload dbus"

@@ -41,7 +41,7 @@ def restart(play: Play, nodes: Sequence[dict[str, str]], state: str = "active", 
 def test_a_restart_never_costs_the_majority(play: Play) -> None:
     done, output = restart(play, [node(1), node(2), node(3, reachability="unreachable")])
     assert "restart docker" not in done, output
-    assert "one: Docker must restart for rules that a reload of firewalld removed: 8080/tcp, but the swarm would lose" in " ".join(
+    assert "one: Docker must restart for rules that a reload or flush removed: 8080/tcp, but the swarm would lose" in " ".join(
         output.split()
     )
 

@@ -1,0 +1,277 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Other tools reload and flush the firewall of all nodes, and no run follows. tcpdump and a client outside of the swarm judge.
+
+The story has a lab of its own, GUARD_LAB_NAME or LAB_NAME-guard, which stays up with GUARD_LAB_KEEP=1. Its first node uses iptables-nft,
+and its second one iptables-legacy. All networks are encrypted, so each VXLAN packet is cleartext. The tests run in their order.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+import pytest
+from stories import firewalld
+from stories.earlier_release import Release, has_commit
+from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
+from stories.playing import LOGS, Ansible
+from stories.watching import polled
+from stories.wire import ESP, VXLAN, captured
+
+NAME = os.environ.get("GUARD_LAB_NAME") or f"{LAB_NAME}-guard"
+RELEASE = "dfd751b9"
+GUARD = "meshwork-swarm-guard"
+WINDOW = 5
+OPEN, LIMITED = 8081, (8080, 9100)
+PORTS = ["8080:8080", f"{OPEN}:8080", {"target_port": 8080, "published_port": 9100, "mode": "host"}]
+VARIABLES = {
+    "swarm_ingress": {"subnet": "10.20.0.0/24", "encrypted": True},
+    "swarm_networks": [{"name": "back", "subnet": "10.20.2.0/24", "encrypted": True}],
+    "swarm_published": [{"port": port, "sources": ["198.51.100.0/24", "peers"]} for port in LIMITED],
+    "swarm_services": [{"name": "web", "image": "meshwork-lab:1", "mode": "global", "networks": ["back"], "publish": PORTS}],
+}
+EXTRA = ("-e", json.dumps(VARIABLES))
+FLUSH = "for p in iptables ip6tables; do for t in raw nat mangle filter; do $p -w -t $t -F; $p -w -t $t -X; done; done"
+RULES_V4 = "*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -p tcp --dport 3306 -j DROP\nCOMMIT\n"
+CLOSED_HOST = """flush ruleset
+table inet filter {
+    chain input { type filter hook input priority 0; policy drop; iif lo accept; tcp dport 22 accept; ct state established accept; }
+}
+"""
+BOOT_SCRIPT = """[Unit]
+After=network.target
+Wants=network.target
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/sh -ec 'for t in nat mangle filter; do iptables -w -t $$t -F; done; iptables -w -X'
+[Install]
+WantedBy=multi-user.target
+"""
+
+pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has no commit {RELEASE}")
+
+
+@pytest.fixture(scope="module")
+def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
+    """A swarm that the last release without a guard has created."""
+    lab = [str(LAB), "--name", NAME]
+    run([*lab, "up", "--nodes", "2"], timeout=1200)
+    try:
+        nodes = Machines(NAME)
+        if nodes.membership()[nodes.manager] != "active":
+            run([*lab, "packages", "nftables", "iptables-persistent"], timeout=600)
+            install_tools(nodes)
+            Release(NAME, tmp_path_factory.mktemp("release"), RELEASE, VARIABLES).playbook("site.yml").succeeded()
+        yield nodes
+    finally:
+        if not os.environ.get("GUARD_LAB_KEEP"):
+            run([*lab, "down"], timeout=300)
+
+
+@pytest.fixture(scope="module")
+def ansible(machines: Machines) -> Ansible:
+    return Ansible(machines.name, LOGS / "guard")
+
+
+def install_tools(machines: Machines) -> None:
+    install = "DEBIAN_FRONTEND=noninteractive apt-get install -qy nftables iptables-persistent"
+    for node in machines.nodes:
+        machines.shell(node, f"{install} && rm -f /etc/iptables/* && cat >/etc/iptables/rules.v4", stdin=RULES_V4, timeout=400)
+    if not machines.shell(machines.manager, "nft --check add table inet test && echo yes", check=False):
+        pytest.skip("the nodes need the kernel of `make lab-kernel`")
+    switch = "for p in iptables ip6tables; do $p -P FORWARD ACCEPT; update-alternatives --set $p /usr/sbin/$p-nft; done"
+    machines.shell(machines.manager, f"{FLUSH}; {switch}; systemctl restart docker", timeout=300)
+
+
+def use_backend(machines: Machines, ansible: Ansible, backend: str) -> None:
+    options = {"role": "manager", "peers": list(machines.addresses.values()), "encrypted": True, "confirm_within": 120}
+    ansible.module("all", "firewall", {**options, "backend": backend, "start_firewalld": True}, timeout=400).succeeded()
+
+
+def ping_commands(machines: Machines, service: str) -> list[str]:
+    """For each network of a service, a ping from its task on the first node to that on the second."""
+    tasks = []
+    for node in machines.nodes:
+        found = eventually(lambda node=node: machines.containers(service, node), bool, 240, f"a task of {service} on {node}")
+        tasks.append(machines.inspect("container", found[0], node)["NetworkSettings"])
+    commands = [f"nsenter --net={tasks[0]['SandboxKey']} ping -n {each['IPAddress']}" for each in tasks[1]["Networks"].values()]
+    for command in commands:
+        machines.shell(machines.manager, f"for i in $(seq 120); do {command} -c 1 -W 1 && exit; sleep 1; done; false", timeout=300)
+    return commands
+
+
+@contextmanager
+def knocking(machines: Machines, folder: Path) -> Iterator[dict[str, list[float]]]:
+    """Try the closed ports from outside. After the block, the result has the times at which each one was open."""
+    targets = [f"{address}:{port}" for address in machines.addresses.values() for port in (2377, 7946, *LIMITED)]
+    targets += [f"fd97::{address.rpartition('.')[2]}:7946" for address in machines.addresses.values()]
+    command = ["ip", "netns", "exec", machines.netns, sys.executable, "-I", str(Path(__file__).parent / "stories/knock.py"), *targets]
+    accepted: dict[str, list[float]] = {}
+    with (folder / "knocks").open("w") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output) as client:
+        yield accepted
+    assert client.returncode == 0
+    for target, moment in map(str.split, (folder / "knocks").read_text().splitlines()):
+        accepted.setdefault(target, []).append(float(moment))
+
+
+class Judge:
+    """Applies an event to all nodes, while tasks exchange packets and the client tries the ports."""
+
+    def __init__(self, machines: Machines, folder: Path, figures: list[str]) -> None:
+        self._machines, self._folder, self._figures = machines, folder, figures
+
+    def survives(self, backend: str, *events: str, service: str = "web", lossless: bool = True) -> None:
+        pings = ping_commands(self._machines, service)
+        for event in events:
+            self._judge(f"{backend}, {event.replace(FLUSH, 'iptables -F')}", event, pings, lossless)
+
+    def _judge(self, name: str, event: str, pings: list[str], lossless: bool) -> None:
+        machines, logs = self._machines, [self._folder / f"ping{number}" for number in range(len(pings))]
+        with captured(machines, self._folder / "wire.pcap") as capture, knocking(machines, self._folder) as accepted, ExitStack() as stack:
+            for ping, log in zip(pings, logs, strict=True):
+                stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.05", log))
+            eventually(lambda: all("icmp_seq" in log.read_text() for log in logs), bool, 30, "the first replies")
+            machines.everywhere(event)
+            ended = time.monotonic()
+            time.sleep(WINDOW + 2)
+        replies = [{int(number) for number in re.findall(r"icmp_seq=(\d+) ttl", log.read_text())} for log in logs]
+        lost = sum(max(numbers) - len(numbers) for numbers in replies)
+        window = max((times[-1] - times[0] for times in accepted.values()), default=0)
+        esp, clear = capture.count(ESP), capture.count(VXLAN)
+        self._figures.append(f"{name}: {esp} ESP, {clear} cleartext, {lost} pings lost, ports open for {window:.1f} s")
+        assert (esp > 0, clear) == (True, 0), name
+        assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == [], name
+        assert lost == 0 or not lossless, name
+        peer = machines.addresses[machines.workers[0]]
+        machines.shell(machines.manager, " && ".join([f"nc -z -w 5 {peer} 7946", *(f"{ping} -c 1 -W 5" for ping in pings)]))
+        for node, rules in machines.everywhere("iptables -w -S INPUT").items():
+            assert rules.count("--pol none") >= len(pings), f"{name}: {node} accepts cleartext"
+
+
+@pytest.fixture
+def judge(machines: Machines, tmp_path: Path, figures: list[str]) -> Judge:
+    return Judge(machines, tmp_path, figures)
+
+
+def test_a_running_swarm_gets_the_guard_without_a_loss(machines: Machines, ansible: Ansible, figures: list[str]) -> None:
+    tasks = machines.tasks("web")
+    with polled(machines, [OPEN], timeout=10, interval=0.3) as answers:
+        planned = ansible.playbook("site.yml", *EXTRA).succeeded().planned("firewall")
+    assert planned and all(f"install {GUARD}" in step for step in planned)
+    assert (answers.failed, machines.tasks("web")) == (0, tasks)
+    figures.append(f"installation on Engine {machines.engine_versions()[0]}: {answers.total} requests, none lost")
+
+
+def test_the_idle_guard_needs_less_than_one_percent_of_a_core(machines: Machines, figures: list[str]) -> None:
+    """The time includes one of the complete checks."""
+    seconds, read = 60, f"systemctl show {GUARD} --property CPUUsageNSec --value"
+    before = machines.everywhere(read)
+    time.sleep(seconds)
+    percents = [(int(used) - int(before[node])) / 1e7 / seconds for node, used in machines.everywhere(read).items()]
+    figures.append(f"the idle guard: {' and '.join(f'{percent:.2f}' for percent in percents)} % of a core")
+    assert max(percents) < 1
+
+
+def test_a_later_network_is_covered_and_a_plain_one_with_its_vni_is_not(machines: Machines, judge: Judge, tmp_path: Path) -> None:
+    create = "docker network create -d overlay -o com.docker.network.driver.overlay.vxlanid_list=5000"
+    start = "docker service create -d --name later --mode global --no-resolve-image -e DRAIN=0 --network later meshwork-lab:1"
+
+    def remove() -> None:
+        machines.shell(machines.manager, "docker service rm later; until docker network rm later; do sleep 1; done")
+        eventually(lambda: any(machines.everywhere("docker network ls -qf name=later").values()), lambda left: not left, 90, "the removal")
+
+    machines.shell(machines.manager, f"{create} -o encrypted later && {start}")
+    judge.survives("a network of the docker CLI", "iptables -w -t mangle -F", service="later")
+    remove()
+    machines.shell(machines.manager, f"{create} later && {start}")
+    (ping,) = ping_commands(machines, "later")
+    with captured(machines, tmp_path / "plain.pcap") as capture:
+        assert " 0% packet loss" in machines.shell(machines.manager, f"{ping} -c 5")
+    assert capture.count(f"{VXLAN} and udp[39] = 1") >= 10, "ICMP inside of VXLAN"
+    remove()
+
+
+def test_events_with_iptables(machines: Machines, judge: Judge) -> None:
+    engines = machines.everywhere("cat /run/docker.pid")
+    judge.survives("iptables", "systemctl restart nftables", "systemctl reload nftables", FLUSH)
+    judge.survives("iptables", "systemctl restart netfilter-persistent", "netfilter-persistent reload")
+    assert machines.everywhere("cat /run/docker.pid") == engines
+    machines.everywhere("iptables -w -C INPUT -p tcp --dport 3306 -j DROP")
+    for journal in machines.everywhere(f"journalctl --unit {GUARD} --priority warning").values():
+        assert "restored the rules of the swarm" in journal and "network back: restored the rules of Docker" in journal
+
+
+def test_a_script_flushes_at_boot(machines: Machines, judge: Judge) -> None:
+    for node in machines.nodes:
+        machines.shell(node, "cat >/etc/systemd/system/firewall.service && systemctl enable firewall && sync", stdin=BOOT_SCRIPT)
+    machines.fault("kill", *machines.nodes)
+    machines.fault("start", *machines.nodes)
+    judge.survives("after a boot", "systemctl is-active firewall")
+
+
+def test_events_with_nftables(machines: Machines, ansible: Ansible, judge: Judge) -> None:
+    for node in machines.nodes:
+        machines.shell(node, "cat >/etc/nftables.conf && systemctl restart nftables", stdin=CLOSED_HOST)
+    use_backend(machines, ansible, "nftables")
+    # the chain of the administrator drops the packets of peers until it has our rule again
+    judge.survives("nftables", "systemctl reload nftables", "systemctl restart nftables", "nft -f /etc/nftables.conf", lossless=False)
+    judge.survives("nftables", "nft flush ruleset")
+
+
+def test_without_the_guard_the_doctor_reports_a_flush_and_the_role_repairs_it(machines: Machines, ansible: Ansible, tmp_path: Path) -> None:
+    """This is also the control: without the guard, the capture shows cleartext, and the client finds open ports."""
+    ping = ping_commands(machines, "web")[0]
+    machines.everywhere(f"systemctl disable --now {GUARD}; nft flush ruleset; iptables -w -t mangle -F; iptables -w -F INPUT")
+    with captured(machines, tmp_path / "wire.pcap") as capture, knocking(machines, tmp_path) as accepted:
+        machines.shell(machines.manager, f"{ping} -c 3")
+    assert capture.count(VXLAN) >= 6
+    assert {int(target.rpartition(":")[2]) for target in accepted} == {2377, 7946, *LIMITED}
+    assert any(target.startswith("fd97") for target in accepted)
+    doctor = ansible.playbook("doctor.yml", *EXTRA, "-e", "doctor_watch_seconds=0")
+    assert doctor.returncode and doctor.shows("F190") and doctor.shows("cleartext")
+
+    play = {"hosts": "swarm", "become": True, "gather_facts": False, "tasks": [{"import_role": {"name": "meshwork.swarm.firewall"}}]}
+    (tmp_path / "own.yml").write_text(json.dumps([play]))
+    own = os.path.relpath(tmp_path / "own.yml", CHECKOUT / "playbooks")
+    ansible.playbook(own, *EXTRA, "-e", "maintenance_allow_interruption=true", timeout=900).succeeded()
+    machines.everywhere(f"systemctl is-active {GUARD}")
+    for address in machines.addresses.values():
+        eventually(lambda address=address: machines.curl(f"http://{address}:{OPEN}"), bool, 120, "the mesh answers again")
+
+
+def test_events_with_firewalld(machines: Machines, ansible: Ansible, judge: Judge) -> None:
+    machines.shell(machines.manager, "sed -i 's/^FirewallBackend=.*/FirewallBackend=nftables/' /etc/firewalld/firewalld.conf")
+    machines.everywhere(firewalld.WITHOUT_POLKIT)
+    use_backend(machines, ansible, "firewalld")
+    # firewalld itself drops packets while it loads its rules
+    events = ("firewall-cmd --reload", f"nft flush ruleset; {FLUSH}", "systemctl restart firewalld && firewall-cmd --state")
+    judge.survives("firewalld", *events, lossless=False)
+    assert "MESHWORK-GUARD" not in str(machines.everywhere("iptables-save"))
+    judge.survives("firewalld", "systemctl disable --now firewalld", lossless=False)
+
+
+def test_the_guard_undoes_neither_a_rollback_nor_a_removal(machines: Machines, ansible: Ansible) -> None:
+    use_backend(machines, ansible, "iptables")
+    # nothing confirms a task with async
+    limit = {"role": "manager", "peers": list(machines.addresses.values()), "published": [{"port": 7777, "sources": []}]}
+    ansible.module(machines.manager, "firewall", {**limit, "encrypted": True, "confirm_within": 10}, "-B", "120", "-P", "0")
+    eventually(lambda: machines.shell(machines.manager, "iptables-save"), lambda rules: "dport 7777" in rules, 60, "the change")
+    eventually(lambda: machines.shell(machines.manager, "iptables-save"), lambda rules: "dport 7777" not in rules, 60, "the rollback")
+    time.sleep(WINDOW + 2)
+    assert "dport 7777" not in machines.shell(machines.manager, "iptables-save")
+
+    ansible.module("all", "firewall", {"state": "absent", "backend": "iptables"}).succeeded()
+    tables = "for each in /run/docker/netns/*-*; do nsenter --net=$each nft list tables; done"
+    left = machines.everywhere(f"iptables-save; {tables}; ls /usr/local/lib/meshwork-swarm; systemctl is-active {GUARD}", check=False)
+    assert all("meshwork" not in text.lower() and text.endswith("inactive\n") for text in left.values()), left
