@@ -152,8 +152,8 @@ options:
     elements: dict
     suboptions:
       port:
-        description: The published port, from 1 to 65535. List each port and protocol only once.
-        type: int
+        description: The published port, from 1 to 65535, or a range such as V(30000-30019). List each port and protocol only once.
+        type: str
         required: true
       protocol:
         description: The protocol of the port.

@@ -19,7 +19,7 @@ from .._core.commands import Action, Command, Commands, RemoveFile, WriteFile
 from .._core.errors import CommandFailed
 from .._core.plan import Step
 from .iptables_chain import MARK, OUTPUT, PUBLISHED, canonical, render_output
-from .model import PEERS, Desired, Entry, Layer, Published
+from .model import PEERS, Desired, Entry, Layer, Published, port_range, range_text
 from .plan import describe_rules, join_words
 
 FILE = "/etc/firewalld/direct.xml"
@@ -41,7 +41,7 @@ def render(desired: Desired, family: int) -> Parts:
 
 
 def _render(desired: Desired, published: Published, family: int) -> list[Entry]:
-    match = f"{_HOOK} -p {published.protocol} -m {published.protocol} --dport {published.port}"
+    match = f"{_HOOK} -p {published.protocol} -m {published.protocol} --dport {range_text(published.ports, ':')}"
     # firewalld creates one rule of iptables for each source of the list.
     allowed = [
         (ALLOW, f"-s {','.join(sources)} {match}", comment, "RETURN")
@@ -71,8 +71,8 @@ def _entry(line: str) -> Entry:
     comment = next((word for word in words if word.startswith(MARK)), "")
     if not comment or "--dport" not in words or "-p" not in words:
         return Entry(text)
-    port = (int(words[words.index("--dport") + 1]), words[words.index("-p") + 1])
-    subject = f"{port[0]}/{port[1]}"
+    port = (port_range(words[words.index("--dport") + 1]), words[words.index("-p") + 1])
+    subject = f"{range_text(port[0])}/{port[1]}"
     if words[-1] == "DROP":
         return Entry(text, "block", subject, port)
     sources = tuple(words[words.index("-s") + 1].split(",")) if "-s" in words else ("",)
@@ -131,7 +131,7 @@ def of_family(entries: Sequence[Entry], family: int) -> Parts:
 
 
 def _order(entry: Entry) -> tuple[int, int, bool, str]:
-    number = entry.port[0] if entry.port else 0
+    number = entry.port[0].start if entry.port else 0
     return number, int(entry.text.split(" ", len(_NAMES))[3]), entry.sources != (PEERS,), entry.text
 
 

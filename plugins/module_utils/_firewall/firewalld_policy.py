@@ -16,7 +16,7 @@ from xml.etree import ElementTree
 from xml.sax.saxutils import escape
 
 from .._core.errors import CommandFailed
-from .model import Desired, Entry, Rule
+from .model import Desired, Entry, Rule, port_range
 
 POLICY = "meshwork-swarm"
 SETS = {4: "meshwork-swarm-4", 6: "meshwork-swarm-6"}
@@ -122,8 +122,8 @@ def _read_rich(text: str) -> Entry:
     subject = match["bare"].upper() if match["bare"] else f"{match['port']}/{match['protocol']}"
     if match["action"] == "accept":
         return Entry(text, "allow", subject)
-    port = match["port"] or ""
-    return Entry(text, "block", subject, (int(port), match["protocol"]) if port.isdecimal() else None)
+    ports = port_range(match["port"])
+    return Entry(text, "block", subject, (ports, match["protocol"]) if ports else None)
 
 
 def policy_xml(entries: Sequence[Entry]) -> str:

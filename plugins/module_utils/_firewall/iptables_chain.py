@@ -11,7 +11,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from .model import BARE_PROTOCOLS, PEERS, Desired, Entry, Published, Rule, in_order
+from .model import BARE_PROTOCOLS, PEERS, Desired, Entry, Published, Rule, in_order, port_range, range_text
 
 SETS = {4: "meshwork-swarm-4", 6: "meshwork-swarm-6"}
 SET_FAMILY = {4: "inet", 6: "inet6"}
@@ -60,13 +60,13 @@ def render_published(desired: Desired, family: int) -> tuple[Entry, ...]:
 
 
 def _render_published(published: Published, family: int) -> list[Entry]:
-    match = f"-p {published.protocol} -m {published.protocol} --dport {published.port}"
+    match = f"-p {published.protocol} -m {published.protocol} --dport {range_text(published.ports, ':')}"
     allowed = [(f"{match} -m set --match-set {SETS[family]} src", PEERS)] if published.peers else []
     for source in published.sources[family]:
         subnet = source if "/" in source else f"{source}/{PREFIX_LENGTH[family]}"
         # iptables-save omits a source that matches every address.
         allowed.append((match, "") if subnet.endswith("/0") else (f"-s {subnet} {match}", source))
-    port = (published.port, published.protocol)
+    port = (published.ports, published.protocol)
     entries = [
         _entry(match, "published", "RETURN", "allow", _from(published.subject, source), PUBLISHED, port, (source,))
         for match, source in allowed
@@ -116,7 +116,7 @@ def _entry(
     verb: str,
     subject: str,
     chain: Chain = SWARM,
-    port: tuple[int, str] | None = None,
+    port: tuple[range, str] | None = None,
     sources: tuple[str, ...] = (),
 ) -> Entry:
     text = canonical(f'-A {chain.name} {match} -m comment --comment "{MARK}{purpose}" -j {target}')
@@ -207,13 +207,13 @@ def _read_entry(line: str) -> Entry:
     if MARK not in line:
         return Entry(text)
     protocol, ports, source = _PROTOCOL.search(text), _PORTS.search(text), _SOURCE.search(text)
-    subject = (f"{ports.group(1)}/" if ports else "") + (protocol.group(1) if protocol else "all")
+    subject = (f"{ports.group(1).replace(':', '-')}/" if ports else "") + (protocol.group(1) if protocol else "all")
     subject = f"{subject} inside IPsec" if " --pol ipsec " in text else subject
     subject = subject if ports else subject.upper()
     verb = _VERBS.get(_target(line), "loopback" if "-i lo" in text else "allow")
     if not (text.startswith(f"-A {PUBLISHED.name} ") and ports and protocol):
         return Entry(text, verb, subject)
-    port = (int(ports.group(1)), protocol.group(1))
+    port = (port_range(ports.group(1)), protocol.group(1))
     if verb == "block":
         return Entry(text, verb, subject, port)
     client = source.group(1) if source else PEERS if "--match-set" in text else ""

@@ -179,6 +179,8 @@ def _values(words: str, right: Any) -> str:
             return in_braces(format_addresses(_ranges(members)))
         except (KeyError, TypeError, ValueError):
             return ""
+    if part == "dport" and isinstance(right, dict) and "range" in right:
+        return "-".join(map(str, right["range"]))
     if not all(isinstance(member, (int, str)) for member in members):
         return ""
     if words == "iifname":

@@ -22,7 +22,7 @@ from typing import Optional
 
 from .._core.commands import Command
 from .iptables_chain import MARK
-from .model import PEERS, Desired, Entry, Layer, Published, Rule, in_order
+from .model import PEERS, Desired, Entry, Layer, Published, Rule, in_order, port_range, range_text
 from .nftables_parse import ADDRESS, NamedSet, Ruleset, Table, can_block, format_addresses, in_braces, subnet_ranges, to_subnets
 from .nftables_parse import Rule as Found
 from .plan import join_words
@@ -111,8 +111,8 @@ def render_output(desired: Desired, family: int) -> tuple[Entry, ...] | None:
 
 
 def _publish(published: Published, family: int) -> list[Entry]:
-    match, entries = f"{FROM_OUTSIDE} {published.protocol} dport {published.port}", []
-    port = (published.port, published.protocol)
+    match, entries = f"{FROM_OUTSIDE} {published.protocol} dport {range_text(published.ports)}", []
+    port = (published.ports, published.protocol)
     if published.peers:
         text = f"{match} {SOURCE[family]} @{SETS[family]} accept"
         entries.append(_entry(text, "published", "allow", f"{published.subject} from peers", port, (PEERS,)))
@@ -124,11 +124,11 @@ def _publish(published: Published, family: int) -> list[Entry]:
     return [*entries, _entry(f"{FAMILY[family]} {match} drop", "published", "block", published.subject, port)]
 
 
-def _entry(text: str, purpose: str, verb: str, subject: str, port: tuple[int, str] | None = None, sources: tuple[str, ...] = ()) -> Entry:
+def _entry(text: str, purpose: str, verb: str, subject: str, port: tuple[range, str] | None = None, sources: tuple[str, ...] = ()) -> Entry:
     return Entry(f'{text} comment "{MARK}{purpose}"', verb, subject, port, sources)
 
 
-_PORTS = re.compile(r"(\w+) dport (?:\{ )?([\d, ]*\d)")
+_PORTS = re.compile(r"(\w+) dport (?:\{ )?([\d, -]*\d)")
 _SOURCES = re.compile(r"ip6? saddr (?:\{ )?([^@{} ,]+(?:, [^ ,]+)*)")
 
 
@@ -141,7 +141,7 @@ def read_entry(text: str) -> Entry:
     verb = "block" if " reject " in text or " drop " in text else "loopback" if 'iifname "lo"' in text else "allow"
     if FROM_OUTSIDE not in text or not ports:
         return Entry(text, verb, f"{subject} inside IPsec" if "meta secpath exists" in text else subject)
-    port = (int(ports.group(2)), ports.group(1))
+    port = (port_range(ports.group(2)), ports.group(1))
     if verb == "block":
         return Entry(text, verb, subject, port)
     found = _SOURCES.search(text)

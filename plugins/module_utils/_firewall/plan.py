@@ -12,7 +12,7 @@ from typing import Any, Protocol
 
 from .._core.plan import Plan, Problem, Step
 from .guard import Guard
-from .model import ANY_SOURCE, ESP, FAMILIES, VRRP, Desired, Entry, Layer, is_address
+from .model import ANY_SOURCE, ESP, FAMILIES, VRRP, Desired, Entry, Layer, is_address, range_text
 
 
 @dataclass(frozen=True)
@@ -68,13 +68,16 @@ def current_published(found: Observed) -> list[dict[str, Any]]:
     For each address family, the rules in force count. If there are none, those that load at boot count, then those of a previous backend.
     """
     sides = [side for each in (found, *found.previous.values()) for side in (each.runtime, each.permanent)]
-    sources: dict[tuple[int, str], list[str]] = {}
+    sources: dict[tuple[range, str], list[str]] = {}
     for family in FAMILIES:
         published = (side[family].published or () for side in sides if family in side)
         for entry in next((entries for entries in published if any(each.port for each in entries)), ()):
             if entry.port:
                 sources.setdefault(entry.port, []).extend(source or ANY_SOURCE[family] for source in entry.sources)
-    return [{"port": port, "protocol": protocol, "sources": allowed} for (port, protocol), allowed in sources.items()]
+    return [
+        {"port": port[0] if len(port) == 1 else range_text(port), "protocol": protocol, "sources": allowed}
+        for (port, protocol), allowed in sources.items()
+    ]
 
 
 class Backend(Protocol):

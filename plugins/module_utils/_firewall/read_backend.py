@@ -28,6 +28,7 @@ OWN_FILES: Mapping[str, tuple[str, ...]] = {
 FIREWALLD_LINK = "/etc/systemd/system/multi-user.target.wants/firewalld.service"
 FIREWALLD_UNIT = "/etc/systemd/system/firewalld.service"
 """If this file is empty, firewalld is masked (`systemctl mask`) and never starts."""
+NFTABLES_FILE = "/etc/nftables.conf"
 WANTED_LINKS = tuple(f"/etc/systemd/system/{target}.target.wants/nftables.service" for target in ("sysinit", "multi-user"))
 
 
@@ -62,6 +63,20 @@ def read_active(host: Host) -> Active:
     ours = tuple(name for name, paths in OWN_FILES.items() if any(map(host.exists, paths)) or (own_table and name == "nftables"))
     at_boot = installed and host.exists(FIREWALLD_LINK) and host.read(FIREWALLD_UNIT) != ""
     return Active(installed, running, host.has("ufw") and enabled is not None, nftables, ours, at_boot, docker)
+
+
+def flush_warnings(host: Host, active: Active) -> tuple[str, ...]:
+    """A warning if each reload of the enabled nftables.service removes the rules of Docker."""
+    try:
+        text = host.read(NFTABLES_FILE) if "nftables.service" in active.nftables else None
+    except CommandFailed:
+        return ()
+    if not re.search(r"^\s*flush ruleset", text or "", re.MULTILINE):
+        return ()
+    return (
+        f"{NFTABLES_FILE}: `flush ruleset` also removes the rules of Docker, so published ports fail after each reload until Docker "
+        "restarts. Replace only your own tables, for example with `add table inet filter; delete table inet filter`.",
+    )
 
 
 def _read_nftables(host: Host) -> tuple[tuple[str, ...], bool, tuple[str, ...]]:

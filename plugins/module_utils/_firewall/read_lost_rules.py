@@ -21,7 +21,7 @@ from . import apply_iptables_boot, apply_nftables_boot, firewalld_policy, iptabl
 from .apply_firewalld import Firewalld
 from .apply_iptables import NAME, Iptables, read_tables, write_chains
 from .iptables_chain import MARK, PUBLISHED, Saved
-from .model import PEERS, Desired, Entry, Layer, in_order, parse_published
+from .model import PEERS, Desired, Entry, Layer, in_order, parse_published, range_text
 from .nftables_parse import read_ruleset
 from .plan import Observed, current_published
 
@@ -114,7 +114,8 @@ def _lacks(current: Layer, stored: Layer) -> bool:
 def _fallback_entries(stored: Mapping[int, Layer], family: int) -> tuple[Entry, ...] | None:
     """The ports of the swarm are limited like published ports. The rules list the peers, because the sets belong to firewalld."""
     layer = stored[family]
-    swarm_ports = [{"port": entry.port[0], "protocol": entry.port[1], "sources": [PEERS]} for entry in layer.entries or () if entry.port]
+    blocked = [entry.port for entry in layer.entries or () if entry.port]
+    swarm_ports = [{"port": range_text(ports), "protocol": protocol, "sources": [PEERS]} for ports, protocol in blocked]
     limits = []
     for limit in (*parse_published(swarm_ports), *parse_published(current_published(Observed("firewalld", permanent=stored)))):
         peers = (layer.peers or ()) if limit.peers else ()

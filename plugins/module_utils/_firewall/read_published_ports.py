@@ -169,9 +169,10 @@ def _ports(rule: re.Pattern[str], saved: str) -> Ports:
 def open_to_all(published: Ports, desired: Desired) -> list[str]:
     """The published ports that any client can reach, sorted by number."""
     limited = {
-        (each.port, each.protocol)
+        (port, each.protocol)
         for each in desired.published
         if not any(source.endswith("/0") for sources in each.sources.values() for source in sources)
+        for port in each.ports
     }
     return port_names(published - limited)
 

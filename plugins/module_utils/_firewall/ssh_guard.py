@@ -45,7 +45,7 @@ def ssh_problems(desired: Desired, connection: Connection | None, starts_firewal
         return ()
     peer = any(ipaddress.ip_address(address) == client for address in desired.peers.get(client.version, ()))
     for published in desired.published:
-        if (published.protocol, published.port) != ("tcp", connection.port) or (peer and published.peers):
+        if published.protocol != "tcp" or connection.port not in published.ports or (peer and published.peers):
             continue
         if not any(client in ipaddress.ip_network(source) for source in published.sources[client.version]):
             reason = f"the rule for {published.subject} would block {connection}"

@@ -103,7 +103,11 @@ def _host(run: Run, name: str, info: Mapping[str, Any], members: Members) -> Hos
         manager=membership["role"] == "manager",
         members=members.of(name, info[ENDPOINTS]),
         ports=frozenset(info[ENDPOINTS]["ports"]),
-        limited={(each.protocol, each.port): (*each.sources[4], *each.sources[6], *(peers if each.peers else ())) for each in published},
+        limited={
+            (each.protocol, port): (*each.sources[4], *each.sources[6], *(peers if each.peers else ()))
+            for each in published
+            for port in each.ports
+        },
         peers=peers if active and rules.get("block_others", True) else None,
         ssh_port=int(own.text("ansible_port") or 22),
         shares_gateway=str(((own.host_gwbridge or {}).get("driver_opts") or {}).get(ICC_OPTION)).lower() in ("true", "1", "t"),

@@ -62,8 +62,8 @@ argument_specs:
         elements: dict
         options:
           port:
-            description: The published port.
-            type: int
+            description: The published port, or a range such as V(30000-30019).
+            type: str
             required: true
           protocol:
             description: The protocol of the port.

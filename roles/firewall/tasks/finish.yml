@@ -8,7 +8,7 @@
     tasks_from: packages
   vars:
     maintenance_packages: "{{ firewall_result.left.install }}"
-  when: firewall_result.left.install | length > 0
+  when: firewall_result.left.install | length > 0 and not ansible_check_mode
 
 - name: Apply the firewall rules after the installation
   ansible.builtin.include_tasks: rules.yml

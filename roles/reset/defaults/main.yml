@@ -4,4 +4,4 @@
 ---
 reset_confirmation: ""
 reset_firewall: true
-reset_wait_timeout: 180
+reset_wait_timeout: "{{ swarm_wait_timeout | default(180) }}"

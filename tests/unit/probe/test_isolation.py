@@ -161,12 +161,17 @@ def with_client(**common: Any) -> Lab:
 
 
 def test_only_tasks_without_a_common_network_are_tested() -> None:
-    shown = Lab().report()
+    shown = with_client().report()
     services = {tuple(sorted(each.partition(".")[0] for each in pair)) for pair in pairs(shown, "isolation", "by address")}
     assert services == {("api", "cdn"), ("api", "safe"), ("cdn", "safe"), ("safe", "web")}
     assert {("api.1 on m1", "cdn.1 on m1"), ("api.1 on m1", "cdn.2 on w2")} <= pairs(shown, "isolation", "by name")
     assert (shown["failed"], shown["skipped"]) == ([], [])
     assert all(each["control"] for each in shown["results"])
+
+
+def test_without_a_host_outside_the_closed_ports_are_not_tested() -> None:
+    last = message(Lab().report(), [], [], False)[-1]
+    assert last.startswith("not tested - closed_ports from outside: ") and "verify_outside_hosts" in last
 
 
 def test_nothing_is_sent_that_could_leave_the_inventory() -> None:
@@ -196,7 +201,7 @@ def test_traffic_that_arrives_is_a_failure(host: str, leak: Json, text: str) -> 
 
 
 def test_a_port_number_that_docker_opens_between_containers_is_reported_once() -> None:
-    shown = Lab().report(lambda _host, each: each.expected or (each.port == 8080 and each.target.startswith("172.18.")))
+    shown = with_client().report(lambda _host, each: each.expected or (each.port == 8080 and each.target.startswith("172.18.")))
     (line,) = shown["skipped"]
     assert shown["failed"] == [] and line.startswith("isolation by address: the routing mesh publishes 8080/tcp, so Docker lets")
     assert Lab().report(lambda _host, each: each.expected or (each.port == 8080 and each.target.startswith("10.20.")))["failed"]
