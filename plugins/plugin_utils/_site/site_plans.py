@@ -54,12 +54,11 @@ def whole_plan(run: Run) -> SitePlan:
     problems += _other_hosts(run)
     warnings = [text for result in results.values() for text in result["notes"]]
     warnings += [*deploy_warnings(run, run.result(HOSTS)), *unknown] if run.selection else []
-    warnings += volumes.move_warnings(plans, volumes.pinned_services(run.site[run.hosts.manager]) if run.hosts.mounts else ())
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
     if manager and manager not in results:
         warnings.append(f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit.")
-    for found in (_plan_members(run, plans), _plan_nodes(run, plans)):
+    for found in (_plan_members(run, plans), _plan_nodes(run, plans), volumes.loose_databases(run, plans)):
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
     # with a mistake in a variable, its networks can be incomplete
