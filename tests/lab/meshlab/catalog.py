@@ -114,5 +114,5 @@ IMAGES = {
         config={"Entrypoint": ["prometheus-node-exporter", "--no-collector.systemd"], "User": _NOBODY},
     ),
 }
-ALIASES = {"postgres": ("postgres:17-trixie",), "traefik": ("traefik:3.7",)}
-"""The names of these images in inventories/production."""
+ALIASES = {"postgres": ("postgres:17-trixie",), "traefik": ("traefik:3.7",), "notes": ("meshwork/notes:2",)}
+"""The names of these images in inventories/production, and a second release of the application."""
