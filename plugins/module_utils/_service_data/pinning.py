@@ -80,7 +80,7 @@ class Pins:
         entries = tuple(self.entry(item, known.get(item.name), item.name in exact) if item.name in present else item for item in items)
         for service in removed:
             self._users.pop(service.name, None)
-        self.warnings += split_warnings([item.name for item in entries if item.values.get("pinned")], self._users)
+        self.warnings += split_warnings([item.name for item in entries if item.values.get("pinned")], known, self._users)
         return entries
 
     def _add_user(self, name: str, item: Item | None, current: Item | None, exact: bool) -> None:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from .._core.item import Item
@@ -69,17 +69,19 @@ def group_of(name: str, users: Mapping[str, User]) -> list[User]:
     return group
 
 
-def split_warnings(pinned: Sequence[str], users: Mapping[str, User]) -> Iterator[str]:
+def split_warnings(pinned: Sequence[str], existing: Collection[str], users: Mapping[str, User]) -> Iterator[str]:
     """Warn about the data that a `pinned` service shares with one on another node."""
     splits: dict[str, list[str]] = {}
     for source in sorted({source for user in users.values() for source in user.written}):
         homes = {user.name: hostname(user.home) for user in users.values() if user.home and source in user.mounted}
-        if len(set(homes.values())) > 1 and set(homes) & set(pinned) and not all(users[name].serves for name in homes):
+        # servers can replicate their data, so only the first plan asks
+        replicas = all(users[name].serves and name in existing for name in homes)
+        if len(set(homes.values())) > 1 and set(homes) & set(pinned) and not replicas:
             splits.setdefault(", ".join(f"{name} on {homes[name]}" for name in sorted(homes)), []).append(source)
     for services, sources in splits.items():
         reason = f"they mount {', '.join(sources)}, but each node has its own files under this name"
         fix = (
-            "Copy the files to a node that suits all these services, and pin them all. "
+            "If they must share the files, copy these to a node that suits all these services, and pin them all. "
             f"Give those on another node the service label {ABANDON_LABEL}=THAT_NODE, so that their pin follows"
         )
         yield str(Problem(f"services {services}", reason, fix))
