@@ -11,6 +11,7 @@ since an operation inside of `site` compares with its own.
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -25,20 +26,23 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers imp
     read_answers,
     show_answers,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import secrets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.send import Sender, await_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Errand, Request, Survey
-from ansible_collections.meshwork.swarm.plugins.module_utils._checks.targets import url_targets
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.urls import url_targets, with_owners
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Json
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import (
     compared_services,
     end_with_failed_checks,
+    services_to_prove,
     unchecked_services,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.proof import resumed_note, unproved_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
 
@@ -56,6 +60,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
 
+    @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the notes, and the errands that are left. Fails if something is worse than in the note."""
         super().run(tmp, task_vars)
@@ -65,6 +70,7 @@ class ActionModule(ActionBase):
         self._step = self._task.args.get("step", READ)
         self._scope = READ if self._step == READ else self._task.args["scope"]
         self._notes = dict(self._run.result("__checks_notes").get("notes", {}))
+        self._judges_release = self._run.in_site and self._scope == WHOLE_RUN
         problems = rules.settings(self._run).problems_of(*rules.VARIABLES)
         if problems:
             return refusal(self, problems)
@@ -94,15 +100,26 @@ class ActionModule(ActionBase):
     def _request(self) -> Request:
         if self._step != COMPARE:
             return rules.first_request(self._run, ports=self._step == NOTE)
-        note = Survey.read(self._notes[self._scope])
+        note = self._note()
         request = rules.comparing_request(self._run, note, bool(self._task.args.get("removes_nodes")))
+        if request.only_services is not None:
+            return request
         return replace(request, only_services=compared_services(self._run, note), ports=not unchecked_services(self._run))
+
+    def _note(self) -> Survey:
+        """Return what answered before this run, and before the unproved releases that it takes over."""
+        note = Survey.read(self._notes[self._scope])
+        return resumed_note(self._run, note) if self._judges_release else note
 
     def _survey(self, request: Request) -> Json:
         """Ask from the manager and from the controller."""
         deadline = time.monotonic() + request.seconds
+        # if the URLs answer at once, the same run of the module can record the proof
+        urls = self._ask_urls(request, rules.expected_services(self._run, request.before), 0) if request.before else []
+        urls_work = request.before is not None and not rules.worse_answers(request.before, urls)
+        proves = self._proves() if urls_work else []
         try:
-            survey = self._ask_services(request) if self._run.live_manager else Survey()
+            survey = self._ask_services(replace(request, proves=proves)) if self._run.live_manager else Survey()
         except SwarmError as error:
             if self._step == COMPARE:
                 raise
@@ -110,7 +127,9 @@ class ActionModule(ActionBase):
             Display().warning(f"{error} The run continues without them.")
             self._notes.pop(self._scope, None)
             return {"found": [], "failing": [str(error)]}
-        answers = [*survey.answers, *self._ask_urls(request, deadline - time.monotonic())]
+        if not urls_work:
+            urls = self._ask_urls(request, survey, deadline - time.monotonic())
+        answers = [*survey.answers, *urls]
         errands = []
         for errand in survey.errands:
             host = rules.errand_host(self._run, errand)
@@ -121,11 +140,11 @@ class ActionModule(ActionBase):
         for warning in survey.warnings:
             Display().warning(warning)
         if request.before is None:
-            return {"errands": errands, **self._keep(Survey(fingerprints=survey.fingerprints), answers)}
+            return {"errands": errands, **self._keep(request, replace(survey, answers=(), errands=(), warnings=()), answers)}
         if errands:
             # one verdict for all: a URL fails together with the service behind it, which can need a rollback
             return {"errands": errands, "answers": show_answers(answers)}
-        return self._judge(request.before, answers, request.seconds)
+        return self._judge(request, answers, proved=urls_work and survey.proved)
 
     def _collect(self, request: Request) -> Json:
         """Add the answers of the errands to the note, or judge them."""
@@ -137,34 +156,76 @@ class ActionModule(ActionBase):
             else:
                 answers += rules.unsent(Errand.read(errand), f"Ansible cannot run a module on {errand['host']}")
         if request.before is None:
-            return self._keep(Survey.read(self._notes[self._scope]), answers)
+            return self._keep(request, Survey.read(self._notes[self._scope]), answers)
         answers += read_answers(self._run.result("__checks_compared")["answers"])
-        return self._judge(request.before, answers, request.seconds)
+        return self._judge(request, answers, proved=False)
 
-    def _keep(self, note: Survey, answers: list[Answer]) -> Json:
-        note = replace(note, answers=[*note.answers, *answers])
+    def _keep(self, request: Request, earlier: Survey, answers: list[Answer]) -> Json:
+        note = replace(earlier, answers=[*earlier.answers, *answers])
         self._notes[self._scope] = note.shown()
         if self._step == READ:
+            failed = [answer for answer in answers if answer.state == FAILED]
+            if failed and self._shows_logs():
+                _show_logs(self._look_again(request, failed, note))
             results = rules.check_results(note.answers)
             failing = describe(answer for answer in results if answer.state in (FAILED, BLOCKED))
             return {"found": show_answers(results), "failing": failing}
-        for warning in rules.warnings_before(answers):
+        tolerated = set(rules.demanding_note(self._run, self._note()).answers)
+        for warning in rules.warnings_before([answer for answer in answers if answer in tolerated], request.deployed):
             Display().warning(warning)
         return {}
 
-    def _judge(self, note: Survey, answers: list[Answer], seconds: float) -> Json:
-        """Return the failure of the task if an answer is worse than in the note."""
-        for warning in rules.warnings_after(note, answers):
+    def _judge(self, request: Request, answers: list[Answer], proved: bool) -> Json:
+        """Return the failure of the task if an answer is worse than in the note. Otherwise, the release is proved."""
+        before = request.before or Survey()
+        for warning in rules.warnings_after(before, answers):
             Display().warning(warning)
-        worse = rules.worse_answers(note, answers)
-        if not worse:
-            return {}
-        message = rules.failure_message(worse, seconds)
-        if not self._run.in_site or self._scope != WHOLE_RUN:
+        failed = rules.worse_answers(before, answers)
+        urls = rules.url_checks(self._run)
+        now = before
+        if any(answer.name in urls or self._shows_logs() for answer in failed):
+            # another deploy can have begun during the wait
+            now = self._look_again(request, failed, before)
+            relevant = {target.answer.name for target in url_targets(urls, request, now)}
+            failed = [answer for answer in failed if answer.name in relevant or answer.name not in urls]
+        if failed:
+            return self._fail(request, failed, now)
+        if not proved and self._proves():
+            self._ask_services(Request(ports=False, only_services=[], proves=self._proves()))
+        return {}
+
+    def _fail(self, request: Request, failed: list[Answer], now: Survey) -> Json:
+        """Return the failure of the task, after the rollback of the services whose checks this release has broken."""
+        _show_logs(now)
+        note = self._note()
+        message = rules.failure_message(failed, note, request.seconds)
+        if not self._judges_release:
             return refusal(self, [message])
-        failing = {answer.service for answer in worse if answer.is_check}
+        worse = rules.worse_answers(note, failed)
+        urls = rules.url_checks(self._run)
+        if any(answer.name in urls and not urls[answer.name].owner for answer in worse):
+            message += " " + rules.unowned_url_advice(request.changed_by_others(now))
+        failing = {answer.service for answer in with_owners(worse, urls, rules.defined_stacks(self._run))}
         ended = end_with_failed_checks(self._run, message, failing, self._run_services)
         return {**refusal(self, [ended["msg"]]), "changed": bool(ended.get("changed"))}
+
+    def _proves(self) -> list[str]:
+        return services_to_prove(self._run, unproved_services(self._run)) if self._judges_release else []
+
+    def _shows_logs(self) -> bool:
+        requested = rules.settings(self._run).value("swarm_task_logs")
+        return not self._task.no_log and bool(Display().verbosity if requested is None else requested)
+
+    def _look_again(self, request: Request, failed: list[Answer], earlier: Survey) -> Survey:
+        """Return the services as they are now, on request with the logs behind the failed checks; `earlier` if no manager answers."""
+        again = Request(request.checks, ports=False, only_services=[])
+        if self._shows_logs():
+            urls = rules.url_checks(self._run)
+            stacks = {**(earlier.stacks or {}), **(rules.defined_stacks(self._run) if self._judges_release else {})}
+            again = replace(again, logs_for=with_owners(failed, urls, stacks), secrets=secrets_of(urls))
+        with suppress(SwarmError):
+            return self._ask_services(again)
+        return earlier
 
     def _connection_options(self) -> Json:
         return {name: self._task.args[name] for name in CONNECTION_OPTIONS if name in self._task.args}
@@ -183,9 +244,16 @@ class ActionModule(ActionBase):
             raise SwarmError(f"{self._run.host}: the ports and checks cannot be tested: {result.get('msg')}")
         return Survey.read(result["survey"])
 
-    def _ask_urls(self, request: Request, seconds: float) -> list[Answer]:
+    def _ask_urls(self, request: Request, now: Survey, seconds: float) -> list[Answer]:
+        checks = rules.url_checks(self._run)
         if unchecked_services(self._run):
-            return []
-        checks = collect_checks(rules.url_checks(self._run), {}).by_name
+            # the service that has failed can be behind any other URL
+            checks = {name: check for name, check in checks.items() if check.owner}
         before = Baseline(request.before.answers if request.before else ())
-        return await_answers(Sender(checks), lambda: url_targets(checks), before, seconds)
+        return await_answers(Sender(checks), lambda: url_targets(checks, request, now), before, seconds)
+
+
+def _show_logs(survey: Survey) -> None:
+    for service, lines in survey.logs.items():
+        if lines:
+            Display().display("\n".join([f"{service}: a check fails. The log of a task ends with:", *(f"  | {line}" for line in lines)]))

@@ -40,10 +40,17 @@ def listed_group(entries: Sequence[Mapping[str, Any]], release: Release) -> dict
     return {}
 
 
-def end_failed_release(result: Json, groups: Mapping[str, Collection[str]], run_services: RunServices) -> Json:
+def end_failed_release(
+    result: Json,
+    groups: Mapping[str, Collection[str]],
+    run_services: RunServices,
+    stacks: Sequence[Collection[str]] = (),
+    failing: Collection[str] | None = None,
+) -> Json:
     """Roll back each group of services, and return the result with a message about all that has changed.
 
     `groups` has the names of services by their stack, which is empty for those of `swarm_services`.
+    `stacks` has the services of each stack in the run. `failing` are those with a failed check, if no module has failed.
     """
     release = read_release(result)
     lines = [sentence(str(result.get("msg") or "The release has failed"), capital=False)]
@@ -69,11 +76,26 @@ def end_failed_release(result: Json, groups: Mapping[str, Collection[str]], run_
         if names:
             lines.append(f"{heading}: {', '.join(sorted(set(names)))}.")
     if not groups and set(staying).intersection(release.updated):
-        lines.append("To return, deploy the earlier release. `on_failure: rollback_all` does that automatically.")
+        lines.append("To return, deploy the earlier release.")
+        if _reach_of_rollback_all(release, stacks, failing).intersection(staying, release.updated):
+            lines[-1] += " `on_failure: rollback_all` does that automatically."
     if len(lines) == 1:
         return result
     release.add(reverted)
     return {**result, "msg": "\n".join(lines), "_release": asdict(release)}
+
+
+def _reach_of_rollback_all(release: Release, stacks: Sequence[Collection[str]], failing: Collection[str] | None) -> set[str]:
+    """Return the services that `rollback_all` would roll back. It needs a service of their stack that has changed and failed."""
+    changed = {*release.updated, *release.created, *release.jobs}
+    if failing is None:
+        # no service has failed if Docker has refused a step
+        failing = release.failed or changed
+    reach: set[str] = set()
+    for members in stacks or [changed]:
+        if changed.intersection(failing, members):
+            reach.update(members)
+    return reach
 
 
 def _rollback_options(release: Release, stack: str, group: Collection[str]) -> Json:

@@ -60,7 +60,11 @@ class Baseline:
     def __init__(self, answers: Iterable[Answer]) -> None:
         self._on_node: dict[tuple[str, str], Answer] = {}
         self._states: dict[str, set[str]] = {}
+        self.answered: set[str] = set()
+        """The services of which a port or a check has passed."""
         for answer in answers:
+            if answer.state == PASSED:
+                self.answered.add(answer.service)
             self._states.setdefault(answer.name, set()).add(answer.state)
             for place in ((answer.name, answer.node_id), (answer.name, answer.node)):
                 # of several tasks on a node, one that fails counts
@@ -82,6 +86,13 @@ class Baseline:
             # a task has moved, or a node has joined
             return PASSED in states
         return earlier.state == PASSED
+
+    def is_unreachable(self, answer: Answer) -> bool:
+        """Whether the request did not reach this node before, although it reached others. It would only cost another timeout."""
+        earlier = self._earlier(answer)
+        if earlier is None or earlier.state != BLOCKED or earlier.sender != answer.sender:
+            return False
+        return not self._states[answer.name].isdisjoint((PASSED, FAILED))
 
     def is_worse(self, answer: Answer) -> bool:
         """Whether an answer after the change fails the run."""

@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 from .._core.errors import SwarmError
 from .._core.table import Document, Json, dig
@@ -20,6 +20,7 @@ from .._core.table import Document, Json, dig
 LABEL = "meshwork.swarm.check"
 OPTIONS: Mapping[str, Document] = {
     "service": {"type": "str"},
+    "stack": {"type": "str"},
     "port": {"type": "int"},
     "path": {"type": "str"},
     "scheme": {"type": "str", "choices": ["http", "https"]},
@@ -61,6 +62,9 @@ class Check:
     timeout: float
     validate_certs: bool
     headers: Mapping[str, str] = field(repr=False)
+    of_stack: str = ""
+    of_service: str = ""
+    """The stack or the service that a URL names as its own."""
 
     @property
     def name(self) -> str:
@@ -72,6 +76,25 @@ class Check:
         if self.port != DEFAULT_PORTS[self.scheme]:
             host += f":{self.port}"
         return f"check {self.scheme}://{host}{path}"
+
+    @property
+    def owner(self) -> str:
+        """What a URL names, such as "stack blog"; "" if it names nothing."""
+        if self.of_stack:
+            return f"stack {self.of_stack}"
+        return f"service {self.of_service}" if self.of_service else ""
+
+    def owners(self, stacks: Mapping[str, str]) -> set[str]:
+        """Return the services that answer for a URL. `stacks` has the stack of each service."""
+        if self.of_stack:
+            return {name for name, stack in stacks.items() if stack == self.of_stack}
+        return {self.of_service}.intersection(stacks)
+
+    def secrets(self) -> list[str]:
+        """Return the parts of the request that no output shows. An application can log them."""
+        values = [parameter.split("=", 1)[-1] for parameter in self.path.partition("?")[2].split("&")]
+        words = [word for value in self.headers.values() for word in value.split()]
+        return [*values, *map(unquote, values), *words]
 
     def without_secrets(self) -> Json:
         """Return the check of a service as an entry of `swarm_checks`, without its query and headers."""
@@ -88,8 +111,7 @@ class Check:
 def parse_check(entry: Document, where: str) -> Check:
     """Parse one entry. Raises SwarmError, whose message shows no URL and no header value."""
     _check_types(entry, where)
-    if bool(entry.get("url")) == bool(entry.get("service")):
-        raise SwarmError(f"{where}: set either url, or service and port.")
+    _check_subject(entry, where)
     if entry.get("url"):
         entry = {**entry, **_split_url(entry, where)}
     if not 0 < entry.get("port", 0) < 65536:
@@ -104,7 +126,7 @@ def parse_check(entry: Document, where: str) -> Check:
     if not 0 < timeout <= MAX_TIMEOUT:
         raise SwarmError(f"{where}.timeout: must be above 0, and at most {MAX_TIMEOUT} seconds.")
     return Check(
-        service=entry.get("service", ""),
+        service="" if entry.get("url") else entry["service"],
         host=entry.get("host", ""),
         port=entry["port"],
         path=quote(path, safe="/?&=%:@!$'()*+,;[]", errors="replace"),
@@ -115,7 +137,18 @@ def parse_check(entry: Document, where: str) -> Check:
         # a certificate rarely names the address of a node or a task
         validate_certs=entry.get("validate_certs", bool(entry.get("url"))),
         headers=_parse_headers(entry.get("headers", {}), where),
+        of_stack=entry.get("stack", ""),
+        of_service=entry.get("service", "") if entry.get("url") else "",
     )
+
+
+def _check_subject(entry: Document, where: str) -> None:
+    if entry.get("stack") and not entry.get("url"):
+        raise SwarmError(f"{where}.stack: this option is for a url. Set service, with the prefix of its stack, and port.")
+    if not entry.get("url") and not entry.get("service"):
+        raise SwarmError(f"{where}: set either url, or service and port.")
+    if entry.get("stack") and entry.get("service"):
+        raise SwarmError(f"{where}: set either stack or service. The name of a service has the prefix of its stack.")
 
 
 def _check_types(entry: Document, where: str) -> None:
@@ -132,7 +165,7 @@ def _split_url(entry: Document, where: str) -> Document:
     """Return the scheme, host, port and path of the option `url`."""
     for option in ("port", "path", "scheme"):
         if option in entry:
-            raise SwarmError(f"{where}.{option}: this option is for a service. Put it into the url.")
+            raise SwarmError(f"{where}.{option}: this option is for a check without a url. Put it into the url.")
     invalid = SwarmError(f"{where}.url: must be a URL such as https://app.example.org/health.")
     try:
         url = urlsplit(entry["url"])
@@ -182,8 +215,8 @@ def parse_label(service: str, text: str) -> list[Check]:
     for entry in entries:
         if not isinstance(entry, dict):
             raise SwarmError(f"""{where}: must be JSON, such as '{{"port": 8080, "path": "/health"}}'.""")
-        if "url" in entry or "service" in entry:
-            raise SwarmError(f"{where}: a label checks its own service. Remove url and service.")
+        if "url" in entry or "service" in entry or "stack" in entry:
+            raise SwarmError(f"{where}: a label checks its own service. Remove url, service and stack.")
         checks.append(parse_check({**entry, "service": service}, where))
     return checks
 
@@ -235,3 +268,8 @@ def collect_checks(entries: Iterable[Document], labels: Mapping[str, str]) -> Ch
         number = f" #{uses[check.name]}" if uses[check.name] > 1 else ""
         by_name[check.name + number] = check
     return Checks(by_name, tuple(warnings))
+
+
+def secrets_of(checks: Mapping[str, Check]) -> list[str]:
+    """Return the texts of these checks that a log must not show."""
+    return [secret for check in checks.values() for secret in check.secrets()]

@@ -6,21 +6,31 @@
 
 from __future__ import annotations
 
+import resource
+import threading
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
 from .._core.reconcile import look_until
 from .._probe.results import ANSWERED, NO_ANSWER, ConnectAnswer
 from .._probe.send_ports import PORT_SECONDS, ask_ports
 from .answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, Baseline
-from .model import Check
+from .model import MAX_TIMEOUT, Check
 from .read import balancer_namespace
 from .send_http import send_check
 from .targets import Target
 
 CHECKS_AT_ONCE = 16
+"""While answers arrive. The requests to all nodes can end at one small task."""
+STALL_SECONDS = 0.5
+"""After so long without any answer, the other requests start, too, so that all share one timeout."""
+MOST_CHECKS = 1000
+OTHER_FILES = 400
+"""The open files that are left to the rest of the process, such as the test of ports."""
+NOTE_SECONDS = 1.5
+"""How long a port or a node that is already dead delays a run. TCP repeats a lost SYN after one second."""
 PAUSE_SECONDS = 1.0
 
 
@@ -30,7 +40,8 @@ class Sender:
 
     checks: Mapping[str, Check]
     limited_ports: Collection[int] = ()
-    port_seconds: float = PORT_SECONDS
+    takes_note: bool = False
+    """Whether the answers are those before a run, which cannot fail it."""
 
     def send(self, targets: Sequence[Target]) -> list[Answer]:
         """Return one answer for each target, in their order."""
@@ -38,28 +49,53 @@ class Sender:
         ports = [target for target in requests if not target.answer.is_check]
         checks = [target for target in requests if target.answer.is_check]
         answers = {}
-        with ThreadPoolExecutor(CHECKS_AT_ONCE) as pool:
-            checked = pool.map(self._send_check, checks)
-            connections = ask_ports([(target.address, target.port) for target in ports], self.port_seconds)
+        with ThreadPoolExecutor(_threads(len(checks))) as pool:
+            checked = self._start_checks(pool, checks)
+            seconds = NOTE_SECONDS if self.takes_note else PORT_SECONDS
+            connections = ask_ports([(target.address, target.port) for target in ports], seconds)
             for target, connection in zip(ports, connections):
                 answers[target] = self._answer(target, *_port_state(connection))
-            answers.update(zip(checks, checked))
+            answers.update(zip(checks, map(Future.result, checked)))
         return [answers.get(target, target.answer) for target in targets]
+
+    def _start_checks(self, pool: ThreadPoolExecutor, targets: Sequence[Target]) -> list[Future[Answer]]:
+        slots = threading.Semaphore(CHECKS_AT_ONCE)
+        stalled = False
+        started = []
+        for target in targets:
+            stalled = stalled or not slots.acquire(timeout=STALL_SECONDS)
+            request = pool.submit(self._send_check, target)
+            request.add_done_callback(lambda _request: slots.release())
+            started.append(request)
+        return started
 
     def _send_check(self, target: Target) -> Answer:
         started = time.monotonic()
         namespace = balancer_namespace(target.network) if target.network else ""
-        state, detail = send_check(self.checks[target.answer.name], target.address, target.port, namespace)
+        connect_seconds = NOTE_SECONDS if self.takes_note and target.is_between_nodes else MAX_TIMEOUT
+        state, detail = send_check(self.checks[target.answer.name], target.address, target.port, namespace, connect_seconds)
         return replace(self._answer(target, state, detail), seconds=round(time.monotonic() - started, 3))
 
     def _answer(self, target: Target, state: str, detail: str) -> Answer:
-        between_nodes = target.answer.node_id != target.answer.sender and not target.network
-        if state == BLOCKED and not between_nodes:
+        if state == BLOCKED and not target.is_between_nodes:
             state = FAILED
         if state == BLOCKED and target.port in self.limited_ports:
             state = UNSENT
             detail = "swarm_published does not allow the manager"
         return replace(target.answer, state=state, detail=detail)
+
+
+def _threads(checks: int) -> int:
+    """Return how many checks can wait at the same time. Each has two open files, for which this raises the usual limit of 1024."""
+    if checks <= CHECKS_AT_ONCE:
+        return CHECKS_AT_ONCE
+    files = 2 * min(checks, MOST_CHECKS) + OTHER_FILES
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    if hard != resource.RLIM_INFINITY:
+        files = min(files, hard)
+    if 0 <= soft < files:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (files, hard))
+    return max(CHECKS_AT_ONCE, (files - OTHER_FILES) // 2)
 
 
 def _port_state(connection: ConnectAnswer) -> tuple[str, str]:

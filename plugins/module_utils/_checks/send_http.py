@@ -16,23 +16,25 @@ from http.client import HTTPConnection, HTTPException
 from .._core.errors import SwarmError
 from .._kernel.namespaces import in_namespace
 from .answers import BLOCKED, FAILED, PASSED, UNSENT
-from .model import DEFAULT_PORTS, Check
+from .model import DEFAULT_PORTS, MAX_TIMEOUT, Check
 
 MAX_BODY = 2**20
 USER_AGENT = "meshwork.swarm check"
 
 
-def send_check(check: Check, address: str, port: int, namespace: str = "") -> tuple[str, str]:
+def send_check(check: Check, address: str, port: int, namespace: str = "", connect_seconds: float = MAX_TIMEOUT) -> tuple[str, str]:
     """Send a check, from this host or from a namespace of dockerd. Returns the state and its detail."""
     deadline = time.monotonic() + check.timeout
+    connect_seconds = min(connect_seconds, check.timeout)
     try:
-        connection = _connect(address, port, namespace, check.timeout)
+        connection = _connect(address, port, namespace, connect_seconds)
     except SwarmError as error:
         return UNSENT, str(error)
     except ConnectionRefusedError:
         return FAILED, "connection refused"
     except OSError as error:
-        return BLOCKED, error.strerror or f"no connection within {check.timeout:g} s"
+        return BLOCKED, error.strerror or f"no connection within {connect_seconds:g} s"
+    connection.settimeout(check.timeout)
     # The timeout of a socket begins again with each byte. TLS takes the socket over, so the timer has a copy.
     with connection, connection.dup() as copy:
         timer = threading.Timer(deadline - time.monotonic(), _interrupt, [copy])

@@ -12,16 +12,18 @@ from typing import Any
 
 from .._core.table import Document, Json
 from .._engine.client import Engine
+from .._engine.logs import read_log
 from .._engine.plain import reading_engine
+from .._engine.releases import forget_releases
 from .answers import Baseline
-from .model import check_labels, collect_checks
+from .model import check_labels, collect_checks, secrets_of
 from .read import read_swarm
 from .send import Sender, await_answers
-from .survey import Errand, Request, Survey, fingerprint
-from .targets import Swarm, Target, check_targets, port_targets
+from .survey import Errand, Request, Survey, list_services
+from .targets import Swarm, Target, check_targets, failing_task, port_targets
 
-NOTE_SECONDS = 1.5
-"""How long a port that is already dead delays a run. TCP repeats a lost SYN after one second."""
+MOST_LOGS = 5
+REMOTE = "Ports and checks are not tested, because docker_host is a remote Engine."
 
 
 def run_survey(module: Any) -> Json:
@@ -54,24 +56,39 @@ class SwarmSurvey:
 
     def run(self) -> Survey:
         """Send the requests, and return their answers."""
-        if not self._engine.on_this_host:
-            return Survey(warnings=["Ports and checks are not tested, because docker_host is a remote Engine."])
-        sender = Sender(self._checks.by_name, self._request.limited_ports)
-        if self._request.before is None:
-            sender = replace(sender, port_seconds=NOTE_SECONDS)
-        answers = await_answers(sender, self._find_targets, self._before, self._request.seconds)
-        fingerprints = {service["Spec"]["Name"]: fingerprint(service) for service in self._services}
-        return Survey(answers, self._errands, fingerprints, self._checks.warnings)
+        request = self._request
+        sender = Sender(self._checks.by_name, request.limited_ports, takes_note=request.ports and request.before is None)
+        answers = await_answers(sender, self._find_targets, self._before, request.seconds)
+        proved = not self._errands and not any(map(self._before.is_worse, answers))
+        if proved and request.proves:
+            forget_releases(self._engine, request.proves)
+        warnings = self._checks.warnings if self._engine.on_this_host else [REMOTE]
+        survey = replace(list_services(self._services), answers=answers, errands=self._errands, warnings=warnings)
+        return replace(survey, logs=self._read_logs(), proved=proved)
+
+    def _read_logs(self) -> dict[str, list[str]]:
+        failed = self._request.logs_for
+        if not failed:
+            return {}
+        swarm = read_swarm(self._engine, self._services)
+        services = {service["Spec"]["Name"]: service for service in self._services}
+        secrets = [*self._request.secrets, *secrets_of(self._checks.by_name)]
+        logs: dict[str, list[str]] = {}
+        for name in dict.fromkeys(answer.service for answer in failed):
+            task = failing_task(swarm, services[name], failed) if name in services else {}
+            if task and len(logs) < MOST_LOGS:
+                logs[name] = read_log(self._engine, task, secrets)
+        return logs
 
     def _find_targets(self) -> list[Target]:
         """Return the requests that this manager can send, and keep the others as errands."""
-        if not self._request.ports and not self._checks.by_name:
+        if not self._engine.on_this_host or not (self._request.ports or self._checks.by_name):
             return []
         if self._rounds:
             self._services = self._engine.get("/services") or ()
         self._rounds += 1
         swarm = read_swarm(self._engine, self._services)
-        swarm = replace(swarm, pending_is_planned=self._request.pending_is_planned)
+        swarm = replace(swarm, pending_is_planned=self._request.pending_is_planned, answered=self._before.answered)
         by_sender: dict[str, list[Target]] = {}
         for target in self._relevant_targets(swarm):
             by_sender.setdefault(target.answer.sender or swarm.manager_id, []).append(target)
@@ -83,14 +100,24 @@ class SwarmSurvey:
         return local
 
     def _relevant_targets(self, swarm: Swarm) -> list[Target]:
-        """Leave out the ports that cannot be worse, and the services that another run has changed."""
+        """Leave out the services that another run has changed, and the requests that cannot tell anything new."""
         request = self._request
         targets = check_targets(swarm, self._checks.by_name)
         if request.ports:
-            for target in port_targets(swarm):
-                if request.before is None or self._before.must_pass(target.answer):
-                    targets.append(target)
+            targets += port_targets(swarm, request.deployed)
         if request.only_services is not None:
             targets = [target for target in targets if target.answer.service in request.only_services]
-        foreign = {service["Spec"]["Name"] for service in swarm.services if request.is_of_another_run(service)}
-        return [target for target in targets if target.answer.service not in foreign]
+        if request.before is None:
+            return targets
+        now = list_services(swarm.services)
+        foreign = request.of_other_runs(now)
+        changed = {name for name, value in now.fingerprints.items() if value != request.before.fingerprints.get(name)}
+        relevant = []
+        for target in targets:
+            answer = target.answer
+            if answer.service in foreign or self._before.is_unreachable(answer):
+                continue
+            # a check that failed before gets a warning if the change was no repair
+            if self._before.must_pass(answer) or (answer.is_check and (answer.service in changed or not target.address)):
+                relevant.append(target)
+        return relevant

@@ -11,6 +11,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 
+from .._core.stack import stack_of
 from .._core.table import Document, Json, dig
 from .answers import Answer, read_answers
 from .targets import Target
@@ -45,12 +46,19 @@ class Survey:
     fingerprints: Mapping[str, str] = field(default_factory=dict)
     """The `fingerprint` of each service by its name."""
     warnings: Sequence[str] = ()
+    stacks: Mapping[str, str] | None = None
+    """The stack of each service, which can be "". None if no manager has listed the services."""
+    stopped: Sequence[str] = ()
+    """The services with 0 replicas."""
+    logs: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    proved: bool = False
+    """Whether the module has recorded that the releases of `Request.proves` have passed."""
 
     @classmethod
     def read(cls, document: Document) -> Survey:
         """Read a survey from JSON."""
         errands = [Errand.read(errand) for errand in document["errands"]]
-        return cls(read_answers(document["answers"]), errands, document["fingerprints"], document["warnings"])
+        return cls(**{**document, "answers": read_answers(document["answers"]), "errands": errands})
 
     def shown(self) -> Json:
         """Return the survey as JSON."""
@@ -62,7 +70,7 @@ class Request:
     """The options of a survey. With the one `before`, it waits for up to `seconds` until nothing is worse."""
 
     checks: Sequence[Document] = ()
-    """The entries of `swarm_checks` that name a service."""
+    """The entries of `swarm_checks` that the nodes send."""
     ports: bool = True
     limited_ports: Sequence[int] = ()
     before: Survey | None = None
@@ -73,6 +81,11 @@ class Request:
     only_services: Sequence[str] | None = None
     """If set, the other services are not asked."""
     errand: Errand | None = None
+    proves: Sequence[str] = ()
+    """The services whose release has passed if nothing is worse."""
+    logs_for: Sequence[Answer] = ()
+    """Failed answers. The survey has the end of a log for each of their services, without the `secrets`."""
+    secrets: Sequence[str] = ()
 
     @classmethod
     def read(cls, document: Document) -> Request:
@@ -82,15 +95,39 @@ class Request:
             values["before"] = Survey.read(values["before"])
         if values.get("errand"):
             values["errand"] = Errand.read(values["errand"])
+        values["logs_for"] = read_answers(values.get("logs_for", ()))
         return cls(**values)
 
-    def is_of_another_run(self, service: Document) -> bool:
-        """Whether another run has changed a service since the note, and so is responsible for it."""
-        name = service["Spec"]["Name"]
-        if self.before is None or self.deployed is None or name in self.deployed:
-            return False
-        noted = self.before.fingerprints.get(name)
-        return not noted or noted != fingerprint(service)
+    def changed_by_others(self, now: Survey) -> set[str]:
+        """Return the services that another run has created, changed or removed since the note of a deploy."""
+        if self.before is None or self.deployed is None:
+            return set()
+        changed = set()
+        for name in {*self.before.fingerprints, *now.fingerprints}.difference(self.deployed):
+            noted = self.before.fingerprints.get(name)
+            if not noted or noted != now.fingerprints.get(name):
+                changed.add(name)
+        return changed
+
+    def of_other_runs(self, now: Survey) -> set[str]:
+        """Return the services for which another run is responsible. A new database can break all services of its stack."""
+        if self.before is None or self.deployed is None:
+            return set()
+        changed = self.changed_by_others(now)
+        stacks = {**(self.before.stacks or {}), **(now.stacks or {})}
+        their_stacks = {stacks.get(name) for name in changed} - {""}
+        neighbors = {name for name, stack in stacks.items() if stack in their_stacks}
+        return changed | neighbors.difference(self.deployed)
+
+
+def list_services(services: Sequence[Document]) -> Survey:
+    """Return a survey of these services that has no answers yet."""
+    by_name = {service["Spec"]["Name"]: service for service in services}
+    return Survey(
+        fingerprints={name: fingerprint(service) for name, service in by_name.items()},
+        stacks={name: stack_of(service) for name, service in by_name.items()},
+        stopped=[name for name, service in by_name.items() if dig(service, ("Spec", "Mode", "Replicated", "Replicas")) == 0],
+    )
 
 
 def fingerprint(service: Document) -> str:

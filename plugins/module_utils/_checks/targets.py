@@ -10,11 +10,15 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from .._core.table import Document, dig
-from .answers import CONTROLLER, DOWN, FAILED, STOPPED, UNSENT, Answer
+from .._probe.untested_ports import tcp_endpoints, tested_ports
+from .answers import DOWN, FAILED, STOPPED, UNSENT, Answer
 from .model import Check
 
 MAX_PORTS = 10
-"""For each service. A range can have thousands."""
+"""For each service."""
+DATABASE_PORTS = frozenset({1433, 1521, 3306, 5432, 6379, 9042, 26257, 27017, 33060})
+"""A database logs a connection without a login. After max_connect_errors of them, MySQL and MariaDB block the address,
+which all clients of a node share in the routing mesh."""
 
 
 @dataclass(frozen=True)
@@ -40,6 +44,8 @@ class Swarm:
     """The IDs of the overlay networks that exist on this manager."""
     pending_is_planned: bool = False
     """Whether the plan takes nodes away for good, so that tasks can be left without a node."""
+    answered: Collection[str] = ()
+    """The services that have answered before the run."""
 
 
 @dataclass(frozen=True)
@@ -52,13 +58,23 @@ class Target:
     network: str = ""
     """The ID of the overlay network of the address, if it is that of a task."""
 
+    @property
+    def is_between_nodes(self) -> bool:
+        """Whether the request goes to the address of another node, where a firewall can drop it."""
+        return self.answer.node_id != self.answer.sender and not self.network
 
-def port_targets(swarm: Swarm) -> list[Target]:
-    """Return the published TCP ports of all services, on each node that should serve them."""
+
+def port_targets(swarm: Swarm, deployed: Collection[str] | None = None) -> list[Target]:
+    """Return the published TCP ports of all services, on each node that should serve them.
+
+    A deploy asks the port of a database only if this is among its `deployed` services.
+    """
     targets = []
     for service in swarm.services:
         name = service["Spec"]["Name"]
-        for port in _tcp_ports(service)[:MAX_PORTS]:
+        for port in tested_ports(service)[:MAX_PORTS]:
+            if deployed is not None and name not in deployed and port["TargetPort"] in DATABASE_PORTS:
+                continue
             number = port.get("PublishedPort") or port["TargetPort"]
             subject = Answer(f"port {number}/tcp of service {name}", name, is_check=False)
             targets += _without_tasks(swarm, service, subject) or _published(swarm, service, port, subject)
@@ -79,9 +95,12 @@ def check_targets(swarm: Swarm, checks: Mapping[str, Check]) -> list[Target]:
     return targets
 
 
-def url_targets(checks: Mapping[str, Check]) -> list[Target]:
-    """Return the requests for the checks of URLs."""
-    return [Target(Answer(name, node=CONTROLLER), check.host, check.port) for name, check in checks.items()]
+def failing_task(swarm: Swarm, service: Document, answers: Sequence[Answer]) -> Document:
+    """Return the task whose log can explain the failed answers of a service; {} if it has none."""
+    nodes = {answer.node_id for answer in answers if answer.service == service["Spec"]["Name"]}
+    running = list(filter(_runs, _placed_tasks(swarm, service)))
+    on_these_nodes = [task for task in running if task["NodeID"] in nodes]
+    return next(iter(on_these_nodes or running), {})
 
 
 def _known(subject: Answer, state: str, detail: str) -> Target:
@@ -90,12 +109,6 @@ def _known(subject: Answer, state: str, detail: str) -> Target:
 
 def _on_node(subject: Answer, node: Node, sender: str) -> Answer:
     return replace(subject, node=node.hostname, node_id=node.id, sender=sender)
-
-
-def _tcp_ports(service: Document) -> list[Document]:
-    ports = dig(service, ("Endpoint", "Ports")) or ()
-    tcp = [port for port in ports if port.get("Protocol", "tcp") == "tcp"]
-    return sorted(tcp, key=lambda port: port.get("PublishedPort") or 0)
 
 
 def _placed_tasks(swarm: Swarm, service: Document) -> list[Document]:
@@ -126,7 +139,8 @@ def _without_tasks(swarm: Swarm, service: Document, subject: Answer) -> list[Tar
     if swarm.pending_is_planned and not placed:
         return [_known(subject, STOPPED, "no node can run the service")]
     may_end = dig(spec, ("TaskTemplate", "RestartPolicy", "Condition")) == "none"
-    if not swarm.tasks.get(service["ID"]) and (may_end or "Global" in mode):
+    awaits_a_node = "Global" in mode and spec["Name"] not in swarm.answered
+    if not swarm.tasks.get(service["ID"]) and (may_end or awaits_a_node):
         return [_known(subject, STOPPED, "the service has no task")]
     return [_known(subject, FAILED, "no task of the service runs")]
 
@@ -134,7 +148,7 @@ def _without_tasks(swarm: Swarm, service: Document, subject: Answer) -> list[Tar
 def _checked(swarm: Swarm, service: Document, number: int, subject: Answer) -> list[Target]:
     """Return the requests for a check, whose port is a published one or that of the container."""
     for key in ("PublishedPort", "TargetPort"):
-        for port in _tcp_ports(service):
+        for port in tcp_endpoints(service):
             if port.get(key) == number:
                 return _published(swarm, service, port, subject)
     for port in dig(service, ("PreviousSpec", "EndpointSpec", "Ports")) or ():

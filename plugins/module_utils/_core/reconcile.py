@@ -315,11 +315,16 @@ def _await(
         except (EngineError, EngineUnreachable, NoControl) as error:
             failure, full_read = (str(error),), started
         if monotonic() >= until:
-            raise NotReady(f"Timed out after {seconds:g} s: " + "; ".join([*remaining, *failure]))
+            raise NotReady(_timed_out(work, seconds, [*remaining, *failure]))
         if watch and monotonic() - began >= watch.pause and _moved(work, watch):
             watch.until = until
             raise Unfinished
         _pause(work, uninterruptible, min(REST_FACTOR * (monotonic() - started), PAUSE_SHARE * (monotonic() - began)))
+
+
+def _timed_out(work: Reconciliation[State], seconds: float, remaining: Sequence[str]) -> str:
+    message = f"Timed out after {seconds:g} s: {'; '.join(remaining)}"
+    return f"{message.rstrip('.')}. {work.timeout_name} sets this time." if work.timeout_name else message
 
 
 def _moved(work: Reconciliation[State], watch: Watch) -> bool:

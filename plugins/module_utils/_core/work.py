@@ -29,6 +29,8 @@ class Reconciliation(ABC, Generic[State]):
     """
 
     deadline: float = 60.0
+    timeout_name: str = ""
+    """The option or variable that sets the deadline, for messages."""
     watch: Watch | None = None
     uninterruptible: bool = False
     locks: Sequence[Lock] = ()

@@ -11,8 +11,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 
 from .._core.item import Item
-from .._core.table import Document, Json, dig
+from .._core.table import Document, Json
 from .._nodes.model import hostname, ready, takes_tasks
+from .._probe.untested_ports import tested_ports
 from .._rollout.convergence import progress
 from .data import REMOVAL, Away, is_waiting, needed_hold
 from .drain import effects
@@ -121,8 +122,8 @@ def published_ports(services: Sequence[Service], mode: str = "ingress") -> list[
         # such a port moves away with its task
         if mode == "host" and service.replicated:
             continue
-        for port in dig(service.document, ("Endpoint", "Ports")) or ():
-            if port.get("PublishMode") == mode and port["Protocol"] == "tcp" and port.get("PublishedPort"):
+        for port in tested_ports(service.document):
+            if port.get("PublishMode") == mode and port.get("PublishedPort"):
                 numbers.append(int(port["PublishedPort"]))
     return sorted(numbers)
 

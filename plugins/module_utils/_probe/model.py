@@ -7,11 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from .._core.errors import SwarmError
 from .._nodes.windows import WINDOWS
+from .untested_ports import LABEL, untested_reasons
 
 REQUIRED = ("membership", "nodes", "networks", "services", "tasks")
 USED: Mapping[str, tuple[str, ...]] = {
@@ -57,6 +58,8 @@ class Port:
     published: int
     protocol: str
     mode: str
+    untested: str = ""
+    """Why no test connects to this TCP port."""
 
     def __str__(self) -> str:
         return f"{self.published}/{self.protocol}"
@@ -140,7 +143,12 @@ class Cluster:
 
 def only_used(facts: Mapping[str, Any]) -> dict[str, Any]:
     """The facts without the values that `parse` does not use. Each host gets a copy."""
-    return {part: _select(facts[part], names) for part, names in USED.items() if part in facts}
+    used = {part: _select(facts[part], names) for part, names in USED.items() if part in facts}
+    for service, whole in zip(used.get("services", ()), facts.get("services", ())):
+        labels = _labels(whole)
+        if LABEL in labels:
+            service["labels"] = {LABEL: labels[LABEL]}
+    return used
 
 
 def _select(found: Any, names: Sequence[str]) -> Any:
@@ -204,11 +212,21 @@ def _service(service: Mapping[str, Any]) -> Service:
         networks=tuple(network["name"] for network in attached),
         aliases=frozenset((network["name"], alias) for network in attached for alias in _list(network, "aliases")),
         vips=tuple((vip["network"], _without_prefix(vip["address"])) for vip in _list(service, "vips") if vip.get("address")),
-        ports=tuple(_port(port) for port in _list(service, "ports")),
+        ports=_ports(service),
         running=int(service.get("running") or 0),
         desired=int(service.get("desired") or 0),
         completed=int(service.get("completed") or 0),
     )
+
+
+def _labels(service: Mapping[str, Any]) -> dict[str, str]:
+    return {**(service.get("container_labels") or {}), **(service.get("labels") or {})}
+
+
+def _ports(service: Mapping[str, Any]) -> tuple[Port, ...]:
+    ports = [_port(port) for port in _list(service, "ports")]
+    reasons = untested_reasons([(port.published, port.target) for port in ports if port.protocol == "tcp"], _labels(service))
+    return tuple(replace(port, untested=reasons.get((port.published, port.target), "")) for port in ports)
 
 
 def _port(port: Mapping[str, Any]) -> Port:

@@ -240,7 +240,7 @@ def _vips(cluster: Cluster, sources: Mapping[str, tuple[Source, Task]], tcp_port
 
 def known_tcp_ports(service: Service, tcp_ports: Mapping[str, Sequence[int]]) -> list[int]:
     """The TCP ports on which the tasks of a service listen, as far as they are known."""
-    published = {port.target for port in service.ports if port.protocol == "tcp"}
+    published = {port.target for port in service.ports if port.protocol == "tcp" and not port.untested}
     return sorted(published | {int(port) for port in tcp_ports.get(service.name, ())})
 
 
@@ -261,7 +261,7 @@ def _published_ports(cluster: Cluster) -> list[PortProbe]:
 
 
 def _is_tested(cluster: Cluster, service: Service, port: Port) -> bool:
-    return port.protocol == "tcp" and port.published > 0 and bool(cluster.tasks_of(service.name))
+    return port.protocol == "tcp" and port.published > 0 and not port.untested and bool(cluster.tasks_of(service.name))
 
 
 def _ports_from(here: Node, probes: Sequence[PortProbe], limited_ports: Sequence[int], turn: int) -> list[PortProbe]:
@@ -355,6 +355,8 @@ def _skipped_ports(service: Service, hostname: str, tcp_ports: Mapping[str, Sequ
             reason = "each node chooses its own port"
         elif port.protocol != "tcp":
             reason = f"only TCP ports are tested, and this is a {port.protocol.upper()} port"
+        elif port.untested:
+            reason = port.untested
         elif not service.running:
             reason = "no task is running"
         else:

@@ -7,21 +7,23 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from .._checks.answers import Answer, Baseline, describe, read_answers, show_answers, still_failing
-from .._checks.model import check_labels, collect_checks
+from .._checks.model import Check, check_labels, collect_checks, secrets_of
+from .._checks.targets import Swarm, check_targets, failing_task
 from .._core.table import Document
 from .._engine.client import Engine
+from .._engine.logs import read_log
 from .convergence import Progress
 
 
 class CheckTests:
     """Compares the checks before and after an update. `kept` is what the runs of one wait share, as JSON.
 
-    `entries` are those of `swarm_checks` that name a service. The labels of the services add theirs.
+    `entries` are those of `swarm_checks` that the nodes send. The labels of the services add theirs.
     """
 
     def __init__(self, kept: dict[str, Any], entries: Sequence[Document]) -> None:
@@ -30,43 +32,82 @@ class CheckTests:
         self._passed: list[str] = kept.setdefault("passed", [])
         self._failing_since: dict[str, float] = kept.setdefault("failing_since", {})
         self._lock = threading.Lock()
+        self._swarm: Swarm | None = None
+        self._worse: dict[str, list[Answer]] = {}
         self.warnings: list[str] = []
 
-    def begin(self, engine: Engine, names: Collection[str], services: Sequence[Document]) -> None:
-        """Note the answers of the named services, once: the first step can break any of them."""
+    def begin(
+        self, engine: Engine, names: Collection[str], services: Sequence[Document], adjust: Callable[[list[Answer]], list[Answer]] = list
+    ) -> list[Answer]:
+        """Return the answers of the named services before the first step. The updates are compared with what `adjust` makes of them."""
         with self._lock:
             if "before" not in self._kept:
                 named = [service for service in services if service["Spec"]["Name"] in names]
-                self._kept["before"] = show_answers(self._send(engine, named))
+                answers = self._send(engine, named, None)
+                self._kept.update(noted=show_answers(answers), before=show_answers(adjust(answers)))
+        return read_answers(self._kept["noted"])
 
     def judged(self, progress: Progress, engine: Engine, service: Document, timeout: int, now: float) -> Progress:
-        """Return the progress of a service whose tasks run, with the checks that fail in `closed`."""
-        if progress.name in self._passed:
-            return progress
-        before = Baseline(read_answers(self._kept.get("before", ())))
-        answers = self._send(engine, [service])
-        worse = [answer for answer in answers if before.is_worse(answer)]
-        if worse:
-            waited = now - self._failing_since.setdefault(progress.name, now)
-            return replace(progress, closed="; ".join(describe(worse)), fails_check=True, ended=0 < timeout <= waited)
-        self._passed.append(progress.name)
-        self.warnings += still_failing(answers)
-        return progress
+        """Judge one service."""
+        return self.judge_all([progress], engine, {progress.name: service}, {progress.name: timeout}, now)[0]
 
-    def _send(self, engine: Engine, services: Sequence[Document]) -> list[Answer]:
+    def judge_all(
+        self, running: Sequence[Progress], engine: Engine, services: Mapping[str, Document], timeouts: Mapping[str, int], now: float
+    ) -> list[Progress]:
+        """Send the checks of the services whose tasks run, all together. Return their progress, with the checks that fail in `closed`."""
+        before = Baseline(read_answers(self._kept.get("before", ())))
+        answers: dict[str, list[Answer]] = {progress.name: [] for progress in running if progress.name not in self._passed}
+        for answer in self._send(engine, [services[name] for name in answers], before):
+            answers[answer.service].append(answer)
+        judged = {progress.name: progress for progress in running}
+        for name, own in answers.items():
+            self._worse[name] = list(filter(before.is_worse, own))
+            if self._worse[name]:
+                waited = now - self._failing_since.setdefault(name, now)
+                failing = replace(judged[name], closed="; ".join(describe(self._worse[name])), fails_check=True)
+                judged[name] = with_deadline(failing, waited, timeouts[name])
+            else:
+                self._passed.append(name)
+                self.warnings += still_failing(own)
+        return list(judged.values())
+
+    def read_log(self, engine: Engine, name: str) -> list[str]:
+        """Return the end of the log of a task whose check has failed in the last round."""
+        if self._swarm is None:
+            return []
+        for service in self._swarm.services:
+            task = failing_task(self._swarm, service, self._worse.get(name, ())) if service["Spec"]["Name"] == name else {}
+            if task:
+                return read_log(engine, task, secrets_of(self._checks_of([service])))
+        return []
+
+    def _checks_of(self, services: Sequence[Document]) -> Mapping[str, Check]:
         names = {service["Spec"]["Name"] for service in services}
         entries = [entry for entry in self._entries if entry["service"] in names]
-        checks = collect_checks(entries, check_labels(services)).by_name
+        return collect_checks(entries, check_labels(services)).by_name
+
+    def _send(self, engine: Engine, services: Sequence[Document], before: Baseline | None) -> list[Answer]:
+        checks = self._checks_of(services)
         # with a remote docker_host, the addresses of the nodes say nothing here
         if not checks or not engine.on_this_host:
             return []
         from .._checks.read import read_swarm
         from .._checks.send import Sender
-        from .._checks.targets import check_targets
 
-        swarm = read_swarm(engine, services)
-        targets = check_targets(swarm, checks)
-        local = [target for target in targets if target.answer.sender in ("", swarm.manager_id)]
-        # the comparison at the end of the run sends these from another node
-        unsent = [target.answer for target in targets if target not in local]
-        return [*Sender(checks).send(local), *unsent]
+        self._swarm = replace(read_swarm(engine, services), answered=before.answered if before else ())
+        local = []
+        unsent = []
+        for target in check_targets(self._swarm, checks):
+            if target.answer.sender not in ("", self._swarm.manager_id):
+                # the comparison at the end of the run sends these from another node
+                unsent.append(target.answer)
+            elif before is None or not before.is_unreachable(target.answer):
+                local.append(target)
+        return [*Sender(checks, takes_note=before is None).send(local), *unsent]
+
+
+def with_deadline(progress: Progress, waited: float, timeout: int) -> Progress:
+    """End the wait for a port or a check after `timeout` seconds, and name the option. With 0, only wait_timeout ends it."""
+    if not 0 < timeout <= waited:
+        return progress
+    return replace(progress, closed=f"{progress.closed}, also after {timeout} s (failure_timeout)", ended=True)

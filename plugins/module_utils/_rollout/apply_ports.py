@@ -15,9 +15,11 @@ from .._core.plan import Call, Step
 from .._core.reconcile import look_until
 from .._core.table import Document, Json, dig
 from .._engine.client import Engine
+from .._probe.untested_ports import tested_ports
 from .._services.ports import ranges
 from .._services.suspended_ports import hold_tasks, holds_tasks, restore_ports
 from .._services.tasks import health_check
+from .apply_checks import with_deadline
 from .convergence import Progress
 from .port_change import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
 
@@ -91,22 +93,51 @@ class PortTests:
         """Note which ports of a service answer on these nodes. JSON has no numbers as keys."""
         name, nodes = service["Spec"]["Name"], dict(sorted(addresses.items())[:MOST_NODES])
         if name not in self._kept:
-            answers = _answers(nodes, tcp_ports(service)[:MOST_PORTS])
+            answers = _answers(nodes, _tested(service)[:MOST_PORTS])
             self._kept[name] = {"nodes": nodes, "before": {node: [*each.items()] for node, each in answers.items()}}
 
     def judged(self, found: Progress, services: Mapping[str, Document], timeout: int, now: float) -> Progress:
-        """The progress of a service whose tasks run, with the ports that are `closed`. `services` are all of the swarm, by name."""
-        test, service = self._kept[found.name], services[found.name]
-        before = {node: dict(each) for node, each in test["before"].items()}
-        published, old = tcp_ports(service), {port for each in before.values() for port in each}
+        """Judge one service."""
+        return self.judge_all([found], services, {found.name: timeout}, now)[0]
+
+    def judge_all(
+        self, running: Sequence[Progress], services: Mapping[str, Document], timeouts: Mapping[str, int], now: float
+    ) -> list[Progress]:
+        """Test the changed ports of the services whose tasks run, all together. Return their progress, with the ports that are `closed`.
+
+        `services` are all of the swarm, by name.
+        """
         taken = {port.get("PublishedPort") for each in services.values() for port in dig(each, ("Endpoint", "Ports")) or ()}
-        kept, new = old.intersection(published), [port for port in published if port not in old]
-        after = _answers(test["nodes"], [*kept, *new[:MOST_PORTS], *(old - taken)])
+        judged = {progress.name: progress for progress in running}
+        nodes: dict[str, str] = {}
+        due = {}
+        for name in filter(self._kept.__contains__, judged):
+            old, tested = self._old_ports(name), _tested(services[name])
+            new = [port for port in tested if port not in old]
+            due[name] = [*old.intersection(tested), *new[:MOST_PORTS], *(old - taken)]
+            nodes.update(self._kept[name]["nodes"])
+        if not due:
+            return list(running)
+        answers = _answers(nodes, {port for ports in due.values() for port in ports})
+        for name, ports in due.items():
+            after = {node: {port: answers[node][port] for port in ports} for node in self._kept[name]["nodes"]}
+            judged[name] = self._judged(judged[name], services[name], after, timeouts[name], now)
+        return list(judged.values())
+
+    def _old_ports(self, name: str) -> set[int]:
+        return {port for answers in self._kept[name]["before"].values() for port, _answer in answers}
+
+    def _judged(self, found: Progress, service: Document, after: Answers, timeout: int, now: float) -> Progress:
+        test = self._kept[found.name]
+        before = {node: dict(each) for node, each in test["before"].items()}
+        published = tcp_ports(service)
+        new = set(published) - self._old_ports(found.name)
         waited = now - test.setdefault("since", now)
         wrong, silent = wrong_answers(before, after, published), ranges(unanswered(after, new))
         if wrong:
             # without a health check, a task runs long before a slow program listens
-            return replace(found, closed=wrong, ended=bool(health_check(service["Spec"]["TaskTemplate"])) and 0 < timeout <= waited)
+            limit = timeout if health_check(service["Spec"]["TaskTemplate"]) else 0
+            return with_deadline(replace(found, closed=wrong), waited, limit)
         if silent and waited < LISTEN_SECONDS:
             return replace(found, closed=f"port {silent} does not answer")
         if silent:
@@ -114,6 +145,12 @@ class PortTests:
             self.warnings.append(f"service {found.name}: the published port {silent} answers on no node. {fix}")
         del self._kept[found.name]
         return found
+
+
+def _tested(service: Document) -> list[int]:
+    """Return the ports of the routing mesh that a test connects to."""
+    allowed = {port.get("PublishedPort") for port in tested_ports(service)}
+    return [port for port in tcp_ports(service) if port in allowed]
 
 
 def _answers(nodes: Mapping[str, str], ports: Collection[int]) -> Answers:

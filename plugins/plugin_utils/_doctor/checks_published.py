@@ -13,13 +13,12 @@ from dataclasses import dataclass
 
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import GWBRIDGE, SETTLED_SECONDS, Cluster, HostState
+from ...module_utils._probe.untested_ports import in_range
 from ...module_utils._secrets.use import IN_PROGRESS
 from .cases import BALANCER, CHECK, REQUEST, RULES, TASKS, Case
 from .checks_hosts import is_ours, removal_fix
 from .model import NOT_CHECKED, UNKNOWN, Finding, Note, listed
 
-RANGE = 3
-"""From so many consecutive ports on, as for FTP or RTP, a program opens them only while it uses them."""
 Answers = Mapping[tuple[str, int], Mapping[str, Document]]
 """The results of the connections to a port of a host, by their sender."""
 
@@ -96,13 +95,9 @@ def _single_ports(service: Document, sockets: Mapping[str, Sequence[str]] | None
     ports = [port for port in service["ports"] if port["protocol"] != "sctp"]
     if sockets is not None and not any(f"{port['target']}/{port['protocol']}" in sockets for port in ports):
         return ports
-    known = {(port["protocol"], port["target"]) for port in ports}
-
-    def in_range(port: Document) -> bool:
-        starts = range(port["target"] - RANGE + 1, port["target"] + 1)
-        return any(all((port["protocol"], first + step) in known for step in range(RANGE)) for first in starts)
-
-    return [port for port in ports if port["protocol"] == "tcp" and not in_range(port)]
+    tcp = [port for port in ports if port["protocol"] == "tcp"]
+    targets = {port["target"] for port in tcp}
+    return [port for port in tcp if not in_range(port["target"], targets)]
 
 
 def _not_listening(host: HostState, container: Document, port: Document, sockets: Mapping[str, Sequence[str]]) -> str:

@@ -7,13 +7,14 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from ...module_utils._checks.answers import (
     BLOCKED,
     DOWN,
     FAILED,
+    PASSED,
     STOPPED,
     UNSENT,
     Answer,
@@ -21,8 +22,13 @@ from ...module_utils._checks.answers import (
     describe,
     still_failing,
 )
+from ...module_utils._checks.model import LABEL, Check, collect_checks
 from ...module_utils._checks.survey import Errand, Request, Survey
+from ...module_utils._checks.urls import with_owners
 from ...module_utils._core.table import Document, Json
+from ...module_utils._firewall.model import port_range
+from ...module_utils._networks.address_plan import list_names
+from ...module_utils._probe.untested_ports import LABEL as UNTESTED_LABEL
 from .run import Run
 from .variables import Variables
 
@@ -42,18 +48,18 @@ def compares(run: Run) -> bool:
 
 def service_checks(run: Run) -> list[Json]:
     """Return the entries of `swarm_checks` that the nodes send."""
-    return [entry for entry in settings(run).value("swarm_checks") or () if entry.get("service")]
+    return [entry for entry in settings(run).value("swarm_checks") or () if entry.get("service") and not entry.get("url")]
 
 
-def url_checks(run: Run) -> list[Json]:
-    """Return the entries of `swarm_checks` that the controller sends."""
-    return [entry for entry in settings(run).value("swarm_checks") or () if entry.get("url")]
+def url_checks(run: Run) -> Mapping[str, Check]:
+    """Return the checks that the controller sends, by name."""
+    return collect_checks([entry for entry in settings(run).value("swarm_checks") or () if entry.get("url")], {}).by_name
 
 
 def limited_ports(published: Iterable[Document] | None) -> list[int]:
     """Return the TCP ports in `swarm_published` that the firewall closes for the other nodes."""
     limits = [limit for limit in published or () if limit.get("protocol", "tcp") == "tcp"]
-    return [limit["port"] for limit in limits if "peers" not in limit["sources"]]
+    return [port for limit in limits if "peers" not in limit["sources"] for port in port_range(limit["port"])]
 
 
 def first_request(run: Run, ports: bool) -> Request:
@@ -61,7 +67,48 @@ def first_request(run: Run, ports: bool) -> Request:
     limited = set()
     for host in run.site.groups.hosts:
         limited.update(limited_ports(run.site[host].value("firewall_published")))
-    return Request(service_checks(run), ports, sorted(limited))
+    request = Request(service_checks(run), ports, sorted(limited))
+    if not run.selection:
+        return request
+    deployed = list(defined_stacks(run))
+    if only_waits(run.result("site_plan").get("_includes", ())):
+        return replace(request, deployed=deployed, only_services=deployed, ports=False)
+    return replace(request, deployed=deployed)
+
+
+def with_comparison(run: Run, files: Sequence[Json]) -> list[Json]:
+    """Put the note and the comparison around the files of tasks that a plan includes."""
+    if only_waits(files) and not deploys_checks(run):
+        return list(files)
+    return [{"role": "checks", "tasks": "note"}, *files, {"role": "checks", "tasks": "compare"}]
+
+
+def only_waits(files: Iterable[Document]) -> bool:
+    """Whether the files of tasks that a plan includes change nothing."""
+    return all(file["tasks"] in ("await", "applied") or file["role"] == "checks" for file in files)
+
+
+def deploys_checks(run: Run) -> bool:
+    """Whether the run is a deploy, and a check names one of its services. It then sends the checks also without a change."""
+    if not run.selection or not compares(run) or settings(run).problems_of(*VARIABLES):
+        return False
+    for service in defined_services(run):
+        if LABEL in (service.get("labels") or {}) or LABEL in (service.get("container_labels") or {}):
+            return True
+    stacks = defined_stacks(run)
+    return any(entry["service"] in stacks for entry in service_checks(run)) or any(
+        check.owners(stacks) for check in url_checks(run).values()
+    )
+
+
+def demanding_note(run: Run, note: Survey) -> Survey:
+    """Return the note without the checks of a deploy's own services that pass on no node. Like new ones, they must pass in the end."""
+    if not run.selection:
+        return note
+    stacks = defined_stacks(run)
+    own = {answer.name for answer in with_owners(note.answers, url_checks(run), stacks) if answer.service in stacks}
+    demanded = own - {answer.name for answer in note.answers if answer.state == PASSED}
+    return replace(note, answers=[answer for answer in note.answers if answer.name not in demanded])
 
 
 def comparing_request(run: Run, note: Survey, removes_nodes: bool) -> Request:
@@ -70,10 +117,9 @@ def comparing_request(run: Run, note: Survey, removes_nodes: bool) -> Request:
     changes_nodes = run.in_site and "nodes" in run.result("site_plan").get("roles", ())
     return replace(
         first_request(run, ports=True),
-        before=note,
+        before=demanding_note(run, note),
         seconds=DEFAULT_TIMEOUT if timeout is None else timeout,
         pending_is_planned=removes_nodes or changes_nodes,
-        deployed=[service["name"] for service in defined_services(run)] if run.selection else None,
     )
 
 
@@ -86,28 +132,46 @@ def defined_services(run: Run) -> list[Json]:
     return services
 
 
+def defined_stacks(run: Run) -> dict[str, str]:
+    """Return the stack of each of the `defined_services`, which can be ""."""
+    variables = settings(run)
+    stacks = {service["name"]: service.get("stack") or "" for service in variables.services_list}
+    for stack in variables.stacks:
+        stacks.update({service["name"]: stack.name for service in stack.services})
+    return stacks
+
+
+def expected_services(run: Run, note: Survey) -> Survey:
+    """Return the services that the run expects at its end, before a manager has listed them."""
+    if note.stacks is None:
+        return note
+    return replace(note, stacks={**note.stacks, **(defined_stacks(run) if run.in_site else {})}, stopped=())
+
+
 def plan_warnings(run: Run) -> list[str]:
-    """Return the warnings of the plan about checks whose service will not exist."""
-    checked = [entry["service"] for entry in service_checks(run)]
-    if not checked:
+    """Return the warnings of the plan about checks whose service or stack will not exist."""
+    entries = settings(run).value("swarm_checks") or ()
+    if not entries:
         return []
-    names = {service["name"] for service in run.info.get("services") or ()}
+    stacks = {service["name"]: service.get("stack", "") for service in run.info.get("services") or ()}
+    stacks.update(defined_stacks(run))
     for service in defined_services(run):
         if service.get("state") == "absent":
-            names.discard(service["name"])
-        else:
-            names.add(service["name"])
-    return unknown_services(checked, names)
+            stacks.pop(service["name"], None)
+    warnings = []
+    for kind, names in (("service", set(stacks)), ("stack", set(stacks.values()))):
+        warnings += unknown_services([entry[kind] for entry in entries if entry.get(kind)], names, kind)
+    return warnings
 
 
-def unknown_services(checked: Iterable[str], names: Collection[str]) -> list[str]:
-    """Return a warning for each checked service that is not among the names."""
+def unknown_services(checked: Iterable[str], names: Collection[str], kind: str = "service") -> list[str]:
+    """Return a warning for each checked service or stack that is not among the names."""
     warnings = []
     for service in sorted(set(checked).difference(names)):
         in_stacks = sorted(name for name in names if name.endswith(f"_{service}"))
         meant = in_stacks or difflib.get_close_matches(service, names, 1)
-        fix = f"Did you mean {meant[0]}?" if meant else "Deploy the service, or remove the check."
-        warnings.append(f"swarm_checks: the swarm has no service {service} after this run, so its check is not sent. {fix}")
+        fix = f"Did you mean {meant[0]}?" if meant else f"Deploy the {kind}, or remove the check."
+        warnings.append(f"swarm_checks: the swarm has no {kind} {service} after this run, so its check is not sent. {fix}")
     return warnings
 
 
@@ -132,10 +196,18 @@ def unsent(errand: Errand, reason: str) -> list[Answer]:
     return [replace(target.answer, state=UNSENT, detail=detail) for target in errand.targets]
 
 
-def warnings_before(answers: Sequence[Answer]) -> list[str]:
-    """Return a warning for what is broken before the run."""
-    lines = describe(answer for answer in answers if answer.state in (FAILED, BLOCKED))
-    return [f"Already before this run, {'; '.join(lines)}. This does not stop the run."] if lines else []
+def warnings_before(answers: Sequence[Answer], deployed: Collection[str] | None = None) -> list[str]:
+    """Return a warning for what is broken before the run. A deploy does not name the ports of other services."""
+    broken = [answer for answer in answers if answer.state in (FAILED, BLOCKED)]
+    if deployed is not None:
+        broken = [answer for answer in broken if answer.is_check or answer.service in deployed]
+    if not broken:
+        return []
+    warning = f"Already before this run, {'; '.join(describe(broken))}. This does not stop the run."
+    working = {answer.name for answer in answers if answer.state == PASSED}
+    if any(not answer.is_check and answer.node and answer.name not in working for answer in broken):
+        warning += f" If a port works as it should, name it in the service label {UNTESTED_LABEL}."
+    return [warning]
 
 
 def warnings_after(note: Survey, answers: Sequence[Answer]) -> list[str]:
@@ -156,13 +228,24 @@ def worse_answers(note: Survey, answers: Sequence[Answer]) -> list[Answer]:
     return list(filter(Baseline(note.answers).is_worse, answers))
 
 
-def failure_message(worse: Sequence[Answer], seconds: float) -> str:
-    """Return the message of a run after which something is worse."""
-    return (
-        f"The swarm is worse than before this run, also after {seconds:g} s: {'; '.join(describe(worse))}. "
-        "Run the playbook doctor to find the cause. If a service only starts slowly, "
-        "raise swarm_compare_timeout. For a change that is meant to do this, set swarm_compare=false."
-    )
+def failure_message(failed: Sequence[Answer], note: Survey, seconds: float) -> str:
+    """Return the message of a run whose comparison has `failed` answers."""
+    worse = worse_answers(note, failed)
+    problem = "The swarm is worse than before this run" if worse else "The application does not work"
+    parts = [f"{problem}, also after {seconds:g} s: {'; '.join(describe(failed))}."]
+    if not worse:
+        parts.append("It already failed before this run, so nothing is rolled back.")
+    parts.append("Run the playbook doctor to find the cause. If a service only starts slowly, raise swarm_compare_timeout.")
+    parts.append("For a change that is meant to do this, set swarm_compare=false." if worse else "To accept it, set swarm_compare=false.")
+    return " ".join(parts)
+
+
+def unowned_url_advice(changed_by_others: Collection[str]) -> str:
+    """Return what a release adds to its failure if a URL without a stack or a service is worse."""
+    advice = "A URL rolls nothing back until its entry in swarm_checks names its `stack` or `service`."
+    if changed_by_others:
+        return f"Meanwhile, another run has changed {list_names(sorted(changed_by_others))}, which can be the cause. {advice}"
+    return advice
 
 
 def check_results(answers: Iterable[Answer]) -> list[Answer]:

@@ -44,6 +44,11 @@ def compared_services(run: Run, note: Survey) -> list[str] | None:
     return _release_of(run).created if run.in_site else []
 
 
+def services_to_prove(run: Run, taken_over: Collection[str]) -> list[str]:
+    """Return the services whose release is proved if the comparison finds nothing worse."""
+    return unchecked_services(run) or sorted({*taken_over, *_release_of(run).unproved})
+
+
 def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run_services: RunServices) -> Json:
     """Roll back the `failing` services as their entries ask, and return the result of the task."""
     release = _release_of(run)
@@ -52,7 +57,8 @@ def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run
     for stack in variables.stacks:
         entries[stack.name] = stack.services
     groups = rollback_groups(entries, release, failing)
-    return end_failed_release({"msg": message, "_release": asdict(release)}, groups, run_services)
+    members = [[service["name"] for service in services] for services in entries.values()]
+    return end_failed_release({"msg": message, "_release": asdict(release)}, groups, run_services, members, failing)
 
 
 def _release_of(run: Run) -> Release:

@@ -17,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers imp
     Baseline,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
-from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Request, Survey, fingerprint
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Request, Survey, fingerprint, list_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.targets import Node, Swarm, check_targets, port_targets
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import Cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.release import Release
@@ -119,7 +119,7 @@ def test_the_check_of_a_misspelled_service_is_a_warning():
 )
 def test_a_deploy_leaves_out_what_another_run_has_changed(now, deployed, foreign):
     note = Survey(fingerprints={"web": fingerprint(service(Image="1"))})
-    assert Request(before=note, deployed=deployed).is_of_another_run(now) == foreign
+    assert Request(before=note, deployed=deployed).of_other_runs(list_services([now])) == ({"web"} if foreign else set())
 
 
 def test_verify_and_the_metrics_have_the_checks():

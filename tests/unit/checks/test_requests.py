@@ -73,7 +73,8 @@ def test_https_verifies_the_name_in_the_header_host(server, tmp_path, monkeypatc
     ("entry", "message"),
     [
         ({"port": 80}, "set either url, or service and port"),
-        ({**WEB, "url": "http://a/"}, "set either url, or service and port"),
+        ({"url": "http://a", "service": "web", "stack": "shop"}, "set either stack or service"),
+        ({"stack": "shop", "port": 80}, "stack: this option is for a url"),
         ({"service": "web"}, ".port: set the port"),
         ({**WEB, "path": "health"}, ".path: must begin with a slash"),
         ({**WEB, "timeout": 0}, ".timeout: must be above 0"),

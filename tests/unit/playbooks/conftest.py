@@ -52,7 +52,8 @@ answers = json.load(open({answers!r}))
 answer = answers.get(name, {{}})
 if name == "_answers" and "failed" not in answer:
     state = answer["port"][bool(options["request"]["before"])]
-    port = {{"name": "port 80/tcp of service web", "node": {host!r}, "state": state, "detail": "reset", "is_check": False}}
+    port = {{"name": "port 80/tcp of service web", "service": "web", "node": {host!r}, "state": state, "detail": "reset"}}
+    port["is_check"] = False
     ports = [port] if options["request"]["ports"] else []
     answer = {{"survey": {{"answers": ports, "errands": [], "fingerprints": {{"web": "1"}}, "warnings": []}}}}
 if name == "host_plan" and "failed" not in answer:
