@@ -16,7 +16,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.failures i
     restart_warnings,
     with_repeats,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.stuck import is_stuck
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.completion import completed_tasks
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.tasks import created
 from fakes.engine import FakeEngine
 
 NODES = {"n1": "node1"}
@@ -168,3 +170,29 @@ def test_service_that_runs_after_failures_during_the_wait_is_a_warning() -> None
 
     assert look(0, "before") == look(1, "before") == look(0, "before", "a", "b") == []
     assert "2 tasks failed during this run (node1: exit 3)" in look(1, "before", "a", "b")[0]
+
+
+@pytest.mark.parametrize(
+    ("delay", "container", "state", "done"),
+    [(3600, None, "complete", True), (3600, None, "failed", False), (5, None, "complete", False), (3600, CHECK, "complete", False)],
+)
+def test_a_periodic_job_is_deployed_while_its_next_task_waits(delay, container, state, done):
+    app = service(container=container, UpdateStatus={"State": "paused"})
+    app["Spec"]["TaskTemplate"]["RestartPolicy"]["Delay"] = delay * 10**9
+    assert progress(app, [task(app, 1, "complete"), task(app, 2, state), task(app, 3, "ready")], NODES).done == done
+
+
+@pytest.mark.parametrize(
+    ("seconds", "delay", "old_state", "stuck"),
+    [(24, 0, "shutdown", False), (25, 0, "shutdown", True), (60, 60, "shutdown", False), (30, 0, "running", False)],
+)
+def test_an_update_is_stuck_if_no_task_starts_after_its_own_pauses(seconds, delay, old_state, stuck):
+    app = service(UpdateStatus={"State": "updating", "StartedAt": "2026-01-01T00:01:00Z"})
+    app["Spec"]["UpdateConfig"] = {"Delay": delay * 10**9}
+    old = {**task(service(container={"Image": "app:1"}), 0, old_state), "DesiredState": "shutdown"}
+    started = task(app, 5, "running")
+    assert is_stuck(app, [old, started, task(app, 5, "ready")], created(started) + seconds) == stuck
+
+
+def test_a_report_does_not_offer_logs_that_are_shown():
+    assert "swarm_task_logs" not in str(failure_report(given_up()[1], "", None, shows_logs=True))

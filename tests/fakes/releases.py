@@ -1,0 +1,129 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A stack on a simulated Engine, with a real HTTP server that answers as its running tasks would."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks import apply_stacks, load_stacks
+
+from .engine import Json
+from .module import Runner
+from .scheduling import SchedulingEngine
+from .sweep import Killed
+
+
+class _Handler(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        self.wfile.write(f"HTTP/1.0 {self.server.status()} -\r\n\r\n".encode())
+
+
+@contextmanager
+def http_server() -> Iterator[HTTPServer]:
+    with HTTPServer(("127.0.0.1", 0), _Handler) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()
+
+
+class _Engine(SchedulingEngine):
+    """No node has room for a task of the tag `stuck`, so its update never ends."""
+
+    def _run_tasks(self, service: Json) -> None:
+        super()._run_tasks(service)
+        if service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"].endswith(":stuck"):
+            self.managed().tasks[-1]["Status"].update(State="pending", Err="no suitable node (insufficient resources on 1 node)")
+            service["UpdateStatus"] = {"State": "updating"}
+
+
+class CheckedStack:
+    """The stack shop. Its service web answers 500 with a tag that begins with `bad`, and exits with the tag `crash`."""
+
+    def __init__(self, run_module: Runner, server: HTTPServer, folder: Path, on_failure: str = "rollback") -> None:
+        self.run_module = run_module
+        self.on_failure = on_failure
+        self.has_database = True
+        self.options: Json = {}
+        self.requests = 0
+        self.web: Json = {"image": "web:${TAG}", "ports": [f"{server.server_port}:80"], "deploy": {}}
+        self.web["deploy"]["labels"] = {"meshwork.swarm.check": '{"port": 80}'}
+        self.services = {"web": self.web}
+        self._file = folder / "compose.yml"
+        self.engine = _Engine()
+        run_module("cluster", self.engine, {})
+        self.engine.node["Status"]["Addr"] = "127.0.0.1"
+        self.engine.node["ManagerStatus"]["Addr"] = "127.0.0.1:2377"
+        self.engine.on_this_host = True
+        self.engine.managed().failing["web:crash"] = 1
+        server.status = self._status
+
+    def add_api(self) -> None:
+        """Add a service that is updated before web."""
+        self.services["api"] = {"image": "api:${TAG}"}
+        self.web["depends_on"] = {"api": {"condition": "service_started"}}
+
+    def _status(self) -> int:
+        self.requests += 1
+        return 200 if self.answers() else 500
+
+    def answers(self) -> bool:
+        tag = self.running().get("web", "")
+        return self.has_database and bool(tag) and not tag.startswith("bad")
+
+    def running(self) -> dict[str, str]:
+        """The tag that each service runs."""
+        tasks = [task for task in self.engine.managed().tasks if task["Status"]["State"] == "running"]
+        return dict(task["Spec"]["ContainerSpec"]["Image"].partition("@")[0].split(":") for task in tasks)
+
+    def configs(self) -> tuple[str, ...]:
+        return tuple(config["Spec"]["Name"] for config in self.engine.managed().configs.values())
+
+    def document(self) -> Json:
+        return next(service for service in self.engine.get("/services") if service["Spec"]["Name"] == "shop_web")
+
+    def update_by_hand(self, query: Json | None = None, **sections: Json) -> None:
+        web = self.document()
+        query = {"version": web["Version"]["Index"], **(query or {})}
+        self.engine.do(Call("POST", f"/services/{web['ID']}/update", query, {**web["Spec"], **sections}))
+        self.settle()
+
+    def settle(self) -> None:
+        """Let the time pass that tasks need to start."""
+        for _read in range(self.engine.delays.task_start):
+            self.engine.get("/info")
+
+    def deploy(self, tag: str) -> Json:
+        self._file.write_text(yaml.safe_dump({"services": self.services}))
+        stack = {"name": "shop", "files": [str(self._file)], "env": {"TAG": tag}, "on_failure": self.on_failure, "check_image": False}
+        request = load_stacks({"stacks": [stack], "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 2, **self.options})
+        self.plans = plan_modules(request.entries)
+        assert [*request.problems, *(problem for plan in self.plans.values() for problem in plan["problems"])] == []
+        result = apply_stacks(request, self.plans, True, lambda name, options: self.run_module(name, self.engine, options))
+        self.settle()
+        return {"failed": False, **result}
+
+    def cancel(self, tag: str) -> None:
+        """Kill a deploy at its first write after the update of web."""
+        (web,) = [service for service in self.engine.managed().services.values() if service["Spec"]["Name"] == "shop_web"]
+
+        def kill(_call: Call) -> None:
+            if web["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == f"web:{tag}":
+                raise Killed
+
+        self.engine.interfere = kill
+        with pytest.raises(Killed):
+            self.deploy(tag)
+        self.engine.interfere = None

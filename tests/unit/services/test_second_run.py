@@ -1,0 +1,153 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The run after a canceled, failed or stuck release."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import FAILED, PASSED, Answer
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.unproved import Unproved, before_releases
+from fakes.releases import CheckedStack, http_server
+
+
+@pytest.fixture
+def new_shop(run_module, tmp_path):
+    with http_server() as server:
+        yield CheckedStack(run_module, server, tmp_path)
+
+
+@pytest.fixture
+def shop(new_shop):
+    assert not new_shop.deploy("1")["failed"] and new_shop.configs() == ()
+    return new_shop
+
+
+def test_a_failed_release_fails_again_until_one_answers(shop):
+    shop.on_failure = "fail"
+    for tag in ("bad", "bad", "bad2"):
+        result = shop.deploy(tag)
+        assert result["failed"] and "status 500" in result["msg"] and shop.running() == {"web": tag}
+    assert not shop.deploy("2")["failed"] and shop.configs() == ()
+
+
+def test_a_failed_first_release_fails_again(new_shop):
+    assert new_shop.deploy("bad")["failed"] and new_shop.deploy("bad")["failed"]
+    assert new_shop.running() == {"web": "bad"}
+
+
+@pytest.mark.parametrize("is_scaled", [False, True])
+def test_the_retry_of_a_canceled_release_plans_its_rollback_and_applies_it(shop, is_scaled):
+    shop.cancel("bad")
+    if is_scaled:
+        assert not shop.run_module("services", shop.engine, {"services": [{"name": "shop_web", "replicas": 2}]})["failed"]
+        shop.web["deploy"]["replicas"] = 2
+    assert shop.deploy("bad")["failed"]
+    assert [step["impact"] for step in shop.plans["stack_services"]["steps"]] == ["rolls it back if it fails"]
+    assert (shop.running(), shop.configs()) == ({"web": "1"}, ())
+
+
+def test_the_proof_keeps_the_previous_spec_and_lasts_while_the_database_is_down(shop):
+    shop.cancel("2")
+    assert not shop.deploy("2")["failed"]
+    assert shop.document()["PreviousSpec"]["TaskTemplate"]["ContainerSpec"]["Image"] == "web:1"
+    shop.has_database, shop.requests = False, 0
+    assert not shop.deploy("2")["changed"] and (shop.running(), shop.requests) == ({"web": "2"}, 0)
+
+
+def test_a_manual_rollback_is_not_undone(shop):
+    shop.cancel("bad")
+    shop.update_by_hand({"rollback": "previous"})
+    shop.has_database = False
+    shop.deploy("1")
+    assert shop.running() == {"web": "1"}
+
+
+@pytest.mark.parametrize(("canceled", "restored"), [("2", "2"), ("bad", "1"), ("crash", "1"), ("stuck", "1")])
+def test_a_rollback_returns_to_the_last_release_that_works(shop, canceled, restored):
+    shop.cancel(canceled)
+    assert shop.deploy("bad2")["failed"] and shop.running() == {"web": restored}
+
+
+def test_the_good_release_is_not_rolled_back_to_the_stuck_one(shop):
+    shop.cancel("stuck")
+    shop.has_database = False
+    result = shop.deploy("1")
+    assert result["failed"] and shop.running() == {"web": "1"}
+    assert "docker service rollback" not in str(result["failures"])
+
+
+@pytest.mark.parametrize(("tag", "served"), [("2", "2"), ("crash", "1")])
+def test_the_stuck_update_of_another_client_is_replaced(shop, tag, served):
+    shop.update_by_hand(TaskTemplate={"ContainerSpec": {"Image": "web:stuck"}, "Placement": {}})
+    assert shop.deploy(tag)["steps"][0]["action"] == "update" and shop.running() == {"web": served}
+
+
+def test_the_failure_of_a_stuck_release_names_its_timeout_and_offers_the_rollback(shop):
+    shop.on_failure, shop.options = "fail", {"_timeout_name": "stacks_wait_timeout"}
+    result = shop.deploy("stuck")
+    assert result["failures"]["shop_web"][-1] == "  Next:    docker service rollback shop_web"
+    assert "Timed out after 2 s" in result["msg"] and "stacks_wait_timeout" in result["msg"]
+
+
+def test_the_record_ends_with_its_service(shop):
+    shop.cancel("bad")
+    shop.run_module("services", shop.engine, {"services": [{"name": "shop_web", "state": "absent", "stack": "shop"}]})
+    assert shop.configs() == ()
+
+
+def test_a_new_service_does_not_return_to_the_spec_of_a_removed_one(shop):
+    shop.cancel("bad")
+    removed = shop.document()
+    shop.engine.do(Call("DELETE", f"/services/{removed['ID']}"))
+    shop.engine.do(Call("POST", "/services/create", body=removed["Spec"]))
+    assert shop.deploy("bad")["failed"] and shop.running() == {"web": "bad"}
+
+
+def test_in_a_playbook_the_release_stays_unproved_for_the_comparison(shop):
+    shop.options = {"_noted": [{"name": "check of a URL", "state": PASSED}]}
+    assert shop.deploy("2")["_release"]["unproved"] == ["shop_web"]
+    assert shop.deploy("2")["_release"]["updated"] == ["shop_web"]
+    assert shop.plans["stack_services"]["unproved"]["shop_web"]["check of a URL"] is True
+
+
+@pytest.mark.parametrize(
+    ("name", "service", "is_check", "state"),
+    [
+        ("worked", "web", False, PASSED),
+        ("worked", "", True, PASSED),
+        ("new", "web", True, PASSED),
+        ("new", "web", False, FAILED),
+        ("new", "", True, FAILED),
+        ("new", "blog", True, FAILED),
+        ("broken", "web", True, FAILED),
+    ],
+)
+def test_only_the_failures_of_the_release_count_as_passed_before(name, service, is_check, state):
+    records = {"web": Unproved(before={"worked": True, "broken": False})}
+    assert before_releases([Answer(name, service, state=FAILED, is_check=is_check)], records)[0].state == state
+
+
+@pytest.mark.parametrize(("on_failure", "running"), [("rollback", {"web": "1"}), ("fail", {})])
+def test_a_global_service_that_loses_all_nodes_has_failed(new_shop, on_failure, running):
+    new_shop.on_failure = on_failure
+    new_shop.web["deploy"] = {"mode": "global"}
+    assert not new_shop.deploy("1")["failed"]
+    new_shop.web["deploy"]["placement"] = {"constraints": ["node.labels.egde == true"]}
+    for _attempt in range(2):
+        result = new_shop.deploy("1")
+        assert result["failed"] and "no active node meets node.labels.egde" in result["msg"] and new_shop.running() == running
+
+
+def test_a_global_service_can_wait_for_its_first_node(new_shop):
+    new_shop.web["deploy"] = {"mode": "global", "placement": {"constraints": ["node.labels.gpu == true"]}}
+    assert not new_shop.deploy("1")["failed"] and not new_shop.deploy("2")["failed"]
+
+
+@pytest.mark.parametrize(("options", "warns"), [({}, True), ({"healthcheck": {"test": ["CMD", "true"]}}, False)])
+def test_the_plan_names_start_first_without_a_health_check(shop, options, warns):
+    shop.web.update(options, deploy={"update_config": {"order": "start-first"}})
+    shop.deploy("2")
+    assert any("no health check" in warning for warning in shop.plans["stack_services"]["warnings"]) == warns
