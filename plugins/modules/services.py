@@ -86,6 +86,11 @@ options:
     elements: dict
     default: []
     version_added: 1.4.0
+  _pins:
+    description: Private. The constraints that the plan of all waves has chosen for new pinned services.
+    type: dict
+    default: {}
+    version_added: 1.5.0
   _compare_tags:
     description: Private. Warn if the tag of a service has another build in its registry than its tasks.
     type: bool

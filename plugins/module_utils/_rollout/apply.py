@@ -92,6 +92,7 @@ class ServicesWork(ManagerWork[Services]):
             stacks={entry["name"]: entry["stack"] for entry in entries if entry["stack"]},
             supersede=module.params["supersede_updates"],
             force=self.counts,
+            pins=module.params["_pins"],
             wait_timeout=float(module.params["wait_timeout"]) if self.waits else None,
             logins=Logins(self._credentials, {host(each["server"]) for each in module.params["registries"] if each["resend"]}),
             **planned_objects(module.params["planned"] if module.check_mode else {}),

@@ -49,6 +49,7 @@ ATTEMPTS = 3
 LASTING = re.compile(
     "No such image|pull access denied|manifest unknown|no matching manifest|failed to resolve reference.*(not found|authorization failed)"
     "|unauthorized|no basic auth credentials|invalid mount config|executable file not found|exec: .*: no such file|unable to find user"
+    "|toomanyrequests|429 Too Many Requests"
 )
 """Errors of tasks that repeat on the same node. Before Engine 29, each failed pull ends in "No such image"."""
 _ENDLESS = "; Docker restarts the job without end, in spite of its restart_policy. To stop it, change or remove the job"

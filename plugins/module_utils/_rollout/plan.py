@@ -22,6 +22,7 @@ from .._secrets.use import IN_PROGRESS
 from .._service_data.data_steps import DataFacts, judge_first_starts, judge_steps
 from .._service_data.pinning import ONE_NODE, Pins, declaration_warnings
 from .._services.model import SERVICE, forced_updates, has_completed, is_job, with_forced
+from .._services.node_size import check_sizes
 from .._services.ports import Port, ports_text
 from .._services.references import with_ids, with_names
 from .._services.scheduling import Candidates, check_placement, depends_on_nodes, task_count
@@ -120,6 +121,7 @@ class RequestedServices:
     logins: Logins = field(default_factory=Logins)
     former: Mapping[str, Item] = field(default_factory=dict)
     planned_encryption: Mapping[str, bool] = field(default_factory=dict)
+    pins: Mapping[str, str] = field(default_factory=dict)
 
 
 def lists_needed(requested: RequestedServices, items: Sequence[Item]) -> frozenset[str]:
@@ -128,6 +130,8 @@ def lists_needed(requested: RequestedServices, items: Sequence[Item]) -> frozens
     current = {item.name: item.values for item in items}
     addresses = any(takes_addresses(item.values) for item in (*items, *present))
     options = [*(current.get(item.name, {}) for item in present), *(item.values for item in present)]
+    # the node of a pinned service notes its removal
+    options += [item.values for item in items if item.values["pinned"]]
     needs = {
         "spaces": addresses,
         "nodes": addresses or any(depends_on_nodes(values) or values.get("mounts") or values.get("pinned") for values in options),
@@ -166,13 +170,14 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     by_name = {item.name: item for item in found.items}
     items, interrupted = without_moving_options(requested.items, by_name, found.parallel)
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
-    pins, exact = Pins(found.nodes, found.tasks, found.data.storage), requested.exact - moving
-    known = {**requested.former, **by_name}
-    items = tuple(pins.entry(item, known.get(item.name), item.name in exact) if item.state == "present" else item for item in items)
-    requested = replace(requested, items=items, exact=exact)
-    present = [item for item in requested.items if item.state == "present"]
     unlisted = _unlisted(requested, found) if requested.exclusive else []
     removed = [by_name[item.name] for item in requested.items if item.state == "absent" and item.name in by_name] + unlisted
+    pins = Pins(found.nodes, {**found.data.tasks, **found.tasks}, found.data.storage, requested.pins)
+    exact = requested.exact - moving
+    known = {**requested.former, **by_name}
+    items = pins.entries(items, known, exact, removed)
+    requested = replace(requested, items=items, exact=exact)
+    present = [item for item in requested.items if item.state == "present"]
     draft = _Draft({item.name: item for item in found.items if item not in removed}, pins.problems, [*interrupted, *pins.warnings])
     draft.problems += empty_exclusive_list("services", present, [item.name for item in unlisted])
     draft.removals = [_remove(item, found) for item in removed]
@@ -214,11 +219,15 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
             draft.warnings += filter(None, [traefik_gap(step.call.body)])
     steps = [*draft.updates, *draft.creations]
     for verdict in (
-        judge_steps(present, steps, by_name, found.nodes, found.data, requested.logins),
+        judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins),
         judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups),
     ):
         draft.problems += verdict.problems
         draft.warnings += verdict.warnings
+    changed = [item for item in present if item.name in draft.changed]
+    problems, warnings = check_sizes(changed, by_name, draft.after, Candidates(found.nodes), requested.wait_timeout is not None)
+    draft.problems += problems
+    draft.warnings += warnings
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
 

@@ -94,8 +94,8 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
             newest.setdefault(f"newest_{module}", {}).update(objects)
         if module in ("services", *NEWEST) and plans[name]["steps"]:
             engine = _after_calls(engine, {step["call"] for step in plans[name]["steps"]})
-        if module == "nodes" and after:
-            engine = _with_nodes(engine, after)
+        if module in ("nodes", "volumes") and after:
+            engine = _with_nodes(engine, after) if module == "nodes" else _with_volumes(engine, after.items)
         if module == "services" and after:
             engine = _with_services(engine, {item.name for item in after.items})
         if name == "networks" and after:
@@ -128,6 +128,14 @@ def _with_nodes(engine: Any, nodes: Sequence[Item]) -> PlannedEngine:
     return PlannedEngine(engine, {"/nodes": lambda _listed: documents})
 
 
+def _with_volumes(engine: Any, volumes: Mapping[str, Item]) -> PlannedEngine:
+    """The Engine after its volumes were created. Those on a share are no local data."""
+    from .._volumes.model import VOLUME
+
+    documents = [{"Name": name, **write(VOLUME, volume.values, volume.document)} for name, volume in volumes.items()]
+    return PlannedEngine(engine, {"/volumes": lambda _listed: {"Volumes": documents}})
+
+
 def _with_services(engine: Any, names: Collection[str]) -> PlannedEngine:
     """The Engine after all services but these were removed. Others can then publish their ports."""
     return PlannedEngine(engine, {"/services": lambda listed: [each for each in listed if each["Spec"]["Name"] in names]})
@@ -156,6 +164,10 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         shown.update(_digests(name, spec, options, work, plan, engine, params))
         shown["pending"] = [] if plan.problems else _pending(name, work, current, plan.steps)
         shown.update(work.for_later_tasks() if name == "services" else {})
+        if name == "services" and plan.steps:
+            from .._service_data.pinning import new_pins
+
+            shown["_pins"] = new_pins(current.items, plan.after.items)
     except NoLeader:
         raise
     except SwarmError as error:
