@@ -68,7 +68,7 @@ class PullTests:
         for entry in entries:
             old_spec = before[entry.name].document["Spec"] if entry.name in before else {}
             spec = specs.get(f"service {entry.name}", old_spec)
-            replaces_tasks = not old_spec or not same_template(old_spec, spec)
+            replaces_tasks = not old_spec or not same_template(old_spec, spec) or self._moves(before[entry.name], after[entry.name])
             registry = registry_of(image_of(spec))
             pull = Pull(
                 entry.name,
@@ -92,6 +92,13 @@ class PullTests:
         if not problems:
             warnings += self._moved_tags(unchanged_tags, before)
         return replace(plan, problems=(*plan.problems, *problems), warnings=(*plan.warnings, *warnings))
+
+    def _moves(self, before: Item, after: Item) -> bool:
+        """Whether new constraints send a running task to another node."""
+        if before.values["placement.constraints"] == after.values["placement.constraints"]:
+            return False
+        suitable = {node.id for node in self._candidates.suitable(after.values)}
+        return any(task.get("ServiceID") == before.id and is_running(task) and task["NodeID"] not in suitable for task in self._tasks)
 
     def _judge(self, pulls: Sequence[Pull], services: dict[str, Item]) -> tuple[list[Problem], list[str]]:
         """Return at most one problem and one warning for each image, since services often share one."""

@@ -34,7 +34,7 @@ _DATABASE_PATHS = (
 _TOOLS = ("busybox", "alpine", "debian", "ubuntu", "bash")
 """Images without any server."""
 _OTHER_FILES = re.compile(r"^/(etc|run|tmp|var/run|var/log)\b|initdb|backup|dump|\.(conf|cnf)$")
-_SETTINGS = re.compile(r"\.(conf|cnf|ya?ml|xml|ini|toml)\b|/(conf|config|local)(\.d)?/?$|^/etc/(mysql|clickhouse|cassandra)")
+_SETTINGS = re.compile(r"\.(conf|cnf|ya?ml|xml|ini|toml)\b|./(conf|config|local)(\.d)?/?$|^/etc/(mysql|clickhouse|cassandra)")
 
 
 def database_mounts(spec: Document) -> list[LocalData]:

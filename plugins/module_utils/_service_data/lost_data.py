@@ -44,7 +44,9 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
     old, new = change.old, change.new
     databases = change.databases(old)
     for data in written_data(before):
-        if declares(new.spec, ABANDON_LABEL, data) or declares(new.spec, DISPOSABLE_LABEL, data):
+        # the label alone does not make a new version start: it also needs another place
+        cannot_start = _new_major(change) and data in new.databases and (new.lacks_volume or new.opens_files_of(old, data))
+        if (declares(new.spec, ABANDON_LABEL, data) and not cannot_start) or declares(new.spec, DISPOSABLE_LABEL, data):
             continue
         if old.lacks_volume and old.folder_is_certain and data in databases:
             continue
@@ -85,7 +87,7 @@ def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
         yield Risk(
             f"its database in {DATA} is of PostgreSQL {old.layout.major}. PostgreSQL {major} fails on it, or starts without these files",
             f'Keep version {old.layout.major}, or load a dump into a new volume: see "Upgrade PostgreSQL" in docs/data.md. '
-            f"When you have the dump, add the service label {ABANDON_LABEL}={SOURCE}",
+            f"With the new volume, add the service label {ABANDON_LABEL}={SOURCE}",
             [data],
             certain=in_use,
             database=True,

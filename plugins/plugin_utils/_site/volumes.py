@@ -6,12 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 
 from ...module_utils._core.plan import Problem
 from ...module_utils._core.table import Json
 from ...module_utils._core.values import labels
-from ...module_utils._networks.address_plan import list_names
 from ...module_utils._service_data.risks import LooseDatabase, rescue
 from ...module_utils._services.local_data import ABANDON_LABEL, label_entries
 from .._inventory.variables import parse_variable
@@ -20,7 +19,7 @@ from .run import Run
 from .variables import Variables
 from .volume_users import volume_users
 
-OF_USER = ("name", "state", "mode", "replicas", "mounts", "placement", "pinned")
+OF_USER = ("name", "state", "mode", "replicas", "mounts", "placement")
 
 
 def mounting_services(own: Variables) -> list[Json]:
@@ -116,22 +115,3 @@ def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[s
         )
         found["problems" if where in replaced else "warnings"].append(str(Problem(where, reason, rescue(database.folder, database.target))))
     return found
-
-
-def pinned_services(own: Variables) -> list[str]:
-    """The services with the option `pinned`, also those of stacks, as the module volumes names them."""
-    return [f"service {each['name']}" for each in mounting_services(own) if each.get("pinned")]
-
-
-def move_warnings(plans: Mapping[str, Mapping[str, Json]], pinned: Collection[str] = ()) -> list[str]:
-    """A warning for each service whose local volume is on more than one of the hosts that can run it, unless it is `pinned`."""
-    hosts: dict[tuple[str, str], dict[str, None]] = {}
-    for host, own in plans.items():
-        for service, volume in own.get("volumes", {}).get("results", {}).get("_local_volumes", ()):
-            hosts.setdefault((service, volume), {})[host] = None
-    return [
-        f"{service}: its tasks can move between {list_names([*found])}, but the data of the local volume {volume} stays behind. "
-        "Keep the service on its node with `pinned`, or use a volume on shared storage, such as NFS."
-        for (service, volume), found in hosts.items()
-        if len(found) > 1 and service not in pinned
-    ]
