@@ -56,3 +56,11 @@
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
+
+    - name: Show the result
+      meshwork.swarm._show:
+        result: >-
+          HAProxy {{ 'would be' if ansible_check_mode else 'is' }} {{ 'removed' if edge_state | default('') == 'absent' else 'up to date' }}
+          on {{ ansible_play_hosts | join(', ') }}.
+        omitted: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
+      run_once: true

@@ -18,3 +18,9 @@
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
+
+    - name: Show the result
+      meshwork.swarm._show:
+        playbook: mend
+      run_once: true
+      tags: [mend]

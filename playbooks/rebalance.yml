@@ -18,3 +18,8 @@
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
+
+    - name: Show the result
+      meshwork.swarm._show:
+        playbook: rebalance
+      run_once: true

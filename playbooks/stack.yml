@@ -21,3 +21,9 @@
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
+
+    - name: Show the result
+      meshwork.swarm._show:
+        playbook: site
+      run_once: true
+      when: site_plan._includes | length > 0

@@ -10,11 +10,10 @@
   become: true
   tasks:
     - name: Check that the destination is given
-      ansible.builtin.assert:
-        that: to is defined
-        fail_msg: "to is required. Set the source and the destination, for example -e from=web.1 -e to=api:8080, or only -e to=8080 for a client."
-        quiet: true
+      meshwork.swarm._fail:
+        msg: "to is required. Set the source and the destination, for example -e from=web.1 -e to=api:8080, or only -e to=8080 for a client."
       run_once: true
+      when: to is not defined
 
     - name: Trace the packet
       ansible.builtin.include_role:

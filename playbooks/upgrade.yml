@@ -19,3 +19,8 @@
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
+
+    - name: Show the result
+      meshwork.swarm._show:
+        playbook: upgrade
+      run_once: true

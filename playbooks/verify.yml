@@ -11,3 +11,9 @@
   roles:
     - role: meshwork.swarm.verify
       tags: [verify]
+  tasks:
+    - name: Show the result
+      meshwork.swarm._show:
+        playbook: verify
+      run_once: true
+      tags: [verify]

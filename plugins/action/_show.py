@@ -10,7 +10,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._outcomes import outcome_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import leave_out, readable, show_result
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run
 
 
 class ActionModule(ActionBase):
@@ -19,13 +21,16 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _supports_async = False
     _requires_connection = False
-    _VALID_ARGS = frozenset(("msg", "result", "omitted", "next"))
+    _VALID_ARGS = frozenset(("msg", "result", "omitted", "next", "playbook"))
 
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Print the lines, and return them for callbacks."""
         super().run(tmp, task_vars)
         options = self._task.args
+        if "playbook" in options:
+            outcome = outcome_of(options["playbook"], current_run(self, task_vars or {}))
+            options = {"result": outcome.done, "omitted": outcome.omitted, "next": outcome.following}
         lines, done, omitted, following = (_lines(options.get(name)) for name in ("msg", "result", "omitted", "next"))
         if lines:
             Display().display("\n".join(lines))

@@ -23,6 +23,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import checks_to_repeat
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_firewall import check_firewall, firewall_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_floating import check_floating
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
@@ -113,9 +114,10 @@ class ActionModule(ActionBase):
         try:
             run = current_run(self, variables)
             refused = (Case(each, TASKS, proven=True) for each in check_access(cluster, run))
-            return [*check_floating(cluster, run), *check_standalone(cluster, run), *refused], []
+            cases = [*check_firewall(cluster, run), *check_floating(cluster, run), *check_standalone(cluster, run), *refused]
+            return cases, list(firewall_notes(cluster))
         except (SwarmError, AnsibleError) as error:
-            return [], [Note(NOT_CHECKED, "swarm", "floating addresses, standalone containers, teams", str(error))]
+            return [], [Note(NOT_CHECKED, "swarm", "firewall, floating addresses, standalone containers, teams", str(error))]
 
     def _show(
         self, findings: Sequence[Finding], evidence: dict[str, Any], notes: Sequence[Note], answers: Sequence[Answer]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import with_phase
@@ -24,7 +25,17 @@ class ActionModule(ActionBase):
         """The module's result."""
         super().run(tmp, task_vars)
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
-        result: dict[str, Any] = execute_module(self, self._task.action, self._task.args, task_vars or {}, in_background)
+        try:
+            result: dict[str, Any] = execute_module(self, self._task.action, self._task.args, task_vars or {}, in_background)
+        except AnsibleConnectionFailure as error:
+            message = " ".join(str(error).split())
+            if self._templar.template((task_vars or {}).get("__live_manager_may_be_lost", False)):
+                # the comparison of the hosts shows the message as a warning
+                return {"changed": False, "_lost": True, "msg": message}
+            if self._task.until or (task_vars or {}).get("ansible_collection_name") != "meshwork.swarm":
+                raise
+            # Ansible prints an exception twice, and with the source of the task
+            return {"changed": False, "unreachable": True, "msg": message}
         if not in_background:
             self._remove_tmp_path(self._connection._shell.tmpdir)
         return result

@@ -11,7 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import count_warnings, readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import review as reviews
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.diffs import diff_lines, object_diffs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.masking import ansible_mask, masking_warning
@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import host_results
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, planning_run, refusal
 
 RECORD = {"role": "live_manager", "tasks": "applied"}
@@ -82,7 +82,15 @@ def _kept(run: Run, plan: SitePlan) -> dict[str, Any]:
     """What the later tasks need."""
     plans = [each for result in host_results(run).values() for each in result["plans"].values()]
     awaited = {each["phase"]: each["awaited"] for each in plans if each.get("awaited")}
-    return {"_planned": [*run.active], "_unplanned": [*plan.unplanned], "_awaited": awaited}
+    return {"_planned": [*run.active], "_unplanned": [*plan.unplanned], "_awaited": awaited, "_done": _done(plan)}
+
+
+def _done(plan: SitePlan) -> str:
+    """The result of the playbook, if it applies the whole plan."""
+    count = len(shown_changes(plan, details=Display().verbosity > 0))
+    if not count:
+        return f"No change was needed for {plan.subject or 'the swarm'}."
+    return f"Applied the plan for {plan.subject or 'the swarm'}: {count} change{'' if count == 1 else 's'}."
 
 
 def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]]) -> None:
@@ -90,6 +98,7 @@ def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]]) -> None:
     lines = render(plan, details=Display().verbosity > 0)[: -1 if plan.problems else None]
     for line, color in lines:
         Display().display(line, color=color or None)
+    count_warnings(plan.warnings)
     for diff in diffs:
         Display().display(f"\n{diff['after_header']}")
         for line in diff_lines(diff):

@@ -18,6 +18,9 @@ author:
 extends_documentation_fragment:
   - meshwork.swarm.engine.reading
 options:
+  playbook:
+    description: Print the result of this playbook, in place of the other options.
+    type: str
   msg:
     description: A text or a list of lines, such as a plan.
     type: raw

@@ -32,15 +32,15 @@ def readable(run_action: ActionRun) -> ActionRun:
 
     @functools.wraps(run_action)
     def run(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
-        result = run_action(action, tmp, task_vars)
         if not _is_ours(task_vars or {}) or action._task.no_log:
-            return result
+            return run_action(action, tmp, task_vars)
+        result = run_action(action, tmp, task_vars)
         for warning in task_warnings(result):
             warn(warning)
-        if result.get("failed") and _callback_shows(result.get("msg")):
-            without_origin(action._task)
-            return with_short_error(result, "See below.")
-        return result
+        if not result.get("failed"):
+            return result
+        without_origin(action._task)
+        return with_short_error(result, "See below.") if _callback_shows(result.get("msg")) else result
 
     return run
 
@@ -51,7 +51,12 @@ def warn(warning: str) -> None:
     In the context of a task, Ansible keeps a warning for the result, and `display_ok_hosts = false` hides both.
     """
     contextvars.Context().run(Display().warning, warning)
-    _remember(WARNINGS, [warning])
+    count_warnings([warning])
+
+
+def count_warnings(warnings: Iterable[str]) -> None:
+    """Note printed warnings for the result."""
+    _remember(WARNINGS, warnings)
 
 
 def leave_out(omitted: Sequence[str]) -> None:
@@ -67,7 +72,7 @@ def show_result(done: Sequence[str], omitted: Sequence[str] = (), following: Seq
     count = len(set(_take(WARNINGS)).difference(left_out))
     warnings = [f"{count}, see above."] if count else []
     parts = (
-        ("Result", done, "green"),
+        ("Result", done, None),
         ("Left out", left_out, "yellow"),
         ("Warnings", warnings, "yellow"),
         ("Next", [_with_command(text) for text in following], "cyan"),
@@ -86,6 +91,11 @@ def _with_command(text: str) -> str:
     if sources != list(constants.DEFAULT_HOST_LIST):
         for source in sources:
             words += ["-i", source.removeprefix(f"{Path.cwd()}/")]
+    for file in context.CLIARGS.get("vault_password_files") or ():
+        words += ["--vault-password-file", file.removeprefix(f"{Path.cwd()}/")]
+    for option, flag in (("ask_vault_pass", "-J"), ("become_ask_pass", "-K")):
+        if context.CLIARGS.get(option):
+            words.append(flag)
     for name, value in extra_variables().items():
         if name in ("swarm_group", "swarm_managers_group", "swarm_workers_group"):
             words += ["-e", f"{name}={value}"]

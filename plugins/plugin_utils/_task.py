@@ -17,6 +17,7 @@ from ansible.utils.display import Display
 from ..module_utils._core.errors import SwarmError
 from ..module_utils._core.table import Json
 from ._ansible_internals import host_variables, without_origin
+from ._before_install import run_or_plan
 from ._interpreter import execute_module
 from ._inventory.module_options import long_forms
 from ._output import ActionRun, readable
@@ -157,8 +158,9 @@ def with_phase(run_module: ActionRun) -> ActionRun:
     @functools.wraps(run_module)
     def run_phase(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
         given = action._task.args
+        execute = functools.partial(run_or_plan, action, task_vars or {}, lambda: run_module(action, tmp, task_vars))
         if PHASE not in given:
-            return _with_long_forms(action, lambda: run_module(action, tmp, task_vars))
+            return _with_long_forms(action, execute)
         task, run = TASKS[given[PHASE]], current_run(action, task_vars or {})
         acts = run.changes_swarm or not task.swarm
         options = task.options(run) if acts else None
@@ -169,7 +171,7 @@ def with_phase(run_module: ActionRun) -> ActionRun:
         # module_defaults can add options, such as docker_host
         action._task.args = {**{name: value for name, value in given.items() if name != PHASE}, **(options or {})}
         try:
-            result = task.after(run, dict(NOTHING_TO_DO) if options is None else run_module(action, tmp, task_vars))
+            result = task.after(run, dict(NOTHING_TO_DO) if options is None else execute())
         finally:
             # a task with `until` runs again
             action._task.args = given

@@ -42,7 +42,13 @@ def plan_recovery(run: Run) -> Json:
     problems = [f"{reason} Nothing was changed." for reason in (*_only_moved(run, host), *_second_swarm(run, host))][:1]
     moved = f"{host}: it no longer has its address, so the other nodes will not find the new cluster. Run the playbook readdress next."
     warnings = [moved] if _address_gone(run, host) and not problems else []
-    return {"addresses": requested_addresses(run, host, "recover"), "lost": _lost(run, host), "problems": problems, "warnings": warnings}
+    return {
+        "addresses": requested_addresses(run, host, "recover"),
+        "lost": _lost(run, host),
+        "moved": _address_gone(run, host),
+        "problems": problems,
+        "warnings": warnings,
+    }
 
 
 def _lost(run: Run, host: str) -> list[str]:
@@ -115,4 +121,8 @@ def lost_nodes(run: Run) -> Json:
     if up:
         raise SwarmError(f"recover_remove: these nodes are up: {up}. {state} Remove these nodes from recover_remove, and run again.")
     warnings = [f"recover_remove: {name}: {hint}" for name in names if not found[name]]
-    return {"nodes": [{"id": node_id, "state": "absent"} for node_id in nodes], "warnings": warnings}
+    return {
+        "nodes": [{"id": node_id, "state": "absent"} for node_id in nodes],
+        "names": [node["hostname"] for node in nodes.values()],
+        "warnings": warnings,
+    }

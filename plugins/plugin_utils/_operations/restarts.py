@@ -62,7 +62,7 @@ def gwbridge(run: Run) -> Json:
 def firewall(run: Run) -> Json:
     """The restart on this host alone."""
     lost = ", ".join(run.result("firewall_docker")["lost"])
-    reason = f"rules that a reload of firewalld removed: {lost}" if lost else "the start of firewalld"
+    reason = f"rules that a reload or flush removed: {lost}" if lost else "the start of firewalld"
     operation = Operation(
         "maintenance",
         "firewall",

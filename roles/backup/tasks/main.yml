@@ -3,16 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Check that the archive outlasts this run
-  ansible.builtin.assert:
-    that: not backup_folder | meshwork.swarm._lost_with_the_job(__backup_current, __backup_job, __backup_job_folder)
-    fail_msg: >-
+  meshwork.swarm._fail:
+    msg: >-
       backup_folder: AWX deletes {{ __backup_folder }} at the end of the job, and the archive with it. Set backup_folder to the absolute path of a
       directory that is mounted into the execution environment. Nothing was changed.
-    quiet: true
   vars:
     __backup_job: "{{ awx_job_id | default(tower_job_id) | default('') }}"
     __backup_job_folder: "{{ lookup('ansible.builtin.env', 'AWX_PRIVATE_DATA_DIR') }}"
   run_once: true
+  when: backup_folder | meshwork.swarm._lost_with_the_job(__backup_current, __backup_job, __backup_job_folder)
 
 - name: Find a live manager
   ansible.builtin.include_role:
@@ -41,23 +40,20 @@
   run_once: true
 
 - name: Check that this manager is in the run
-  ansible.builtin.assert:
-    that: backup_host in ansible_play_hosts
-    fail_msg: >-
+  meshwork.swarm._fail:
+    msg: >-
       {{ backup_host }}: this manager is not in the run, so the role cannot back up its state. Add it to --limit, or set backup_node to a manager of
       this run. Nothing was changed.
-    quiet: true
   run_once: true
+  when: backup_host not in ansible_play_hosts
 
 - name: Check that autolock encrypts the archive
-  ansible.builtin.assert:
-    that: hostvars[live_manager_host].live_manager_info.swarm.autolock_managers
-    fail_msg: >-
+  meshwork.swarm._fail:
+    msg: >-
       backup_require_autolock is true, but autolock is off, so the archive would contain the CA key and all secrets without encryption.
       Set autolock_managers: true in swarm_settings, run site, and save the unlock key. Nothing was changed.
-    quiet: true
   run_once: true
-  when: backup_require_autolock | bool
+  when: backup_require_autolock | bool and not hostvars[live_manager_host].live_manager_info.swarm.autolock_managers
 
 # before the drain: the module refuses a backup that costs the majority
 - name: Check that Docker can stop on the manager

@@ -11,6 +11,8 @@
   loop: "{{ live_manager_extra_hosts }}"
   loop_control:
     loop_var: live_manager_extra_host
+  vars:
+    __live_manager_may_be_lost: true
   register: live_manager_extra_results
   delegate_to: "{{ live_manager_extra_host }}"
   # the comparison reports the errors, and live_manager_needs defines if the run can continue

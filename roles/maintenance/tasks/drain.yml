@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Leaves the reason of a failure in `maintenance_undrained`, so that turn.yml can return the node to service.
+# Leaves the reason of a failure in `maintenance_undrained`, so that main.yml can return the node to service.
 - name: Take the node out of service
   block:
     - name: Keep services with their data, start the others on other nodes, and drain the node

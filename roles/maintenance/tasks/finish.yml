@@ -2,7 +2,44 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Wait for the node, and return it to service
-  ansible.builtin.import_tasks: turn.yml
-  vars:
-    __maintenance_parts: [rejoin, return, check]
+- name: Wait until the node is back in the swarm
+  block:
+    # An interrupted run has restarted this manager, and its unlock key was only in the memory of that run.
+    - name: Read the unlock key of a manager that is still locked
+      ansible.builtin.include_tasks: key.yml
+      when:
+        - not __maintenance_key
+        - hostvars[__maintenance_nodes[0].host].live_manager_info.membership.state | default('') == 'locked'
+
+    - name: Unlock the node, and wait until it is ready
+      ansible.builtin.import_tasks: ready.yml
+
+    - name: Give the node more time
+      ansible.builtin.include_tasks: late.yml
+      when: maintenance_info.problems | length > 0
+  always:
+    - name: Clear the unlock key from memory
+      ansible.builtin.set_fact:
+        maintenance_key: {}
+      no_log: true
+      run_once: true
+
+- name: Return the node to service
+  ansible.builtin.import_tasks: restore.yml
+
+- name: Stop if something that ran before is not back
+  meshwork.swarm._fail:
+    msg: >-
+      {{ maintenance_host }}: the node is in service again, but {{ __maintenance_missing | join('; ') }}. This ran before, so no further node was changed.
+      Run the playbook doctor, correct the cause, and run again. To continue without it, delete /var/lib/meshwork-swarm/running on {{ maintenance_host }}.
+  run_once: true
+  when: __maintenance_missing | length > 0
+
+- name: Wait until the listed services run all their tasks
+  meshwork.swarm.services:
+    services: "{{ maintenance_services }}"
+    only_possible: true
+    wait_timeout: "{{ maintenance_wait_timeout }}"
+  run_once: true
+  delegate_to: "{{ maintenance_manager }}"
+  when: maintenance_services | length > 0

@@ -8,7 +8,7 @@
     node_id: "{{ __maintenance_each.node_id }}"
     expected: "{{ maintenance_info.expected | default(omit) }}"
     # in an operation, a port that was dead before is a warning
-    only_noted_ports: "{{ 'compare' in __maintenance_parts }}"
+    only_noted_ports: "{{ __maintenance_batch is defined }}"
     seconds: "{{ maintenance_wait_timeout | meshwork.swarm._traffic_seconds(maintenance_require_traffic | bool) }}"
   register: maintenance_mesh
   loop: "{{ __maintenance_nodes }}"

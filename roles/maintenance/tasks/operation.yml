@@ -49,8 +49,6 @@
         maintenance_require_traffic: "{{ maintenance_plan.require_traffic }}"
         __maintenance_failures: "{{ __maintenance_batch.hosts | map('extract', hostvars, 'maintenance_failure') | select }}"
         __maintenance_lost: "{{ __maintenance_batch.hosts | difference(ansible_play_hosts) }}"
-        # without hosts, the turn only completes that of an interrupted run
-        __maintenance_parts: "{{ (['leave'] if __maintenance_batch.hosts else []) + ['work', 'rejoin', 'return', 'check', 'compare'] }}"
       loop: "{{ maintenance_plan.steps }}"
       loop_control:
         loop_var: __maintenance_batch

@@ -9,9 +9,8 @@
   register: maintenance_traffic
 
 - name: Check that the overlay networks of this node answer
-  ansible.builtin.assert:
-    that: maintenance_traffic.problems | length == 0
-    fail_msg: >-
+  meshwork.swarm._fail:
+    msg: >-
       {{ inventory_hostname }}: this node is back, but {{ maintenance_traffic.problems | join(', and ') }}. No further host was changed.
       Run the playbook doctor, which finds the cause, and then run this playbook again.
-    quiet: true
+  when: maintenance_traffic.problems | length > 0

@@ -2,8 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# For the role drain.
-- name: Return the node to service
-  ansible.builtin.import_tasks: turn.yml
+# Returns the node to service. The role drain uses it alone.
+- name: Wait for its routing mesh and its overlay networks
+  ansible.builtin.import_tasks: mesh.yml
+
+- name: Return the node to the edge
+  ansible.builtin.include_tasks: edge_hosts.yml
   vars:
-    __maintenance_parts: [return]
+    __maintenance_edge_state: ready
+  run_once: true
+  when: maintenance_edge_hosts | length > 0
+
+- name: Restore its availability, and wait for all that ran
+  ansible.builtin.import_tasks: resume.yml

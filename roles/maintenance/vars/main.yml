@@ -16,4 +16,3 @@ __maintenance_allowed: "{{ maintenance_allow_interruption | default(swarm_allow_
 __maintenance_refusals: "{{ maintenance_info | meshwork.swarm._refusals(__maintenance_nodes, maintenance_reason, __maintenance_allowed) }}"
 __maintenance_silent: "{{ maintenance_mesh.results | map(attribute='problems') | flatten | unique }}"
 __maintenance_missing: "{{ maintenance_running.problems + maintenance_back.results | map(attribute='problems') | flatten }}"
-__maintenance_stays: "{{ 'leave' in __maintenance_parts and maintenance_undrained | length > 0 }}"

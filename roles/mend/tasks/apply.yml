@@ -23,9 +23,7 @@
   when: mend_plan.restarts | length > 0 and mend_restart != 'never' and not ansible_check_mode
 
 - name: Check that no problem remains
-  ansible.builtin.assert:
-    that: mend_state.remaining | length == 0
-    fail_msg: "{{ mend_state.remaining }}"
-    quiet: true
+  meshwork.swarm._fail:
+    msg: "{{ mend_state.remaining }}"
   run_once: true
-  when: not ansible_check_mode
+  when: not ansible_check_mode and mend_state.remaining | length > 0

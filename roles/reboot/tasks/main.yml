@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Reboot the hosts in turn
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: meshwork.swarm.upgrade
     tasks_from: hosts
   vars:

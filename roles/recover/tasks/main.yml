@@ -23,6 +23,8 @@
 - name: Read all managers
   ansible.builtin.include_role:
     name: meshwork.swarm.live_manager
+  vars:
+    __live_manager_may_be_lost: "{{ inventory_hostname != recover_waits.node }}"
 
 - name: Check that no other managers can continue
   meshwork.swarm._decide:

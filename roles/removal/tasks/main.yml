@@ -12,6 +12,7 @@
     name: meshwork.swarm.live_manager
   vars:
     live_manager_needs: [swarm, manager]
+    __live_manager_may_be_lost: "{{ inventory_hostname == removal_node }}"
 
 - name: Note what runs
   ansible.builtin.include_role:

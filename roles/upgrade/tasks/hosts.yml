@@ -14,7 +14,7 @@
       failed_when: false
 
     - name: Find a live manager
-      ansible.builtin.include_role:
+      ansible.builtin.import_role:
         name: meshwork.swarm.live_manager
       vars:
         live_manager_gather: [nodes, overlays]

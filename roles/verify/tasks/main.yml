@@ -14,11 +14,16 @@
   when: verify_report.failed | length > 0
 
 - name: Show the results
-  ansible.builtin.assert:
-    that: verify_report.failed | length == 0
-    fail_msg: "{{ __verify_message }}"
-    success_msg: "{{ __verify_message }}"
+  run_once: true
   vars:
     __verify_message: >-
       {{ verify_report | meshwork.swarm._verify_message(live_manager_view.hidden, doctor_diagnosis.findings | default([]), ansible_verbosity) }}
-  run_once: true
+  block:
+    - name: Fail if a test has failed
+      meshwork.swarm._fail:
+        msg: "{{ __verify_message }}"
+      when: verify_report.failed | length > 0
+
+    - name: Show the results
+      meshwork.swarm._show:
+        msg: "{{ __verify_message }}"

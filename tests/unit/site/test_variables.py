@@ -9,6 +9,7 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import renames
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.names import common_default
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import OF_INVENTORY, ROLES, Variables, role_variables
 from fakes.site import site
@@ -121,3 +122,20 @@ def test_a_difference_is_found_through_templates(loaded):
 )
 def test_what_gave_one_value_in_a_release_is_no_problem(loaded, manager, worker):
     assert list(site({"m1": loaded("m.yml", manager), "w1": loaded("w.yml", worker)}).differences("m1", ["w1"])) == []
+
+
+def test_a_common_default_applies_unless_the_role_has_its_own_value():
+    variables = own(swarm_wait_timeout="7", swarm_allow_interruption="true", host_wait_timeout=9, backup_allow_interruption=False)
+    assert (variables.cluster_wait_timeout, variables.host_wait_timeout, own().cluster_wait_timeout) == (7, 9, 120)
+    assert (variables.engine_allow_interruption, variables.value("backup_allow_interruption")) == (True, False)
+
+
+def test_the_defaults_of_all_roles_follow_the_common_ones():
+    for path in ROLES.glob("*/defaults/main.yml"):
+        for name, value in (yaml.safe_load(path.read_text()) or {}).items():
+            if common_default(name):
+                assert value == f"{{{{ {common_default(name)} | default({str(role_variables()[name]['default']).lower()}) }}}}", name
+
+
+def test_a_timeout_of_the_user_is_no_misspelling_of_the_common_one():
+    assert site({"m1": {"swarm_join_timeout": 5, "swarm_init_timeout": 5}}).unknown_variables(["m1"]) == []

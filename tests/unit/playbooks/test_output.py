@@ -1,0 +1,74 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a user reads with `display_ok_hosts = false` and `display_skipped_hosts = false`."""
+
+from __future__ import annotations
+
+import pytest
+
+from .conftest import Node
+from .test_comparison import WEB, successful_work  # noqa: F401 - a fixture
+
+NODES = {"m1": Node("manager"), "w1": Node()}
+
+
+@pytest.fixture(autouse=True)
+def quiet(monkeypatch):
+    monkeypatch.setenv("ANSIBLE_DISPLAY_OK_HOSTS", "false")
+    monkeypatch.setenv("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "false")
+
+
+@pytest.mark.daily
+@pytest.mark.parametrize(
+    ("command", "result"),
+    [
+        ("site --tags services", "Applied the plan for the swarm"),
+        ("service -e service=web", "Applied the plan for service web"),
+        ("scale -e scale_services=web=2", "Scaled web to 2."),
+        ("rebalance", "Moved the tasks"),
+        ("readdress", "No node was moved."),
+        ("reboot -e reboot_node=w1", "Rebooted w1."),
+        ("upgrade --check -e swarm_allow_interruption=true", "Nothing was changed, because of --check."),
+        ("remove_node -e removal_node=w1", "Removed w1 from the swarm."),
+        ("backup -e backup_manager=m1 -e swarm_allow_interruption=true", "contains the state of swarm swarm1"),
+        ("reset", "These hosts are in no swarm: m1, w1."),
+    ],
+)
+def test_a_playbook_ends_with_its_result(play, command, result):
+    playbook, *arguments = command.split()
+    done = play(playbook, NODES, *arguments, listing={"services": []}, reset_confirmation="remove the swarm", **WEB)
+    assert done.returncode == 0, done.output
+    assert result in done.output.rpartition("TASK [")[2].partition("\nResult: ")[2], done.output
+
+
+def test_recover_has_one_line_for_each_lost_host_and_a_result(play):
+    lost = Node("manager", up=False)
+    nodes = {"m1": lost, "m2": Node("manager", leader=False, answering=[]), "m3": lost}
+    done = play("recover", nodes, recover_host="m2", recover_confirmation="force a new cluster", recover_leader_timeout=0)
+    assert (done.returncode, done.changes) == (0, [("m2", "cluster")]), done.output
+    assert done.output.count("Connection refused") == 2 and "fatal" not in done.output
+    assert done.output.count("recover_host was renamed to recover_node") == 1, "a warning of an unchanged task is visible"
+    assert "Result: m2 is the only manager" in done.output and "Left out: m1, m3" in done.output
+    assert "ansible-playbook -i hosts.json meshwork.swarm.site" in done.output
+
+
+@pytest.mark.parametrize(("limit", "status"), [("all", 0), ("w1", 2)])
+def test_the_removal_of_a_lost_host_succeeds_only_if_it_was_done(play, limit, status):
+    done = play("remove_node", {**NODES, "w1": Node(up=False)}, "--limit", limit, removal_node="w1")
+    assert (done.returncode, bool(done.of("nodes"))) == (status, not status), done.output
+    assert done.output.count("Connection refused") == 1
+
+
+def test_an_error_appears_once_and_the_result_names_its_host(play):
+    done = play("site", {**NODES, "w1": Node(refusing="host")}, "--tags", "host")
+    assert done.returncode == 2 and done.output.count("The host has refused.") == 1 and "Origin:" not in done.output, done.output
+    assert "Result: Not complete: the run has failed on w1." in done.output
+
+
+def test_a_huge_approved_plan_is_refused_with_a_message(play, tmp_path):
+    with (tmp_path / "plan.json").open("wb") as file:
+        file.truncate(3 * 2**30)
+    done = play("site", {"m1": Node("manager")}, site_approved_plan="plan.json")
+    assert "The file is larger than 100 MiB" in done.text and done.changes == [], done.output
