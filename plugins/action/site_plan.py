@@ -13,9 +13,9 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import count_warnings, readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import review as reviews
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import with_comparison
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.diffs import diff_lines, object_diffs
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.masking import ansible_mask, masking_warning
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import with_comparison
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import host_results
@@ -46,7 +46,7 @@ class ActionModule(ActionBase):
         diffs = object_diffs({host: result["plans"] for host, result in host_results(run).items()}) if self._task.diff else []
         # Ansible shows a diff only for a task that has changed something
         _show(run, plan, [] if checking else diffs)
-        includes = [] if checking else with_comparison(plan.includes)
+        includes = [] if checking else with_comparison(run, plan.includes)
         try:
             review = reviews.read_review(run, path)
             verdict = reviews.Verdict(summary(plan)) if plan.problems else reviews.judge(review, plan)

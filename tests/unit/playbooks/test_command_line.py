@@ -14,6 +14,7 @@ from .conftest import Node
 NODES = {"m1": Node("manager"), "w1": Node(), "w2": Node()}
 
 
+@pytest.mark.daily
 @pytest.mark.parametrize("imported", [False, True])
 def test_a_slip_stops_the_run_with_one_line_before_any_module(play, tmp_path, imported):
     (tmp_path / "job.yml").write_text("- import_playbook: meshwork.swarm.restore_volume")

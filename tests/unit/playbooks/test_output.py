@@ -20,7 +20,6 @@ def quiet(monkeypatch):
     monkeypatch.setenv("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "false")
 
 
-@pytest.mark.daily
 @pytest.mark.parametrize(
     ("command", "result"),
     [
@@ -43,6 +42,7 @@ def test_a_playbook_ends_with_its_result(play, command, result):
     assert result in done.output.rpartition("TASK [")[2].partition("\nResult: ")[2], done.output
 
 
+@pytest.mark.daily
 def test_recover_has_one_line_for_each_lost_host_and_a_result(play):
     lost = Node("manager", up=False)
     nodes = {"m1": lost, "m2": Node("manager", leader=False, answering=[]), "m3": lost}
