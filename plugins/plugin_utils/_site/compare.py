@@ -78,8 +78,11 @@ def compare_reports(run: Run) -> Json:
     hosts = replace(hosts, mounts=not run.in_site and bool(mounting_services(acting)))
     shown = show_view(replace(view, networks=(*acting.networks_list, *requested_ingress(acting))))
     problems = groups.problems or [message for need in run.own.live_manager_needs for message in shown["missing"][need]]
+    # Ansible has printed the error of a task that has failed
+    printed = [name for name in run.targeted if run.info_of(name).get("unreachable") or run.info_of(name).get("failed")]
+    warnings = [f"{name}: {error}" for name, error in view.errors.items() if name not in printed]
     found = {"view": shown, "live_manager": next(iter(view.live), ""), "hosts": asdict(hosts)}
-    return {**found, "before_plan": _before_plan(run, hosts, shown), "problems": problems, "warnings": shown["errors"]}
+    return {**found, "before_plan": _before_plan(run, hosts, shown), "problems": problems, "warnings": warnings}
 
 
 def compare_for_role(run: Run) -> Json:
