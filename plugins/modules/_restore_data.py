@@ -22,7 +22,7 @@ options:
     description: What to do.
     type: str
     required: true
-    choices: [check_lost_node, plan, prepare, prove, finish, clean]
+    choices: [check_lost_node, plan, prepare, prove, load, finish, clean]
   seconds:
     description: How long the programs of the step can take.
     type: int
@@ -55,7 +55,7 @@ EXAMPLES = r"""
 - name: Build the data of a snapshot beside the current data
   meshwork.swarm._restore_data:
     step: prepare
-    request: "{{ restore_volume_request.restore }}"
+    request: "{{ move_volume_request.restore }}"
     plan: "{{ restore_volume_planned.plan }}"
 """
 

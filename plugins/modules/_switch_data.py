@@ -22,7 +22,7 @@ options:
     description: What to do.
     type: str
     required: true
-    choices: [replace, revert]
+    choices: [read, replace, revert, confirm]
   seconds:
     description: How long the programs of the step can take.
     type: int
@@ -30,7 +30,6 @@ options:
   switch:
     description: The record C(Switch), as an earlier task has returned it.
     type: dict
-    required: true
 """
 
 EXAMPLES = r"""

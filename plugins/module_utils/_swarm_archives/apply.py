@@ -152,6 +152,8 @@ class StateFolder:
             raise CommandFailed(f"Cannot restore {archive} to {self.path}: {error}") from None
 
     def _extract(self, archive: tarfile.TarFile, entries: list[tarfile.TarInfo]) -> None:
+        # the default filter of Python 3.14 drops owners and the modes of folders. `_state_entries` has checked the names
+        archive.extraction_filter = lambda entry, _path: entry
         for entry in entries:
             archive.extract(entry, str(self.path), numeric_owner=True)
 

@@ -21,20 +21,22 @@ from .._core.table import Json
 from . import apply_archive
 from .apply_node import TRANSFER, check_bind_sources, is_local, run_step, step_options
 from .apply_switch import Switcher
-from .model import Cargo, Location, MovePlan, Switch
+from .model import MOVE, Cargo, Cause, Location, MovePlan, Switch
 
 
 def plan_move(module: Any) -> Json:
     """Measure the local data of the service."""
     location = read_record(Location, module.params["location"])
     service = location.service
-    switch = Switch(service, service, location.target, location.source, stops=True, pins=True, moves=location.moves)
+    cause = Cause(MOVE, host=location.target.host)
+    switch = Switch(service, service, location.target, location.source, stops=True, pins=True, moves=location.moves, cause=cause)
     if not location.moves:
         # after an interruption, any host can have archives
         return {
             "plan": asdict(MovePlan(switch)),
             "hosts": location.hosts,
-            "lines": [f"The data of service {service} is on {location.target.host}."],
+            "lines": ["Nothing must be copied."],
+            "result": [f"The data of service {service} is on {location.target.host}."],
         }
     switcher = Switcher(switch, module.params["seconds"])
     if switcher.half_switched():

@@ -11,9 +11,12 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Callable
 
+from .._backup_program.apply_build import Builder
+from .._backup_program.apply_state import Backup
 from .._backup_program.apply_storage import Storage
 from .._backup_program.model import Failed
 from .._backup_program.mounts import volume_of, within
+from .._backup_program.records import read_record
 from .._core.lock_holder import run_option
 from .._core.plan import Plan, Step
 from .._core.reconcile import run, run_reading
@@ -22,6 +25,7 @@ from .._core.work import Reconciliation
 from .._service_data.read_filesystems import filesystems
 from .._services import local_data
 from .._volume_backups.apply import reported
+from .model import RestorePlan
 
 TRANSFER = "/var/lib/meshwork-swarm/transfer"
 Act = Callable[[Any], Json]
@@ -75,6 +79,13 @@ def step_options(steps: Sequence[str]) -> Json:
         "step": {"type": "str", "required": True, "choices": list(steps)},
         "seconds": {"type": "int", "default": 3600},
     }
+
+
+def opened_plan(module: Any) -> tuple[RestorePlan, Builder]:
+    """Read the plan of a restore, and open its backup."""
+    plan = read_record(RestorePlan, module.params["plan"])
+    backup = Backup.named(plan.job.backup, module.params["seconds"])
+    return plan, Builder(backup, plan.job.purpose)
 
 
 def is_local(storage: Storage, source: str) -> bool:

@@ -25,7 +25,7 @@ from .._nodes.read import list_nodes
 from .._rollout.convergence import progress
 from .._services.tasks import error_of, has_failed, last_created
 from .model import Switch
-from .service import NO_NODE, global_steps, label_steps, start_steps, stop_steps
+from .service import NO_NODE, global_steps, label_steps, return_steps, saved_replicas, start_steps, stop_steps
 
 STOPPED = "stopped"
 ON_NEW_DATA = "new"
@@ -64,6 +64,7 @@ class ServiceWork(ManagerWork[Swarm]):
         self._state = str(module.params["state"])
         self._switch = read_record(Switch, module.params["switch"])
         self._member = self._switch.target if self._state == ON_NEW_DATA else self._switch.source
+        self._has_waited = False
         self._earlier_tasks: set[str] | None = None
         self._failed_tasks: dict[str, Document] = {}
         self._running_since: dict[str, float] = {}
@@ -88,19 +89,28 @@ class ServiceWork(ManagerWork[Swarm]):
             return []
         if not swarm.service.replicated:
             constraint = NO_NODE if switch.is_shared else f"node.id != {switch.target.id}"
-            return global_steps(swarm.service, constraint if self._state == STOPPED else "")
+            return global_steps(swarm.service, constraint if self._state == STOPPED else "", switch.cause)
         if self._state == STOPPED:
-            return stop_steps(swarm.service, swarm.nodes, switch.pins)
+            return self._stop_steps(swarm.service, swarm)
         if switch.pins and node is None:
             # its old node has left the swarm, and any other one would give it empty data
             return []
         return start_steps(swarm.service, swarm.nodes, node)
+
+    def _stop_steps(self, service: Service, swarm: Swarm) -> list[Step]:
+        switch = self._switch
+        source = swarm.node(switch.source.id)
+        has_moved = switch.moves and service.suitable(swarm.nodes) == [switch.target.id]
+        if has_moved and (source or saved_replicas(service.spec)):
+            return return_steps(service, swarm.nodes, source, switch.cause)
+        return stop_steps(service, swarm.nodes, switch.pins, switch.cause)
 
     def pending(self, found: Swarm) -> Sequence[str]:
         if found.service is None or not self._switch.stops:
             return ()
         if self._state == STOPPED:
             return self._stopping(found.service, found)
+        self._has_waited = True
         return self._starting(found.service, found)
 
     def _stopping(self, service: Service, swarm: Swarm) -> Sequence[str]:
@@ -138,6 +148,10 @@ class ServiceWork(ManagerWork[Swarm]):
 
     def results(self, state: Swarm) -> Document:
         return {"whereabouts": whereabouts(self._switch)} if self._state == ON_OLD_DATA else {}
+
+    def apply_results(self) -> Document:
+        # an error before the wait, such as a lock of another run, says nothing about the data
+        return {"has_waited": self._has_waited, "purpose": self._switch.cause.purpose}
 
 
 def whereabouts(switch: Switch) -> str:

@@ -12,8 +12,9 @@ from __future__ import annotations
 
 import os
 import time
+from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
@@ -25,20 +26,14 @@ from .._backup_program.job import RESTORE
 from .._backup_program.model import Failed
 from .._backup_program.records import read_record
 from .._core.table import Json
+from .apply_journal import proved_path, proved_switches, read_journal, unproved_path, unproved_switches
 from .apply_node import run_step, step_options
-from .model import Switch
+from .model import Journal, Switch
 
 PARTIAL = ".partial"
 STOP_SECONDS = 120
-
-
-@dataclass(frozen=True)
-class Journal:
-    """A switch that has begun. `stamp` ends the names of the replaced data."""
-
-    sources: tuple[str, ...]
-    stamp: str
-    is_complete: bool = False
+BACKUP_SECONDS = 60
+"""How long the stopped service waits for a backup that has begun just before its stop."""
 
 
 class Switcher:
@@ -48,11 +43,10 @@ class Switcher:
         self._switch = switch
         self.programs = Programs(seconds)
         self.storage = Storage(self.programs, f"{RESTORE}-{switch.name}")
-        self._journal_path = f"{state.STATE}/{switch.name}.switch.json"
+        self._journal_path = unproved_path(switch.name)
 
     def _journal(self) -> Journal | None:
-        document = state.load(self._journal_path)
-        return read_record(Journal, document) if document else None
+        return read_journal(self._journal_path)
 
     def half_switched(self) -> tuple[str, ...]:
         """List the sources of a switch that was interrupted. A part of their data is elsewhere."""
@@ -65,28 +59,39 @@ class Switcher:
             if not self.programs.tasks(self._switch.service):
                 return
 
+    def await_backup(self) -> None:
+        """Wait for the end of a running backup, so that the downtime does not include it. Raises Busy."""
+        with state.alone(self.programs, self._switch.name):
+            pass
+
+    def _incoming(self, path: str) -> str:
+        stamp = self._switch.cause.replaced
+        return beside(path, f"replaced-{stamp}") if stamp else Staging.of(path).ready
+
     def forward(self) -> list[str]:
         """Put the new data in place. Returns where the replaced data is. Raises Failed."""
-        journal = Journal(self._switch.sources, time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()))
-        paths = [self.storage.reach(source) for source in journal.sources]
+        paths = [self.storage.reach(source) for source in self._switch.sources]
         for path in paths:
-            if not os.path.lexists(Staging.of(path).ready):
+            if not os.path.lexists(self._incoming(path)):
                 raise Failed(f"the new data of {path} is gone. Run this again")
+        # data that was never proved must not become the data to which a rollback returns
+        self.back()
+        journal = Journal(self._switch.sources, _unused_stamp(paths), switch=self._switch, time=time.time())
         self.await_stop()
-        kept = []
-        with state.alone(self.programs, self._switch.name):
+        kept = {}
+        with state.alone(Programs(BACKUP_SECONDS), self._switch.name):
             self.storage.check_unused(journal.sources)
             state.store(self._journal_path, journal)
-            for path in paths:
+            for source, path in zip(journal.sources, paths):
                 replaced = beside(path, f"replaced-{journal.stamp}")
-                self.programs.run("sync", "--file-system", Staging.of(path).folder)
+                self.programs.run("sync", "--file-system", os.path.dirname(replaced))
                 _take_out(path, replaced)
-                _put_in(Staging.of(path).ready, path)
+                _put_in(self._incoming(path), path)
                 self.programs.run("sync", "--file-system", path)
                 if files.has_content(replaced):
-                    kept.append(replaced)
-            state.store(self._journal_path, replace(journal, is_complete=True))
-        return kept
+                    kept[source] = replaced
+            state.store(self._journal_path, replace(journal, is_complete=True, saved=tuple(kept)))
+        return list(kept.values())
 
     def back(self) -> list[str]:
         """Bring the replaced data back. Returns where the new data is, to which clients can have written."""
@@ -106,6 +111,8 @@ class Switcher:
                     os.rename(replaced, replaced + PARTIAL)
                 if os.path.lexists(replaced + PARTIAL):
                     _put_in(replaced + PARTIAL, path)
+                if journal.switch.cause.replaced:
+                    _put_away(failed, beside(path, f"replaced-{journal.switch.cause.replaced}"))
                 self.programs.run("sync", "--file-system", os.path.dirname(replaced))
                 if files.has_content(failed):
                     kept.append(failed)
@@ -113,18 +120,51 @@ class Switcher:
         return kept
 
     def settle(self) -> None:
-        """End an earlier switch: a complete one stays, and half of one is rolled back."""
+        """Roll half of a switch back. A complete one keeps its journal until `confirm`."""
         journal = self._journal()
-        if journal is None:
-            return
-        if not journal.is_complete:
+        if journal and not journal.is_complete:
             self.back()
-            return
-        for path in filter(None, map(self.storage.reach, journal.sources)):
+        elif journal and not journal.switch.name:
+            # release 1.4.0 has not recorded where the service came from
+            self.confirm()
+
+    def confirm(self) -> str:
+        """End the switch, because the service works with its new data. Returns its stamp."""
+        journal = self._journal()
+        if journal is None or not journal.is_complete:
+            return ""
+        if journal.switch.cause.backup:
+            os.replace(self._journal_path, proved_path(journal.switch.cause.backup))
+        else:
+            os.unlink(self._journal_path)
+        self.programs.run("sync", "--file-system", state.STATE)
+        for path in filter(None, map(self.storage.peek, journal.sources)):
             # this fails unless the replaced folder is empty
             with suppress(OSError):
                 os.rmdir(beside(path, f"replaced-{journal.stamp}"))
-        os.unlink(self._journal_path)
+        return journal.stamp
+
+
+def _unused_stamp(paths: Sequence[str]) -> str:
+    """Format the time for the names of saved data. A name that exists would be taken for a step that is done."""
+    for seconds in range(60):
+        stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(time.time() + seconds))
+        names = (f"replaced-{stamp}", f"failed-{stamp}")
+        if not any(os.path.lexists(beside(path, name)) for path in paths for name in names):
+            return stamp
+    raise Failed("saved copies have the current time in their names. Check the clock of this host")
+
+
+def _put_away(data: str, saved: str) -> None:
+    """Give the data of a failed undo its earlier name. In a mount point, a part of it can still be there."""
+    if not os.path.lexists(data):
+        return
+    if not os.path.lexists(saved):
+        os.rename(data, saved)
+        return
+    for name in files.data_names(data):
+        os.rename(f"{data}/{name}", f"{saved}/{name}")
+    os.rmdir(data)
 
 
 def _take_out(path: str, aside: str) -> None:
@@ -178,14 +218,26 @@ def revert_data(module: Any) -> Json:
     return {"whereabouts": " ".join(f"The new data is in {path} on {switch.target.host}." for path in kept)}
 
 
-STEPS = {"replace": replace_data, "revert": revert_data}
+def confirm_data(module: Any) -> Json:
+    """The step after which the new data stays."""
+    Switcher(read_record(Switch, module.params["switch"]), module.params["seconds"]).confirm()
+    return {}
+
+
+def read_journals(_module: Any) -> Json:
+    """The step that lists the switches of this host."""
+    return {"unproved": list(map(asdict, unproved_switches())), "proved": list(map(asdict, proved_switches()))}
+
+
+STEPS = {"read": read_journals, "replace": replace_data, "revert": revert_data, "confirm": confirm_data}
 
 
 def run_module(module: Any) -> None:
     """Run the requested step."""
-    run_step(module, STEPS[module.params["step"]], reads=False)
+    step = STEPS[module.params["step"]]
+    run_step(module, step, reads=step is read_journals)
 
 
 def options() -> Json:
     """Return the argument spec of the module."""
-    return {**step_options(list(STEPS)), "switch": {"type": "dict", "required": True}}
+    return {**step_options(list(STEPS)), "switch": {"type": "dict"}}

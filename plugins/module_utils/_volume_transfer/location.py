@@ -19,11 +19,13 @@ from .._core.table import dig
 from .._maintenance.move import is_moving, replicas, with_placement
 from .._maintenance.workload import Service
 from .._nodes.model import hostname, ready, takes_tasks
+from .._service_data.database_mounts import database_mounts
 from .._services.local_data import AWAITS_LABEL, is_pinned, local_data, written_data
 from .._services.placement import meets
 from .first_start import awaits_restore
-from .model import MOVE, UNCHANGED, Location, LocationRequest, Member, Use
+from .model import MOVE, NO_SINGLE_NODE, UNCHANGED, UNDO, Location, LocationRequest, Member, Use
 from .service import home, names_node, read_stopped, saved_replicas, user_constraints
+from .undo import last_switch, undo_node
 
 
 def locate(request: LocationRequest, nodes: Sequence[Item], services: Sequence[Service]) -> Location:
@@ -33,7 +35,9 @@ def locate(request: LocationRequest, nodes: Sequence[Item], services: Sequence[S
     if request.purpose == MOVE and not movable:
         reason = "it runs on several nodes, on none, or is global" if service else "the swarm has no such service, or it is a job"
         raise SwarmError(f"service {request.service}: {reason}. Name a replicated service with one node. {UNCHANGED}.")
-    source = home(service, nodes) if service else None
+    source = home(service, nodes) or _stopped_on(request, nodes, service) if service else None
+    if request.purpose == UNDO and not request.node:
+        request = replace(request, node=undo_node(request, source.id if source else "", [node.id for node in nodes if ready(node)]))
     target = _target(request, nodes, service, source)
     if service and movable and request.purpose != DRILL:
         refusals = list(problems(service, source, target, copies=request.purpose == MOVE))
@@ -42,7 +46,9 @@ def locate(request: LocationRequest, nodes: Sequence[Item], services: Sequence[S
     _check_in_run(request, target)
     if source and request.purpose == MOVE:
         _check_in_run(request, source)
-    location = Location(request.service, _member(request, target), other_uses=_other_uses(request, nodes, services))
+    location = Location(
+        request.service, _member(request, target), other_uses=_other_uses(request, nodes, services), last_switch=last_switch(request)
+    )
     if service is None:
         return location
     local = tuple(dict.fromkeys(data.source for data in local_data(service.spec)))
@@ -57,12 +63,25 @@ def locate(request: LocationRequest, nodes: Sequence[Item], services: Sequence[S
         moves=movable and source != target,
         is_stopped=service.replicated and not replicas(service.spec),
         awaits_restore=awaits_restore(service.spec),
+        is_held=awaits_restore(service.spec) and read_stopped(service.spec, AWAITS_LABEL).is_held,
+        is_running=bool(service.tasks) and (source is None or ready(source)),
+        is_any_node=not (request.node or source or awaits_restore(service.spec)),
+        service_id=service.id,
+        databases=tuple(data.source for data in database_mounts(service.spec)),
         lost_host=_lost_host(request, source),
         mounts=_mounts(service, target),
         local=local,
         shared=tuple(data.source for data in written_data(service.spec) if data.source not in local),
         bind_sources=_bind_sources(service),
     )
+
+
+def _stopped_on(request: LocationRequest, nodes: Sequence[Item], service: Service) -> Item | None:
+    """Find the node of a global service that a constraint has stopped there."""
+    stopped = read_stopped(service.spec)
+    if not stopped.constraint:
+        return None
+    return next((node for node in nodes if stopped.cause.host in (hostname(node), request.hosts.get(node.id))), None)
 
 
 def is_movable(service: Service) -> bool:
@@ -80,12 +99,13 @@ def _target(request: LocationRequest, nodes: Sequence[Item], service: Service | 
             return node
     if source and ready(source):
         return source
-    if service and (request.purpose == DRILL or (source is None and awaits_restore(service.spec))):
+    if service and (request.purpose == DRILL or source is None):
         candidates = service.placed or service.suitable(nodes)
-        for node in sorted(nodes, key=hostname):
+        earlier = read_stopped(service.spec).cause.host
+        for node in sorted(nodes, key=lambda node: (request.hosts.get(node.id) != earlier, hostname(node))):
             if node.id in candidates and node.id in request.hosts and takes_tasks(node):
                 return node
-    raise SwarmError(f"restore_volume_node: no single running node has the service. Set it to the host that gets the data. {UNCHANGED}.")
+    raise SwarmError(f"{NO_SINGLE_NODE}.")
 
 
 def _check_in_run(request: LocationRequest, node: Item) -> None:

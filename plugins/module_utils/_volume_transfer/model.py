@@ -13,8 +13,12 @@ from .._backup_program.job import Job
 from .._backup_program.mounts import Mount
 
 MOVE = "move"
-"""A purpose, like those in _backup_program/job.py."""
+UNDO = "undo"
+"""Purposes, like those in _backup_program/job.py."""
+MISSING = "missing"
+"""The purpose with which the playbook restore stops a global service that lacks its data."""
 UNCHANGED = "Nothing was changed"
+NO_SINGLE_NODE = f"restore_volume_node: no single running node has the service. Set it to the host that gets the data. {UNCHANGED}"
 
 
 @dataclass(frozen=True)
@@ -36,10 +40,72 @@ class Use:
 
 
 @dataclass(frozen=True)
+class Cause:
+    """The command that makes a switch, with which the user can repeat it."""
+
+    purpose: str = ""
+    backup: str = ""
+    snapshot: str = ""
+    host: str = ""
+    replaced: str = ""
+    """An undo puts the folders `replaced-TIME` with this TIME in place."""
+
+
+@dataclass(frozen=True)
+class Layer:
+    """What a backup adds to the data of a service that awaits its restore. See layers.py."""
+
+    service_id: str = ""
+    kind: str = ""
+    time: float = 0
+    command_digest: str = ""
+
+
+@dataclass(frozen=True)
+class Switch:
+    """How new data takes the place of the current data. `name` is the service, or the backup without one."""
+
+    name: str
+    service: str
+    target: Member
+    source: Member = Member()
+    sources: tuple[str, ...] = ()
+    stops: bool = False
+    pins: bool = False
+    moves: bool = False
+    is_shared: bool = False
+    was_running: bool = False
+    """The service ran on its old data, so a return to this data is no outage."""
+    is_partial: bool = False
+    """The new data has a copy of data that is not in the snapshot."""
+    cause: Cause = Cause()
+    layer: Layer = Layer()
+
+
+NO_SWITCH = Switch("", "", Member())
+
+
+@dataclass(frozen=True)
+class Journal:
+    """A switch, as its node stores it. `stamp` ends the names of the replaced data. Release 1.4.0 wrote no `switch`."""
+
+    sources: tuple[str, ...] = ()
+    stamp: str = ""
+    is_complete: bool = False
+    switch: Switch = NO_SWITCH
+    time: float = 0
+    saved: tuple[str, ...] = ()
+    """The sources that had data."""
+    is_followed: bool = False
+    """Another restore has begun at `time`, and has not replaced the data."""
+
+
+@dataclass(frozen=True)
 class LocationRequest:
     """A service and the ID of its new node, which can be "". `hosts` are those of the run, by node ID.
 
     `other_hosts` are the other hosts of the inventory that SSH can reach, by node ID or by name.
+    `unproved` are the open switches of the service on all hosts, and `proved` the last ones of the backup.
     """
 
     purpose: str
@@ -47,6 +113,10 @@ class LocationRequest:
     node: str
     hosts: Mapping[str, str]
     other_hosts: Mapping[str, str]
+    backup: str = ""
+    replaced: str = ""
+    unproved: tuple[Journal, ...] = ()
+    proved: tuple[Journal, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -64,7 +134,17 @@ class Location:
     moves: bool = False
     is_stopped: bool = False
     awaits_restore: bool = False
-    """The playbook site has created it without replicas."""
+    """The playbook site has created it without replicas, or it `is_held`."""
+    is_held: bool = False
+    """The playbook restore has stopped it, because its node lacks its data."""
+    is_running: bool = False
+    is_any_node: bool = False
+    """The target is one of several, which is right only for shared storage."""
+    service_id: str = ""
+    databases: tuple[str, ...] = ()
+    """The volumes and folders with the files of a database."""
+    last_switch: Journal = Journal()
+    """What an undo reverts."""
     lost_host: str = ""
     """The host of a source that is down for the swarm. SSH can still reach it."""
     mounts: tuple[Mount, ...] = ()
@@ -75,21 +155,6 @@ class Location:
     hosts: tuple[str, ...] = ()
     """All members of the swarm that are in the run."""
     other_uses: tuple[Use, ...] = ()
-
-
-@dataclass(frozen=True)
-class Switch:
-    """How new data takes the place of the current data. `name` is the service, or the backup without one."""
-
-    name: str
-    service: str
-    target: Member
-    source: Member = Member()
-    sources: tuple[str, ...] = ()
-    stops: bool = False
-    pins: bool = False
-    moves: bool = False
-    is_shared: bool = False
 
 
 @dataclass(frozen=True)
@@ -122,6 +187,12 @@ class RestoreRequest:
     empty: bool = False
     leave_data: bool = False
     keeps_data: bool = False
+    other_backups: tuple[str, ...] = ()
+    other_dumps: tuple[str, ...] = ()
+    """The other backups of the service that this run does not restore, and those of them that are dumps."""
+    replaced: str = ""
+    is_rolled_back: bool = False
+    """This run has just rolled an interrupted restore or move back."""
 
 
 @dataclass(frozen=True)
@@ -134,6 +205,7 @@ class RestorePlan:
     carries_settings: bool = False
     creates_volumes: bool = False
     needs_task: bool = False
+    loads_into_service: bool = False
     lines: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()
     after_failure: str = ""

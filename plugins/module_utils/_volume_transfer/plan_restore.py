@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from .._backup_program.job import FILES, INTO_COPY, INTO_EMPTY, INTO_SERVICE, Job
 from .._backup_program.model import Failed
 from .._backup_program.mounts import within
-from .model import UNCHANGED, Location, RestorePlan, RestoreRequest, Switch
+from .model import NO_SINGLE_NODE, UNCHANGED, Cause, Location, RestorePlan, RestoreRequest, Switch
 
 DEFAULT_SETTINGS = (
     "A dump lacks the settings in the data folder of PostgreSQL. "
@@ -49,6 +49,9 @@ def plan_restore(request: RestoreRequest, location: Location, job: Job, target: 
     if job.snapshot.is_incomplete:
         warnings.append(f"Snapshot {job.snapshot.short_id} lacks files that restic could not read.")
     if job.is_drill:
+        user = _blocking_user(job, location, target)
+        if user:
+            warnings.append(f"A restore is refused while {user}. Stop it first then.")
         switch = Switch(location.service or job.backup, location.service, location.target)
         lines = (f"Check the repository, and restore snapshot {job.snapshot} beside the data on {location.target.host}, as a drill.",)
         after_failure = "The drill has failed. It has changed no data."
@@ -59,10 +62,8 @@ def plan_restore(request: RestoreRequest, location: Location, job: Job, target: 
         reason = _obstacle(job, location, target)
         warnings.append(f"Service {location.service} loads the dump while clients can reach it: {reason}.")
         job = replace(job, parts=())
-    if job.method == INTO_EMPTY and target.sizes and not (job.snapshot.database or location.moves or location.is_stopped or request.empty):
-        warnings.append(f"Service {location.service} does not run, so its data is set aside. It will have only what the dump has.")
-    switch = _switch(job, location, target)
-    _check_users(job, location, target, switch)
+    warnings += _only_this_dump(request, location, job, target)
+    switch = plan_switch(job, location, target, Cause(job.purpose, job.backup, job.snapshot.short_id, location.target.host))
     if switch.moves and location.source.host and not location.source.is_ready:
         warnings.append(f"{location.source.host} is down for the swarm. Make sure that it is off, so that no client writes to its data.")
     warnings += _left_behind(request, location, target, switch)
@@ -76,10 +77,31 @@ def plan_restore(request: RestoreRequest, location: Location, job: Job, target: 
         keeps_data=request.keeps_data,
         creates_volumes=any(mount.has_options and mount.source in target.missing_volumes for mount in location.mounts),
         needs_task=job.method in (INTO_EMPTY, INTO_COPY),
+        loads_into_service=job.method == INTO_SERVICE,
         lines=tuple(_lines(job, location, switch)),
         warnings=tuple(warnings),
-        after_failure=_after_failure(job, location),
+        after_failure=_after_failure(request, job, location),
     )
+
+
+def _only_this_dump(request: RestoreRequest, location: Location, job: Job, target: Target) -> list[str]:
+    """Warn if the service gets less than all its data."""
+    if request.keeps_data and request.other_backups:
+        names = ", ".join(request.other_backups)
+        return [
+            f"Service {location.service} starts without backup {names}, which has no restore_on_create. Restore it if it has other data."
+        ]
+    if job.method != INTO_EMPTY or job.snapshot.database:
+        return []
+    warnings = []
+    if target.sizes and not (location.moves or location.is_stopped or request.empty):
+        warnings.append(f"Service {location.service} does not run, so its data is set aside. It will have only what the dump has.")
+    if request.other_dumps:
+        warnings.append(
+            f"The dump goes into empty storage, so service {location.service} will lack the data of backup "
+            f"{', '.join(request.other_dumps)}. Restore that next, without restore_volume_empty."
+        )
+    return warnings
 
 
 def _obstacle(job: Job, location: Location, target: Target) -> str:
@@ -93,18 +115,32 @@ def _obstacle(job: Job, location: Location, target: Target) -> str:
 
 def _with_method(job: Job, request: RestoreRequest, location: Location, target: Target) -> Job:
     """Choose the storage into which a dump is loaded. Raises Failed."""
-    has_everything = bool(job.snapshot.database) or request.empty or location.awaits_restore
+    has_everything = bool(job.snapshot.database) or request.empty or (location.awaits_restore and not target.sizes)
     if has_everything and not job.parts:
         raise Failed(f"service {location.service} has no volume or folder for the data. Add a mount, and run site")
     if has_everything:
         return job
     if not job.parts or (target.has_task and _obstacle(job, location, target)):
         return replace(job, method=INTO_SERVICE)
-    has_usable_data = bool(target.sizes) and not location.moves and (target.is_healthy or location.is_stopped)
+    is_own_data = location.awaits_restore or not location.moves
+    has_usable_data = bool(target.sizes) and is_own_data and (target.is_healthy or location.is_stopped)
     if not has_usable_data:
         return job
-    parts = tuple(replace(part, is_copied=True, size=target.sizes.get(part.source, 0)) for part in job.parts)
-    return replace(job, method=INTO_COPY, parts=parts)
+    parts = []
+    for part in job.parts:
+        is_copied = part.is_copied or part.source in target.sizes or not location.awaits_restore
+        parts.append(replace(part, is_copied=is_copied, size=target.sizes.get(part.source, 0)))
+    return replace(job, method=INTO_COPY, parts=tuple(parts))
+
+
+def plan_switch(job: Job, location: Location, target: Target, cause: Cause) -> Switch:
+    """Plan how the sources of a job get their new data. Raises Failed."""
+    switch = replace(_switch(job, location, target), cause=cause)
+    is_all_shared = switch.is_shared and target.shared.issuperset(job.sources)
+    if location.is_any_node and (switch.pins or not is_all_shared):
+        raise Failed(NO_SINGLE_NODE)
+    _check_users(job, location, target, switch)
+    return switch
 
 
 def _switch(job: Job, location: Location, target: Target) -> Switch:
@@ -127,6 +163,8 @@ def _switch(job: Job, location: Location, target: Target) -> Switch:
         pins=pins,
         moves=location.moves and pins,
         is_shared=bool(shared),
+        was_running=location.is_running and can_stop,
+        is_partial=job.method == INTO_COPY,
     )
 
 
@@ -138,12 +176,16 @@ def _remote_user(job: Job, location: Location, target: Target) -> str:
     return ""
 
 
+def _blocking_user(job: Job, location: Location, target: Target) -> str:
+    # which mounts a dump changes is known only after the load
+    return _remote_user(job, location, target) or (target.other_user if job.method == FILES else "")
+
+
 def _check_users(job: Job, location: Location, target: Target, switch: Switch) -> None:
     """Raises Failed if something would use the data during the switch."""
     if job.method == INTO_SERVICE:
         return
-    # which mounts a dump changes is known only after the load
-    user = _remote_user(job, location, target) or (target.other_user if job.method == FILES else "")
+    user = _blocking_user(job, location, target)
     if user:
         raise Failed(f"{user}. Stop it first. {UNCHANGED}")
     if switch.stops or not location.exists:
@@ -182,7 +224,8 @@ def _lines(job: Job, location: Location, switch: Switch) -> Iterator[str]:
     if job.method == INTO_EMPTY:
         yield f"Load it into empty storage, in a temporary task of {service} that no client reaches."
     if job.method == INTO_COPY:
-        yield f"Pause {service} to copy {sources}. Load the dump into the copy, in a temporary task that no client reaches."
+        copy = "Copy" if location.is_stopped else f"Pause {service} to copy"
+        yield f"{copy} {sources}. Load the dump into the copy, in a temporary task that no client reaches."
     if job.method != FILES and len(job.sources) > 1:
         sources = f"those of {sources} that the load has changed"
     if location.awaits_restore or not switch.stops:
@@ -193,13 +236,13 @@ def _lines(job: Job, location: Location, switch: Switch) -> Iterator[str]:
     yield "What clients write until this stop is only in the old data, which is kept."
 
 
-def _after_failure(job: Job, location: Location) -> str:
+def _after_failure(request: RestoreRequest, job: Job, location: Location) -> str:
     if location.awaits_restore:
         return f"Service {location.service} has not started. Run restore_volume with another snapshot, and then site."
     text = "Nothing was restored."
     if location.source.host:
         state = "still stopped" if location.is_stopped else "as it was"
         text += f" Service {location.service} is {state}, with its data on {location.source.host}."
-    if job.method == INTO_COPY:
+    if job.method == INTO_COPY and not request.other_dumps:
         text += " To load the dump into empty storage in place of a copy, add -e restore_volume_empty=true."
     return text

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import time
 from dataclasses import asdict
 from typing import Any
 
@@ -14,6 +15,7 @@ from .._core.table import Json
 from .._engine import client
 from .._maintenance.workload import read_services
 from .._nodes.read import list_nodes
+from .interrupted import find_interrupted
 from .location import locate
 from .model import LocationRequest
 
@@ -24,7 +26,14 @@ def read_location(module: Any) -> Json:
     tasks = engine.get("/tasks", {"filters": {"desired-state": ["ready", "running"]}}) or ()
     services = read_services(engine.get("/services") or (), tasks)
     request = read_record(LocationRequest, module.params["request"])
-    return {"location": asdict(locate(request, list_nodes(engine), services))}
+    nodes = list_nodes(engine)
+    location = locate(request, nodes, services)
+    result = {"location": asdict(location)}
+    service = next((service for service in services if service.name == request.service), None)
+    interrupted = find_interrupted(request, location, nodes, service, time.time())
+    if interrupted:
+        result["interrupted"] = asdict(interrupted)
+    return result
 
 
 def options() -> Json:

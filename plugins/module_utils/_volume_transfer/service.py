@@ -12,8 +12,9 @@ names the node with the valid data. A global service has no replicas, and is sto
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 
+from .._backup_program.records import read_record
 from .._core.errors import SwarmError
 from .._core.formats import read_json, write_json
 from .._core.item import Item
@@ -24,16 +25,20 @@ from .._maintenance.workload import Service
 from .._nodes.model import hostname
 from .._service_data.pinning import ONE_NODE, Pins, node_label
 from .._services.local_data import PINNED_LABEL, STOPPED_LABEL, is_pinned
+from .model import Cause
 
 NO_NODE = "node.id == stopped"
+NO_CAUSE = Cause()
 
 
 @dataclass(frozen=True)
 class Stopped:
-    """The value of STOPPED_LABEL."""
+    """The value of STOPPED_LABEL and of AWAITS_LABEL. The playbook restore sets `is_held`."""
 
     replicas: int = 0
     constraint: str = ""
+    cause: Cause = NO_CAUSE
+    is_held: bool = False
 
 
 def read_stopped(spec: Document, label: str = STOPPED_LABEL) -> Stopped:
@@ -44,7 +49,7 @@ def read_stopped(spec: Document, label: str = STOPPED_LABEL) -> Stopped:
     where = f"service {spec['Name']}, label {label}"
     try:
         document = read_json("stopped", text, where)
-        return Stopped(int(document["replicas"]), document.get("constraint", ""))
+        return read_record(Stopped, {**document, "replicas": int(document["replicas"])})
     except (ValueError, KeyError, TypeError):
         raise SwarmError(f"{where}: its value is not valid. Remove the label, and scale the service.") from None
 
@@ -83,7 +88,7 @@ def without_label(spec: Document, label: str) -> Json:
     return {**spec, "Labels": labels}
 
 
-def _placed(service: Service, nodes: Sequence[Item], node: Item | None, count: int) -> Json:
+def placed_spec(service: Service, nodes: Sequence[Item], node: Item | None, count: int) -> Json:
     """Build the spec with these replicas. With a node, it can run only there."""
     spec = without_label(service.document["Spec"], STOPPED_LABEL)
     if node and service.suitable(nodes) != [node.id]:
@@ -99,21 +104,37 @@ def update_step(service: Document, spec: Document, description: str) -> Step:
     return Step("update", f"service {spec['Name']}", description, call)
 
 
-def stop_steps(service: Service, nodes: Sequence[Item], pins: bool = True) -> list[Step]:
+def _stopped(service: Service, nodes: Sequence[Item], node: Item | None, cause: Cause) -> Json:
+    spec = placed_spec(service, nodes, node, 0)
+    count = saved_replicas(service.spec)
+    if count:
+        spec["Labels"][STOPPED_LABEL] = write_json("stopped", {"replicas": count, "cause": asdict(cause)})
+    return spec
+
+
+def stop_steps(service: Service, nodes: Sequence[Item], pins: bool = True, cause: Cause = NO_CAUSE) -> list[Step]:
     """Plan the stop of a replicated service, unless it has no replicas."""
-    count = replicas(service.spec)
-    if not count:
+    if not replicas(service.spec):
         return []
-    spec = _placed(service, nodes, home(service, nodes) if pins else None, 0)
-    spec["Labels"][STOPPED_LABEL] = write_json("stopped", {"replicas": count})
+    spec = _stopped(service, nodes, home(service, nodes) if pins else None, cause)
     return [update_step(service.document, spec, f"stop service {service.name}")]
+
+
+def return_steps(service: Service, nodes: Sequence[Item], node: Item | None, cause: Cause) -> list[Step]:
+    """Plan the stop of a service on its new node, with the pin of its old one. Only then may the new node lose the data."""
+    spec = _stopped(service, nodes, node, cause)
+    if node is None:
+        # the old node has left the swarm, and any other one would give the service empty data
+        spec = with_placement(spec, Constraints=sorted([*user_constraints(spec), NO_NODE]))
+    stop = update_step(service.document, spec, f"stop service {service.name}, and revert its pin")
+    return [*label_steps(service.name, nodes, node), stop]
 
 
 def start_steps(service: Service, nodes: Sequence[Item], node: Item | None) -> list[Step]:
     """Plan the start on a node, or without one where the service was. Raises SwarmError."""
     if node and replicas(service.spec) and home(service, nodes) != node:
         raise SwarmError(f"service {service.name}: another client has started it meanwhile, so its data can have changed. Run this again.")
-    spec = _placed(service, nodes, node, saved_replicas(service.spec))
+    spec = placed_spec(service, nodes, node, saved_replicas(service.spec))
     steps = []
     if constraints(spec) != constraints(service.spec) or STOPPED_LABEL in service.spec.get("Labels", {}):
         place = f" on {hostname(node)}" if node else ""
@@ -123,21 +144,21 @@ def start_steps(service: Service, nodes: Sequence[Item], node: Item | None) -> l
     return steps
 
 
-def global_steps(service: Service, constraint: str) -> list[Step]:
+def global_steps(service: Service, constraint: str, cause: Cause = NO_CAUSE) -> list[Step]:
     """Plan the constraint that stops tasks of a global service. "" starts them again."""
     earlier = read_stopped(service.spec).constraint
     wanted = [text for text in constraints(service.spec) if text != earlier]
     spec = without_label(service.spec, STOPPED_LABEL)
     if constraint:
         wanted.append(constraint)
-        spec["Labels"][STOPPED_LABEL] = write_json("stopped", {"replicas": 0, "constraint": constraint})
+        spec["Labels"][STOPPED_LABEL] = write_json("stopped", {"replicas": 0, "constraint": constraint, "cause": asdict(cause)})
     if earlier == constraint and wanted == list(constraints(service.spec)):
         return []
     verb = "stop" if constraint else "start"
     return [update_step(service.document, with_placement(spec, Constraints=wanted), f"{verb} service {service.name}")]
 
 
-def label_steps(name: str, nodes: Sequence[Item], node: Item) -> list[Step]:
+def label_steps(name: str, nodes: Sequence[Item], node: Item | None) -> list[Step]:
     """Plan the labels with which `pinned` finds the data, also for a service that is created later."""
     pins = Pins(nodes, {})
     pins.remember(name, node)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from ...module_utils._backup_program.mounts import TEMPORARY_LABEL
 from ...module_utils._core.table import Document
 from ...module_utils._evidence.cluster import CURRENT, ENDED, WAITING_SECONDS, Cluster, HostState
 from ...module_utils._evidence.errors import pattern_of, shortened
@@ -35,6 +36,9 @@ class Trouble:
 def check_tasks(cluster: Cluster) -> Iterator[Case]:
     """Services that do not run all their tasks, with one finding for each cause, and updates that have stopped."""
     for service in cluster.services:
+        # its task ends on purpose, and check_restores reports it
+        if TEMPORARY_LABEL in service.get("restore", ()):
+            continue
         tasks = cluster.tasks_of[service["name"]]
         if is_paused(service) and not runs_as_defined(cluster, service):
             yield _paused(cluster, service)

@@ -6,13 +6,15 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 
 from ...module_utils._backup_program.job import DRILL, RESTORE
+from ...module_utils._backup_program.records import read_record
 from ...module_utils._backup_program.snapshots import LATEST
 from ...module_utils._core.errors import SwarmError
 from ...module_utils._core.table import Json
-from ...module_utils._volume_transfer.model import MOVE, LocationRequest, RestoreRequest
+from ...module_utils._volume_transfer.commands import command, start_command
+from ...module_utils._volume_transfer.model import MOVE, UNDO, Journal, LocationRequest, RestoreRequest
 from .._site.networks import present
 from .._site.run import Run
 
@@ -24,7 +26,7 @@ def move_volume(run: Run) -> Json:
     if not service or not host:
         raise SwarmError("Name the service and its new node, for example -e move_volume_service=db -e move_volume_node=worker2.")
     node = _node_id(run, "move_volume_node", host)
-    return {"location": asdict(LocationRequest(MOVE, service, node, _members(run), {}))}
+    return {"location": asdict(_with_journals(run, LocationRequest(MOVE, service, node, _members(run), {})))}
 
 
 def restore_volume(run: Run) -> Json:
@@ -32,28 +34,85 @@ def restore_volume(run: Run) -> Json:
     first_start = run.own.text("volume_backups_restored")
     if first_start:
         return _restore(run, RestoreRequest(first_start, RESTORE, LATEST, keeps_data=True), "", [])
-    is_drill = run.own.value("restore_volume_test")
+    if run.own.value("restore_volume_test"):
+        return drill(run)
+    if run.own.value("restore_volume_test_command"):
+        raise SwarmError("restore_volume_test_command: only a drill runs it. Use the playbook drill, or remove it.")
+    if run.own.value("restore_volume_replaced"):
+        raise SwarmError("restore_volume_replaced: only the playbook undo_restore returns to replaced data. Use that, or remove it.")
+    return _restore(run, _request(run, RESTORE), run.own.value("restore_volume_node"), [])
+
+
+def drill(run: Run) -> Json:
+    """Check the variables of a drill. None of them makes it a restore. Raises SwarmError."""
     test = run.own.value("restore_volume_test_command")
-    if test and not is_drill:
-        raise SwarmError("restore_volume_test_command: only a drill runs it. Add -e restore_volume_test=true, or remove it.")
-    request = RestoreRequest(
+    return _restore(run, _request(run, DRILL), run.own.value("restore_volume_node"), ["sh", "-c", test] if test else [])
+
+
+def undo_restore(run: Run) -> Json:
+    """Check the variables of an undo. Raises SwarmError."""
+    if run.own.value("restore_volume_test") or run.own.value("restore_volume_test_command"):
+        raise SwarmError("restore_volume_test: an undo has no drill. To see its plan, use --check.")
+    if run.own.value("restore_volume_snapshot") != LATEST:
+        raise SwarmError("restore_volume_snapshot: an undo takes no snapshot. Remove it, or use the playbook restore_volume.")
+    replaced = run.own.value("restore_volume_replaced").rstrip("/").rpartition("replaced-")[2]
+    host = run.own.value("restore_volume_node")
+    if host and not replaced:
+        raise SwarmError("restore_volume_node: an undo finds the node of the earlier data. Remove it, or also set restore_volume_replaced.")
+    is_rolled_back = run.result("move_volume_returned").get("purpose", UNDO) != UNDO
+    return _restore(run, replace(_request(run, UNDO), replaced=replaced, is_rolled_back=is_rolled_back), host, [])
+
+
+def _request(run: Run, purpose: str) -> RestoreRequest:
+    return RestoreRequest(
         backup=run.own.value("restore_volume_backup"),
-        purpose=DRILL if is_drill else RESTORE,
+        purpose=purpose,
         snapshot=run.own.value("restore_volume_snapshot"),
         empty=run.own.value("restore_volume_empty"),
         leave_data=run.own.value("restore_volume_leave_data"),
     )
-    return _restore(run, request, run.own.value("restore_volume_node"), ["sh", "-c", test] if test else [])
 
 
 def _restore(run: Run, request: RestoreRequest, host: str, test_command: list[str]) -> Json:
     node = _node_id(run, "restore_volume_node", host)
-    backups = {}
+    entries = {}
     for name in [host] if host else run.active:
-        backups.update(_backups(run, name))
-    _check_name(request.backup, list(backups))
-    location = LocationRequest(request.purpose, backups[request.backup], node, _members(run), _other_hosts(run))
-    return {"restore": asdict(request), "location": asdict(location), "test_command": test_command}
+        entries.update({entry["name"]: entry for entry in present(run.site[name].volume_backups_list)})
+    _check_name(request.backup, list(entries))
+    service = entries.pop(request.backup).get("service") or ""
+    others = [entry for entry in entries.values() if service and entry.get("service") == service]
+    if request.keeps_data:
+        others = [entry for entry in others if not entry.get("restore_on_create")]
+    request = replace(
+        request,
+        other_backups=tuple(entry["name"] for entry in others),
+        other_dumps=tuple(entry["name"] for entry in others if entry.get("command") or entry.get("database")),
+    )
+    location = LocationRequest(request.purpose, service, node, _members(run), _other_hosts(run), request.backup, request.replaced)
+    return {"restore": asdict(request), "location": asdict(_with_journals(run, location)), "test_command": test_command}
+
+
+def _with_journals(run: Run, request: LocationRequest) -> LocationRequest:
+    """Add the switches that the hosts have stored for this service and this backup."""
+    unproved = []
+    proved = []
+    for node, host in request.hosts.items():
+        stored = run.site[host].result("move_volume_journals")
+        unproved += [_journal(document, node, host) for document in stored.get("unproved", ())]
+        proved += [_journal(document, node, host) for document in stored.get("proved", ())]
+    return replace(
+        request,
+        unproved=tuple(journal for journal in unproved if journal.switch.name == (request.service or request.backup)),
+        proved=tuple(journal for journal in proved if journal.switch.cause.backup == request.backup),
+    )
+
+
+def _journal(document: Json, node: str, host: str) -> Journal:
+    """Read a journal. Its host can have another name in this inventory, and another ID after it has joined again."""
+    journal = read_record(Journal, document)
+    target = replace(journal.switch.target, id=node, host=host)
+    source = target if journal.switch.source.id == journal.switch.target.id else journal.switch.source
+    return replace(journal, switch=replace(journal.switch, target=target, source=source))
 
 
 def list_snapshots(run: Run) -> Json:
@@ -77,9 +136,29 @@ def list_snapshots(run: Run) -> Json:
     return {"backups": backups}
 
 
-def _backups(run: Run, host: str) -> dict[str, str]:
-    """Return the service of each backup of a host."""
-    return {entry["name"]: entry.get("service") or "" for entry in present(run.site[host].volume_backups_list)}
+def restored_services(run: Run) -> Json:
+    """Say what follows the restore of a swarm, beginning with the services that wait for their data."""
+    held = run.result("restore_held").get("held", {})
+    entries = present(run.own.volume_backups_list)
+    omitted = []
+    commands = []
+    for service, replicas in held.items():
+        omitted.append(f"Service {service} is stopped, because {run.host} lacks its data.")
+        backups = [entry for entry in entries if entry.get("service") == service]
+        if not backups:
+            commands.append(
+                f"Service {service} has no backup. Copy its data, or accept the loss, and run: {start_command(service, replicas)}"
+            )
+        elif not replicas or not all(entry.get("restore_on_create") for entry in backups):
+            commands.append("ansible-playbook meshwork.swarm.site --tags volume_backups")
+            commands += [command("restore_volume", entry["name"]) for entry in backups]
+    following = [
+        "On other managers, and on nodes that joined after the backup: docker swarm leave --force",
+        *dict.fromkeys(commands),
+        "To join hosts, repair the ingress network, and apply restore_on_create: ansible-playbook meshwork.swarm.site",
+        "Remove the nodes of lost hosts with the playbook remove_node and removal_force=true.",
+    ]
+    return {"omitted": omitted, "next": following}
 
 
 def _check_name(name: str, known: list[str]) -> None:

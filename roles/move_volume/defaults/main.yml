@@ -5,4 +5,4 @@
 move_volume_service: ""
 move_volume_node: ""
 move_volume_timeout: 3600
-move_volume_wait_timeout: 300
+move_volume_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

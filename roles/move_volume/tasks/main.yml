@@ -9,6 +9,13 @@
     live_manager_gather: [nodes]
     live_manager_needs: [swarm, manager]
 
+- name: Find the service
+  ansible.builtin.import_tasks: begin.yml
+  vars: &shared
+    __move_volume_decision: move_volume
+    __move_volume_seconds: "{{ move_volume_timeout }}"
+    __move_volume_wait: "{{ move_volume_wait_timeout }}"
+
 - name: Plan the move
   ansible.builtin.import_tasks: plan.yml
   run_once: true
@@ -23,9 +30,16 @@
 
     - name: Move the service
       ansible.builtin.import_tasks: move.yml
+      vars: *shared
       run_once: true
 
+    # the copy is identical, and a return to the old node would lose what clients have written meanwhile
     - name: Compare with the note
       ansible.builtin.include_role:
         name: meshwork.swarm.checks
         tasks_from: compare
+
+    - name: Show the result
+      meshwork.swarm._show:
+        result: "{{ move_volume_planned.result + move_volume_replaced.lines | default([]) }}"
+      run_once: true

@@ -28,12 +28,12 @@
           vars:
             __move_volume_switch: "{{ move_volume_planned.plan.switch }}"
             __move_volume_copies: true
-            __move_volume_seconds: "{{ move_volume_timeout }}"
-            __move_volume_wait: "{{ move_volume_wait_timeout }}"
 
-        - name: Show the result
-          ansible.builtin.debug:
-            msg: "{{ move_volume_planned.result + move_volume_replaced.lines }}"
+        - name: Keep the copy
+          meshwork.swarm._switch_data:
+            step: confirm
+            switch: "{{ move_volume_planned.plan.switch }}"
+          delegate_to: "{{ move_volume_node }}"
   always:
     - name: Remove the archives
       meshwork.swarm._move_data:

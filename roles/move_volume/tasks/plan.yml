@@ -2,17 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check the variables
-  meshwork.swarm._decide:
-    what: move_volume
-  register: move_volume_request
-
-- name: Find the node that has the data
-  meshwork.swarm._service_location:
-    request: "{{ move_volume_request.location }}"
-  register: move_volume_found
-  delegate_to: "{{ live_manager_host }}"
-
 - name: Measure the data
   meshwork.swarm._move_data:
     step: plan
@@ -29,6 +18,6 @@
   when: ansible_check_mode
 
 - name: Show the plan
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "{{ move_volume_planned.lines }}"
   changed_when: ansible_check_mode and move_volume_found.location.moves

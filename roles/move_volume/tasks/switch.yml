@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The end of a move, and of a restore. Any failure leads back to the old data.
-- name: Switch to the new data
+- name: Stop the service, and copy its data
   block:
     - name: Stop the service
       meshwork.swarm._switch_service:
@@ -30,13 +30,20 @@
         seconds: "{{ __move_volume_seconds }}"
       delegate_to: "{{ __move_volume_switch.target.host }}"
       when: __move_volume_copies
+  rescue:
+    - name: Start the service again
+      ansible.builtin.import_tasks: start_old.yml
 
+    - name: End the run
+      ansible.builtin.import_tasks: report.yml
+
+- name: Switch to the new data
+  block:
     - name: Put the new data in place
       meshwork.swarm._switch_data:
         step: replace
-        <<: &data
-          switch: "{{ __move_volume_switch }}"
-          seconds: "{{ __move_volume_seconds }}"
+        switch: "{{ __move_volume_switch }}"
+        seconds: "{{ __move_volume_seconds }}"
       register: move_volume_replaced
       delegate_to: "{{ __move_volume_switch.target.host }}"
 
@@ -46,33 +53,8 @@
         state: new
       delegate_to: "{{ live_manager_host }}"
   rescue:
-    # the next task notices if a container is left
-    - name: Stop the service again
-      meshwork.swarm._switch_service:
-        <<: *service
-        state: stopped
-      delegate_to: "{{ live_manager_host }}"
-      failed_when: false
+    - name: Return to the old data
+      ansible.builtin.import_tasks: back.yml
 
-    - name: Bring the replaced data back
-      meshwork.swarm._switch_data:
-        <<: *data
-        step: revert
-      register: move_volume_reverted
-      delegate_to: "{{ __move_volume_switch.target.host }}"
-
-    - name: Start the service on its old data
-      meshwork.swarm._switch_service:
-        <<: *service
-        state: old
-      register: move_volume_returned
-      delegate_to: "{{ live_manager_host }}"
-      failed_when: false
-
-    - name: Report the failure
-      ansible.builtin.fail:
-        msg: >-
-          {{ ansible_failed_result.msg | default('') }}
-          {{ move_volume_returned.whereabouts | default('') }}
-          {{ move_volume_returned.msg | default('') }}
-          {{ move_volume_reverted.whereabouts | default('') }}
+    - name: End the run
+      ansible.builtin.import_tasks: report.yml

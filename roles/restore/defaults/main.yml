@@ -2,7 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-restore_host: ""
 restore_archive: ""
 restore_checksum: ""
 # the role live_manager chooses an address for a host that has only a name
@@ -15,4 +14,4 @@ restore_unlock_key: ""
 restore_install: true
 restore_packages: [python3-cryptography, python3-nacl]
 restore_host_path: /root/.meshwork-swarm-restore.tar.gz
-restore_wait_timeout: 180
+restore_wait_timeout: "{{ swarm_wait_timeout | default(180) }}"

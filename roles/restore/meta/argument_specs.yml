@@ -9,7 +9,7 @@ argument_specs:
       - Restores an archive of the role C(backup). The host becomes the only manager of the swarm, at its own address.
       - Run the playbook C(site) afterwards, which joins the other hosts.
     options:
-      restore_host:
+      restore_node:
         description: The host that gets the state. Required.
         type: str
         default: ""
@@ -33,7 +33,7 @@ argument_specs:
         type: str
         default: ""
       restore_replace:
-        description: Set it to the value of O(restore_host) to replace the state of another swarm on that host. The old state is moved to another directory.
+        description: Set it to the value of O(restore_node) to replace the state of another swarm on that host. The old state is moved to another directory.
         type: str
         default: ""
       restore_unlock_key:

@@ -24,14 +24,33 @@
       check_mode: false
       diff: false
 
+    - name: Note which volumes have data
+      meshwork.swarm._missing_data:
+        step: note
+      register: restore_noted
+
     - name: Restore the archive
       meshwork.swarm.restore:
         path: "{{ restore_host_path }}"
         checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source ~ '.sha256').lstrip('\uFEFF').split() | first }}"
-        replace: "{{ restore_replace == restore_host }}"
+        replace: "{{ restore_replace == __restore_node }}"
         unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
         wait_timeout: "{{ restore_wait_timeout }}"
       register: restore_result
+
+    # a manager that was not drained for the backup starts its tasks within seconds. The task below repeats this, and reports an error
+    - name: Stop the services without data at once
+      meshwork.swarm._missing_data: &hold
+        step: hold
+        volumes: "{{ restore_noted.volumes | default({}) }}"
+        nodes: "{{ restore_result.manifest.nodes | default([]) }}"
+        is_new: "{{ restore_result is changed }}"
+        wait_timeout: "{{ restore_wait_timeout }}"
+      failed_when: false
+      when:
+        - not ansible_check_mode
+        - restore_result.manifest.availability | length == 0
+        - restore_result.membership.live_manager | default(false)
   always:
     - name: Delete the archive on the host
       ansible.builtin.file:
@@ -49,6 +68,11 @@
     wait_timeout: "{{ restore_wait_timeout }}"
   # in check mode, the state is not restored yet
   when: not ansible_check_mode or restore_result is not changed
+
+- name: Stop the services whose data this host lacks
+  meshwork.swarm._missing_data: *hold
+  register: restore_held
+  when: not ansible_check_mode
 
 - name: Turn autolock on again, since a forced new cluster turns it off
   meshwork.swarm.cluster:
@@ -73,6 +97,19 @@
     - not ansible_check_mode
 
 - name: Show what to do before another manager joins
-  ansible.builtin.debug:
+  meshwork.swarm._show:
     msg: "{{ restore_info.host | meshwork.swarm._old_address_advice(inventory_hostname) }}"
   when: restore_info.host.manager_addr_here is false
+
+- name: Choose the next steps
+  meshwork.swarm._decide:
+    what: restored_services
+  register: restore_following
+
+- name: Show the result
+  meshwork.swarm._show:
+    result: >-
+      {{ inventory_hostname }} {{ 'would be' if ansible_check_mode else 'is' }} the only manager of the restored swarm.
+      Nodes that know its address reconnect within a minute. Services whose data it lacks stay stopped.
+    omitted: "{{ restore_following.omitted }}"
+    next: "{{ restore_following.next }}"

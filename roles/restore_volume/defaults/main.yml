@@ -9,5 +9,6 @@ restore_volume_test: false
 restore_volume_test_command: ""
 restore_volume_empty: false
 restore_volume_leave_data: false
+restore_volume_replaced: ""
 restore_volume_timeout: 3600
-restore_volume_wait_timeout: 300
+restore_volume_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

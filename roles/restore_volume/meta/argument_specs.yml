@@ -22,7 +22,7 @@ argument_specs:
         type: str
         default: latest
       restore_volume_test:
-        description: Make a drill, which checks the repository and restores beside the data, without the switch.
+        description: Make a drill in place of a restore. Prefer the playbook C(drill), which cannot replace data.
         type: bool
         default: false
         version_added: 1.4.0
@@ -41,6 +41,11 @@ argument_specs:
         type: bool
         default: false
         version_added: 1.4.0
+      restore_volume_replaced:
+        description: For C(undo_restore), the TIME of the folder C(replaced-TIME) to return to. By default, that of the last restore.
+        type: str
+        default: ""
+        version_added: 1.5.0
       restore_volume_timeout:
         description: How long restic or the C(restore_command) can take, in seconds.
         type: int

@@ -21,5 +21,11 @@
       register: restore_volume_listed
 
     - name: Show the snapshots
-      ansible.builtin.debug:
+      meshwork.swarm._show:
         msg: "{{ restore_volume_listed.lines }}"
+
+- name: Show the result
+  meshwork.swarm._show:
+    result: The snapshots are listed above. Nothing was changed.
+    next: "To restore one: ansible-playbook meshwork.swarm.restore_volume -e restore_volume_backup=NAME -e restore_volume_snapshot=ID"
+  run_once: true

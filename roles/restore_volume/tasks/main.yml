@@ -2,32 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find a live manager
-  ansible.builtin.include_role:
-    name: meshwork.swarm.live_manager
+- name: Restore a snapshot
+  ansible.builtin.import_tasks: replace.yml
   vars:
-    live_manager_gather: [nodes]
-    live_manager_needs: [swarm, manager]
-
-- name: Plan the restore
-  ansible.builtin.import_tasks: plan.yml
-  run_once: true
-
-- name: Apply the plan
-  when: not ansible_check_mode
-  block:
-    - name: Note what answers
-      ansible.builtin.include_role:
-        name: meshwork.swarm.checks
-        tasks_from: note
-      when: not restore_volume_test | bool
-
-    - name: Restore the snapshot
-      ansible.builtin.import_tasks: restore.yml
-      run_once: true
-
-    - name: Compare with the note
-      ansible.builtin.include_role:
-        name: meshwork.swarm.checks
-        tasks_from: compare
-      when: not restore_volume_test | bool
+    __move_volume_decision: restore_volume

@@ -97,6 +97,16 @@ def test_the_way_back_keeps_what_clients_have_written(folders):
     assert switcher(*folders).back() == [] and seen(folders) == before
 
 
+def test_data_that_was_never_proved_is_not_the_data_of_a_rollback(folders):
+    before = seen(folders)
+    for _run in range(2):
+        switcher(*folders).settle()
+        stage(folders)
+        switcher(*folders).forward()
+    switcher(*folders).back()
+    assert seen(folders) == before
+
+
 def test_the_next_run_takes_back_a_switch_that_has_ended_at_any_rename(folders, monkeypatch):
     before = seen(folders)
     rename = os.rename

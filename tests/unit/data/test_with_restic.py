@@ -61,7 +61,7 @@ def test_the_return_to_an_earlier_snapshot_says_that_the_later_one_is_still_the_
     node.install(keep={"last": 3})
     good, damaged = node.save("good"), node.save("damaged")
     node.restore(good)
-    assert [warning for warning in node.warnings if f"takes snapshot {damaged}" in warning and "meshwork-backup-db" in warning]
+    assert [warning for warning in node.warnings if f"takes snapshot {damaged}" in warning and "backup_volume_backup=db" in warning]
     node.make(manual=True)
     node.warnings.clear()
     node.restore()

@@ -20,7 +20,7 @@ WEB = {"swarm_services": [{"name": "web", "image": "nginx:1.27"}]}
 ONLY_READ = {"adopt", "doctor", "list_snapshots", "preflight", "report", "trace", "verify"}
 BACKUP = {"name": "db", "service": "db", "volumes": ["db"], "repository": "/backups", "password": "x"}
 SWITCH = {"service": "db", "source": {"host": "m1"}, "target": {"host": "w1", "id": "id-w1"}, "moves": True, "stops": True, "lost_host": ""}
-PLANNED = {"plan": {"switch": SWITCH, "creates_volumes": False, "needs_task": False}, "lines": []}
+PLANNED = {"plan": {"switch": SWITCH, "creates_volumes": False, "needs_task": False, "loads_into_service": False}, "lines": []}
 WORK = {
     "_service_location": {"location": SWITCH},
     "_move_data": {**PLANNED, "archives": [], "hosts": ["m1"], "result": []},
@@ -50,6 +50,7 @@ def successful_work(monkeypatch: pytest.MonkeyPatch) -> None:
         ("rebalance", {}),
         ("move_volume", {"move_volume_service": "db", "move_volume_node": "w1"}),
         ("restore_volume", {"restore_volume_backup": "db", "swarm_backups": [BACKUP]}),
+        ("undo_restore", {"restore_volume_backup": "db", "swarm_backups": [BACKUP]}),
         ("remove_node", {"removal_node": "w1"}),
     ],
 )

@@ -1,0 +1,20 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# ansible-playbook -i inventory.yml meshwork.swarm.undo_restore -e restore_volume_backup=db
+- name: Return to the data that a restore has replaced
+  hosts: "{{ query('meshwork.swarm._hosts', playbook='undo_restore') }}"
+  strategy: linear
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Make the changes
+      block:
+        - name: Run the role restore_volume
+          ansible.builtin.import_role:
+            name: meshwork.swarm.restore_volume
+            tasks_from: undo
+      always:
+        - name: Release the locks
+          ansible.builtin.import_tasks: tasks/unlock.yml

@@ -1,0 +1,178 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The work of the module `_missing_data`, on the manager that the playbook restore brings back."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from .._backup_program import apply_files as files
+from .._core.errors import NotReady
+from .._core.item import Item
+from .._core.plan import Plan, Step
+from .._core.reconcile import look_until, run, run_reading
+from .._core.table import Document, Json
+from .._engine import client
+from .._maintenance.read_storage import read_storage
+from .._maintenance.workload import Service, read_services
+from .._membership.apply_manager import ManagerWork
+from .._nodes.read import list_nodes
+from .._services.local_data import AWAITS_LABEL, Storage
+from .._volume_backups.apply import reported
+from .apply_journal import forget_switches
+from .first_start import awaits_restore
+from .missing_data import hold_steps, lacks_data, pin_steps
+from .model import MISSING
+from .service import read_stopped
+
+
+def _volume_folders(engine: client.Engine) -> dict[str, str]:
+    """Return the folder of each volume, "" if Docker must mount it."""
+    folders = {}
+    for volume in engine.get("/volumes").get("Volumes") or ():
+        is_plain = volume["Driver"] == "local" and not volume.get("Options")
+        folders[volume["Name"]] = volume["Mountpoint"] if is_plain else ""
+    return folders
+
+
+def note_volumes(module: Any) -> Json:
+    """Note whether each volume can have data, before a task of the restored swarm creates and fills one."""
+    folders = _volume_folders(client.connect(module.params))
+    return {"volumes": {name: not folder or files.has_content(folder) for name, folder in folders.items()}}
+
+
+@dataclass(frozen=True)
+class Restored:
+    """The nodes and the services of the swarm. `lacking` have no data on this node."""
+
+    nodes: Sequence[Item]
+    services: Sequence[Service]
+    lacking: Sequence[Service]
+
+
+def _is_held(service: Service) -> bool:
+    return awaits_restore(service.spec) or read_stopped(service.spec).cause.purpose == MISSING
+
+
+class HoldWork(ManagerWork[Restored]):
+    """Stops the services whose data is missing on this node."""
+
+    uninterruptible = True
+
+    def __init__(self, module: Any) -> None:
+        super().__init__(module, "restore")
+        self._volumes: Mapping[str, bool] = module.params["volumes"]
+        self._is_new = bool(module.params["is_new"])
+        self._managers = {node["id"] for node in module.params["nodes"] if node["role"] == "manager"}
+        self._warn = module.warn
+
+    def read(self) -> Restored:
+        self.on_manager()
+        storage = {"": Storage(**read_storage(self.engine))}
+        services = read_services(self.engine.get("/services") or (), self.engine.get("/tasks") or (), storage)
+        return Restored(list_nodes(self.engine), services, list(filter(self._lacks_data, services)))
+
+    def _lacks_data(self, service: Service) -> bool:
+        # a repeated restore leaves alone what the user has started since
+        if service.tasks and not self._is_new:
+            return False
+        absent = []
+        empty = []
+        for data in service.data:
+            contents = self._contents(data.source)
+            if not contents:
+                absent.append(data.source)
+            if not any(contents):
+                empty.append(data.source)
+        return lacks_data(service, absent, empty)
+
+    def _contents(self, source: str) -> list[bool]:
+        """Say for each existing volume or folder of a source whether it has data. Of a template, only the beginning is known."""
+        beginning, template, _rest = source.partition("{{")
+        if source.startswith("/"):
+            path = os.path.dirname(beginning) if template else source
+            return [files.has_content(path)] if os.path.exists(path) else []
+        return [has_data for name, has_data in self._volumes.items() if name == source or (template and name.startswith(beginning))]
+
+    def plan(self, found: Restored) -> Plan[Restored]:
+        here = next(node for node in found.nodes if node.id == self.here)
+        steps: list[Step] = []
+        clearing = []
+        warnings = []
+        for service in found.lacking:
+            holds = list(hold_steps(service, found.nodes, here))
+            steps += holds
+            if holds:
+                sources = tuple(data.source for data in service.data)
+                clearing.append(Step("clear", service.name, f"set aside what service {service.name} has written to new volumes", sources))
+            elif not _is_held(service) and self.here in {*service.placed, *service.held}:
+                warnings.append(f"service {service.name}: its task on this node starts without the data of its {service.data_names}.")
+        if self._is_new:
+            for service in found.services:
+                steps += pin_steps(service, found.nodes, self._managers - {self.here})
+        return Plan(found, found, (*steps, *clearing), warnings=tuple(warnings))
+
+    def apply(self, step: Step) -> None:
+        if step.action != "clear":
+            super().apply(step)
+            return
+        with reported(f"service {step.item}"):
+            forget_switches(step.item)
+            self._clear(step.call)
+
+    def _clear(self, sources: Sequence[str]) -> None:
+        """A node that was not drained for the backup starts its tasks at once. site would take their files for the data."""
+        for name, folder in _volume_folders(self.engine).items():
+            if name in sources and folder and not self._volumes.get(name):
+                self._await_unused(name)
+                self._set_aside(name, folder)
+
+    def _await_unused(self, volume: str) -> None:
+        query = {"filters": {"volume": [volume]}}
+        if look_until(lambda: self.engine.get("/containers/json", query), lambda running: not running, self.deadline):
+            raise NotReady(
+                f"Timed out after {self.deadline:g} s: a container still uses the new volume {volume}. Remove both, and run this again."
+            )
+
+    def _set_aside(self, volume: str, folder: str) -> None:
+        if files.has_content(folder):
+            saved = time.strftime(f"{folder}.failed-%Y%m%dT%H%M%SZ", time.gmtime())
+            os.rename(folder, saved)
+            os.mkdir(folder, 0o755)
+            self._warn(f"volume {volume}: Docker has filled it for a new task before the service stopped. These files are in {saved}.")
+
+    def show(self, state: Restored) -> Document:
+        return {}
+
+    def results(self, state: Restored) -> Document:
+        held = filter(_is_held, state.services)
+        return {"held": {service.name: read_stopped(service.spec, AWAITS_LABEL).replicas for service in held}}
+
+    def final_results(self, found: Restored) -> Document:
+        return self.results(found)
+
+
+def run_module(module: Any) -> None:
+    """Run the requested step."""
+    if module.params["step"] == "note":
+        run_reading(module, note_volumes)
+    else:
+        run(module, HoldWork)
+
+
+def options() -> Json:
+    """Return the argument spec of the module."""
+    return {
+        **client.argument_spec(),
+        **client.wait_option(),
+        "step": {"type": "str", "required": True, "choices": ["note", "hold"]},
+        "volumes": {"type": "dict", "default": {}},
+        "nodes": {"type": "list", "elements": "dict", "default": []},
+        "is_new": {"type": "bool", "default": False},
+    }

@@ -1,0 +1,98 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a run does with the switch that an interrupted run has left: it proves it, reverts it, or keeps it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from .._backup_program.job import DRILL, RESTORE
+from .._backup_program.model import DAY
+from .._core.item import Item
+from .._maintenance.move import replicas
+from .._maintenance.workload import Service
+from .._nodes.model import takes_tasks
+from .._services.local_data import STOPPED_LABEL
+from .model import MISSING, UNDO, Journal, Location, LocationRequest, Switch
+from .service import read_stopped
+from .undo import is_current
+
+PROVE = "prove"
+REVERT = "revert"
+KEEP = "keep"
+REPEAT_SECONDS = 3600
+"""Within this time, another restore of the same backup begins where the interrupted one began."""
+PROOF_SECONDS = DAY
+"""Later, a crash says nothing about the switch, and the old data lacks too much."""
+
+
+@dataclass(frozen=True)
+class Interrupted:
+    """A switch, what happens to it, and the line of the plan."""
+
+    switch: Switch
+    action: str
+    line: str
+
+
+def find_interrupted(
+    request: LocationRequest, location: Location, nodes: Sequence[Item], service: Service | None, now: float
+) -> Interrupted | None:
+    """Decide about the latest open switch that concerns the current data of the service."""
+    if request.purpose == DRILL:
+        return None
+    is_stopped = service is not None and _is_stopped(service)
+    for journal in sorted(request.unproved, key=lambda journal: -journal.time):
+        switch = journal.switch
+        if switch.target.id not in request.hosts:
+            continue
+        is_on_target = not (switch.pins and location.exists) or location.source.id == switch.target.id
+        is_first_start = location.awaits_restore and switch.layer.service_id == location.service_id
+        if (is_stopped or is_first_start) and (is_on_target or location.source.id == switch.source.id):
+            return _decided(switch, REVERT)
+        if is_on_target and journal.is_complete:
+            return _decided(switch, _after_start(request, journal, nodes, now) if service else KEEP)
+    if service and is_stopped and request.purpose == UNDO:
+        return _stop_without_switch(request, location, service)
+    return None
+
+
+def _is_stopped(service: Service) -> bool:
+    has_replicas = service.replicated and replicas(service.spec)
+    return STOPPED_LABEL in (service.spec.get("Labels") or {}) and not has_replicas
+
+
+def _after_start(request: LocationRequest, journal: Journal, nodes: Sequence[Item], now: float) -> str:
+    switch = journal.switch
+    age = now - journal.time
+    needed = {switch.target.id, switch.source.id} if switch.moves else {switch.target.id}
+    if age > PROOF_SECONDS or not needed <= {node.id for node in nodes if takes_tasks(node)}:
+        return KEEP
+    is_repeated = request.purpose == switch.cause.purpose == RESTORE and request.backup == switch.cause.backup
+    # this run replaces all that clients have written since, and its checks must compare with the old data
+    if is_repeated and age < REPEAT_SECONDS and switch.was_running and not (switch.moves or switch.is_partial):
+        return REVERT
+    return PROVE
+
+
+def _stop_without_switch(request: LocationRequest, location: Location, service: Service) -> Interrupted | None:
+    """To undo a restore that has only stopped the service is to start it."""
+    cause = read_stopped(service.spec).cause
+    if request.replaced or cause.purpose in ("", MISSING) or is_current(location.last_switch, location.source.id):
+        return None
+    switch = Switch(service.name, service.name, location.target, location.source, stops=True, pins=location.is_pinned, cause=cause)
+    return _decided(switch, REVERT)
+
+
+def _decided(switch: Switch, action: str) -> Interrupted:
+    effects = {
+        PROVE: "Keep its data if the service starts, and otherwise return to the earlier data",
+        REVERT: "First return to the earlier data, with the service stopped. What clients have written since is saved",
+        KEEP: "Keep its data",
+    }
+    return Interrupted(
+        switch, action, f"The {switch.cause.purpose} of {switch.name} on {switch.target.host} was interrupted. {effects[action]}."
+    )

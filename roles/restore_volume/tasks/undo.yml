@@ -1,0 +1,8 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Return to the data that a restore has replaced
+  ansible.builtin.import_tasks: replace.yml
+  vars:
+    __move_volume_decision: undo_restore

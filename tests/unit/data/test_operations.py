@@ -1,0 +1,188 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Drills, restores, undos and moves, as their roles run them."""
+
+from __future__ import annotations
+
+import shutil
+import time
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_state
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.apply_programs import Programs
+from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.restores import restore_labels
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer import read_location
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_restores import check_restores
+from fakes.data_swarm import DataSwarm, container, contents
+from fakes.sweep import Served
+
+LIVE = Served("node2", "live log")
+SAVED = Served("node2", "saved")
+
+
+@pytest.fixture
+def swarm(tmp_path, monkeypatch):
+    made = DataSwarm(tmp_path, monkeypatch)
+    made.add_backup("db", "saved")
+    return made
+
+
+@pytest.mark.parametrize(
+    ("playbook", "variables"),
+    [
+        ("restore_volume", {"restore_volume_test": True}),
+        ("drill", {}),
+        ("drill", {"restore_volume_test": False, "volume_backups_restored": "db", "__move_volume_decision": "restore_volume"}),
+        ("drill", {"restore_volume_node": "node3", "restore_volume_empty": True}),
+    ],
+)
+def test_a_drill_changes_nothing(swarm, playbook, variables):
+    before = swarm.read()
+    assert swarm.play(playbook, **variables) and swarm.shows("The drill has restored")
+    assert swarm.read() == before and len(swarm.opened) == 1
+
+
+@pytest.mark.parametrize(
+    ("playbook", "variables"),
+    [
+        ("undo_restore", {"restore_volume_test": True}),
+        ("undo_restore", {"restore_volume_snapshot": "aaaaaaaa"}),
+        ("undo_restore", {"restore_volume_replaced": "yesterday"}),
+        ("restore_volume", {"restore_volume_replaced": "20270101T000000Z"}),
+    ],
+)
+def test_a_variable_that_does_not_fit_stops_the_run(swarm, playbook, variables):
+    assert swarm.play("restore_volume")
+    assert not swarm.play(playbook, **variables) and swarm.shows(*variables) and len(swarm.opened) == 2
+
+
+@pytest.mark.parametrize("node", ["node2", "node3"])
+def test_an_undo_can_be_repeated_and_reverted(swarm, node):
+    assert swarm.play("restore_volume", restore_volume_node=node)
+    swarm.write(node, wal="later")
+    assert swarm.play("undo_restore") and swarm.served() == LIVE
+    stamp = swarm.output[-1].partition("restore_volume_replaced=")[2][:16]
+    assert swarm.play("undo_restore") and swarm.served() == LIVE
+    assert swarm.play("undo_restore", restore_volume_replaced=stamp) and swarm.served() == Served(node, "saved later")
+
+
+def test_an_undo_after_a_failed_restore_does_not_take_the_restore_before_it(swarm):
+    assert swarm.play("restore_volume")
+    swarm.add_backup("db", "crashes", 2000)
+    assert not swarm.play("restore_volume")
+    assert not swarm.play("undo_restore") and swarm.shows("set restore_volume_replaced") and swarm.served() == SAVED
+
+
+def test_an_undo_returns_to_a_folder_of_release_1_4_0(swarm):
+    shutil.copytree(swarm.volume(), f"{swarm.volume()}.replaced-20261228T164653Z")
+    swarm.write(rows="restored")
+    assert not swarm.play("undo_restore") and swarm.shows("one of 20261228T164653Z")
+    assert swarm.play("undo_restore", restore_volume_replaced="20261228T164653Z") and swarm.served() == LIVE
+
+
+def test_an_undo_does_not_return_to_a_deleted_copy(swarm):
+    assert swarm.play("restore_volume", restore_volume_node="node3")
+    shutil.rmtree(swarm.volume())
+    assert not swarm.play("undo_restore") and swarm.served() == Served("node3", "saved")
+
+
+@pytest.mark.parametrize("before", ["replace", "new", "finish"])
+@pytest.mark.parametrize("is_repeated", [False, True])
+def test_an_undo_after_an_interrupted_restore(swarm, before, is_repeated):
+    swarm.kill(before, "restore_volume")
+    if is_repeated:
+        assert swarm.play("restore_volume")
+    assert swarm.play("undo_restore") and swarm.served() == LIVE and not swarm.read().leftovers
+
+
+@pytest.mark.parametrize("before", ["revert", "old"])
+@pytest.mark.parametrize("node", ["node2", "node3"])
+def test_a_move_that_ends_inside_its_rescue(swarm, before, node):
+    swarm.broken_hosts = ["node3"]
+    swarm.kill(before, "move_volume", move_volume_node="node3")
+    swarm.broken_hosts = []
+    assert swarm.play("move_volume", move_volume_node=node)
+    assert swarm.served() == Served(node, LIVE.data) and set(swarm.opened) == {LIVE.data}
+
+
+def test_a_move_that_has_started_keeps_what_clients_have_written(swarm):
+    swarm.kill("confirm", "move_volume", move_volume_node="node3")
+    swarm.write("node3", rows="more")
+    assert swarm.play("move_volume", move_volume_node="node2") and swarm.served() == Served("node2", "more log")
+
+
+@pytest.mark.parametrize("snapshot", ["crashes", "wrong"])
+def test_a_restore_that_is_canceled_on_bad_data(swarm, snapshot):
+    swarm.add_backup("db", snapshot, 2000)
+    swarm.kill("stopped", "restore_volume", count=2)
+    assert not swarm.play("restore_volume") and swarm.served() == LIVE
+
+
+def test_a_crash_after_days_does_not_bring_old_data_back(swarm, monkeypatch):
+    swarm.kill("finish", "restore_volume")
+    monkeypatch.setattr(read_location, "time", SimpleNamespace(time=lambda: time.time() + 3 * 86400))
+    swarm.write(rows="crashes", wal="of three days")
+    swarm.add_backup("db", "crashes", 2000)
+    assert not swarm.play("restore_volume") and contents(swarm.volume()) == "crashes of three days"
+
+
+def test_without_its_old_node_a_service_never_starts_empty(swarm):
+    del swarm.engine.managed().nodes[swarm.ids["node2"]]
+    swarm.add_backup("db", "crashes", 2000)
+    for _run in range(2):
+        assert not swarm.play("restore_volume", restore_volume_node="node3") and swarm.shows("stays stopped")
+    assert "" not in swarm.opened
+
+
+def test_no_data_is_replaced_under_a_container_that_has_just_started(swarm):
+    def start(_module, options):
+        if options.get("step") == "replace":
+            swarm.containers = [container("psql", swarm.volume(), {})]
+
+    swarm.before_task = start
+    assert not swarm.play("restore_volume") and swarm.shows("container psql uses db") and swarm.served() == LIVE
+
+
+def test_a_move_does_not_copy_a_folder_that_is_empty_after_the_stop(swarm):
+    def unmount(_module, options):
+        if options.get("step") == "pack":
+            shutil.rmtree(swarm.volume())
+            swarm.volume().mkdir()
+
+    swarm.before_task = unmount
+    assert not swarm.play("move_volume", move_volume_node="node3") and swarm.shows("is empty now")
+
+
+def test_the_service_runs_while_a_restore_waits_for_a_backup(swarm, monkeypatch):
+    monkeypatch.setattr(apply_state, "STATE", str(swarm.folder / "node2/state"))
+    with apply_state.alone(Programs(0), "db"):
+        assert not swarm.play("restore_volume", restore_volume_timeout=1) and swarm.shows("another backup")
+    assert swarm.served() == LIVE and len(swarm.opened) == 1
+
+
+def test_a_missing_database_does_not_block_its_restore(swarm):
+    swarm.add_backup("crm", "customers", dumps="crm")
+    assert swarm.play("restore_volume", restore_volume_backup="crm") and swarm.served().data == "customers live log"
+
+
+def test_empty_storage_is_not_advised_beside_another_dump(swarm):
+    swarm.add_backup("sales", "orders", dumps="sales")
+    swarm.add_backup("crm", "refused", dumps="crm")
+    assert not swarm.play("restore_volume", restore_volume_backup="crm") and not swarm.shows("restore_volume_empty")
+    assert swarm.play("restore_volume", restore_volume_backup="sales", restore_volume_empty=True)
+    assert swarm.shows("will lack the data of backup crm")
+
+
+def test_doctor_names_the_restore_that_has_stopped_a_service(swarm):
+    snapshot = swarm.add_backup("sales", "orders", dumps="sales")
+    swarm.kill("replace", "restore_volume", restore_volume_backup="sales")
+    services = []
+    for document in swarm.engine.get("/services"):
+        spec = document["Spec"]
+        services.append({"name": spec["Name"], "replicas": spec["Mode"]["Replicated"]["Replicas"], "restore": restore_labels(spec)})
+    findings = {case.finding.id: case.finding for case in check_restores(SimpleNamespace(services=services, running=lambda _name: []))}
+    assert f"restore_volume_backup=sales -e restore_volume_snapshot={snapshot}" in findings["F187"].fix
+    assert findings["F187"].subject == "service db" and "meshwork-restore-sales" in findings["F189"].subject
