@@ -11,6 +11,7 @@ action_groups:
     - _maintenance_host
     - _maintenance_swarm
     - _network_test
+    - _missing_data
     - _node_addresses
     - _rebalance
     - _service_location
@@ -100,6 +101,8 @@ plugin_routing:
     _drain_impact:
       action_plugin: meshwork.swarm.read
     _node_addresses:
+      action_plugin: meshwork.swarm.run
+    _missing_data:
       action_plugin: meshwork.swarm.run
     _first_start:
       action_plugin: meshwork.swarm.run

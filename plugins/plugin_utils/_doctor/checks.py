@@ -28,6 +28,7 @@ from . import (
     checks_paths,
     checks_port_changes,
     checks_published,
+    checks_restores,
     checks_routes,
     checks_tasks,
 )
@@ -88,6 +89,7 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_nodes.check_hostnames,
     checks_nodes.check_gossip_keys,
     checks_nameservers.check_nameservers,
+    checks_restores.check_restores,
     checks_tasks.check_tasks,
     checks_tasks.check_mounts,
     checks_data.check_volumes,
