@@ -39,6 +39,7 @@ from .read_host import STOPPED, process_state
 from .read_mounts import FileSystems
 from .read_tasks import TASK, covered_mounts, full_mounts, read_program_ports
 from .references import hosts_entries, references
+from .restores import restore_labels
 
 Shown = dict[str, Any]
 SERVICE = "com.docker.swarm.service.name"
@@ -320,6 +321,7 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "held": HOLD_LABEL in (spec.get("Labels") or {}),
         "data": [each.target for each in local_data(spec) if each.kind == "volume"],
         "abandoned": label_entries(spec, ABANDON_LABEL),
+        "restore": restore_labels(spec),
         "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),
         "order": str((spec.get("UpdateConfig") or {}).get("Order") or ""),
         "suitable": [node.id for node in nodes if all(meets(str(each), node) for each in constraints)] if constraints else None,

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from .._core.formats import read_json
 from .._core.item import Item
 from .._core.plan import Problem, Step
 from .._core.table import Document, dig
@@ -16,10 +17,11 @@ from .._nodes.model import hostname
 from .._registries.logins import Logins, registry_for
 from .._registries.pulls import image_of
 from .._secrets.use import CAN_ROLL_BACK
-from .._services.local_data import AWAITS_LABEL, PINNED_LABEL, Storage, is_pinned, mounts_of, written_data
+from .._services.local_data import AWAITS_LABEL, PINNED_LABEL, STOPPED_LABEL, Storage, is_pinned, mounts_of, written_data
 from .._services.model import is_job
 from .data_change import Change, requested_tasks
 from .data_rule import must_stop_first, risks_of, with_order
+from .database_mounts import database_mounts
 from .lost_data import lost_data
 from .pinning import node_label
 from .renamed import is_renamed, predecessor
@@ -32,6 +34,7 @@ class Backup:
     """An entry of swarm_backups that names a service. `dump` is true if it dumps a database of this service.
 
     `needs_site` is true if it has restore_on_create, and the run is a deploy, which does not restore.
+    `restores` is true if it has this option, and the run is site.
     """
 
     name: str
@@ -39,6 +42,7 @@ class Backup:
     volumes: Sequence[str] = ()
     dump: bool = False
     needs_site: bool = False
+    restores: bool = False
 
 
 @dataclass(frozen=True)
@@ -122,9 +126,23 @@ def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: 
     problems = []
     warnings = []
     for step in steps:
+        where = f"service {step.name}"
+        own = [backup for backup in backups if backup.service == step.name]
+        release = _ended_hold(known[step.name].document["Spec"], step.call.body) if step.name in known else ""
+        if release and not any(backup.restores for backup in own):
+            reason = "the playbook restore has stopped it, because its node lacks its data"
+            if own or database_mounts(step.call.body):
+                restore = (
+                    "Run `site --tags volume_backups`, and then restore_volume for each of its backups" if own else "Copy its data there"
+                )
+                problems.append(
+                    Problem(where, reason, f"{restore}. To start it as it is, run `docker service update {release} {step.name}`")
+                )
+            else:
+                warnings.append(f"{where}: {reason}. It now starts without this data.")
+            continue
         if step.name not in unrestored:
             continue
-        where = f"service {step.name}"
         backup = unrestored[step.name]
         homes = [hostname(node) for node in nodes if node_label(step.name) in node.values["labels"]]
         if step.name in known:
@@ -142,6 +160,25 @@ def judge_first_starts(steps: Sequence[Step], known: Mapping[str, Item], nodes: 
                 f"If this backup has snapshots, run `restore_volume -e restore_volume_backup={backup}`."
             )
     return Verdict(tuple(problems), tuple(warnings))
+
+
+def _ended_hold(before: Document, after: Document) -> str:
+    """If an update ends the hold of the playbook restore, return the options with which the docker CLI does so."""
+    awaited, stopped = _label(before, AWAITS_LABEL), _label(before, STOPPED_LABEL)
+    if awaited.get("is_held") and _awaits_restore(before) and requested_tasks(after, ()):
+        return f"--label-rm {AWAITS_LABEL} --replicas {awaited.get('replicas', 1)}"
+    old, new = (dig(spec, ("TaskTemplate", "Placement", "Constraints")) or () for spec in (before, after))
+    constraint = stopped.get("constraint")
+    if dig(stopped, ("cause", "purpose")) == "missing" and constraint in old and constraint not in new:
+        return f"--label-rm {STOPPED_LABEL} --constraint-rm '{constraint}'"
+    return ""
+
+
+def _label(spec: Document, label: str) -> Document:
+    try:
+        return read_json("stopped", dig(spec, ("Labels", label)) or "null", f"service {spec['Name']}, label {label}")
+    except ValueError:
+        return {}
 
 
 def _awaits_restore(spec: Document) -> bool:

@@ -48,8 +48,11 @@ class LooseDatabase:
 
 
 def rescue(folder: str, target: str) -> str:
-    """Say how a running database gets from an anonymous volume to a named one."""
-    return f"Save a dump first. Then mount a volume at {target}, add the service label {ABANDON_LABEL}={folder}, and load the dump"
+    """Say how a running database gets from an anonymous volume to a named one.
+
+    A volume that was mounted above has the mount point in it, and initdb refuses a folder that is not empty.
+    """
+    return f"Save a dump first. Then mount a new volume at {target}, add the service label {ABANDON_LABEL}={folder}, and load the dump"
 
 
 def report(risks: Iterable[tuple[str, Risk]]) -> Verdict:

@@ -240,6 +240,24 @@ def test_deploy_changes_a_service_that_has_started(swarm: Swarm, change: dict[st
     assert swarm.deploy(WEB | change, _backups=NEEDS_SITE).startswith(("silent", "warned"))
 
 
+@pytest.mark.parametrize(
+    ("entry", "backup", "kind"), [(DB, None, "refused"), (WEB, {}, "refused"), (WEB, None, "warned"), (DB, {"restores": True}, "silent")]
+)
+def test_service_whose_data_a_restored_swarm_lacks(swarm: Swarm, entry: dict[str, Any], backup: dict[str, Any] | None, kind: str) -> None:
+    swarm.create(entry | {"replicas": 0, "labels": {"meshwork.swarm.awaits-restore": '{"replicas": 1, "is_held": true}'}})
+    backups = [] if backup is None else [{"name": "night", "service": "db", **backup}]
+    assert swarm.deploy(entry | {"exact": True}, _backups=backups).startswith(kind)
+
+
+def test_global_database_whose_data_a_restored_swarm_lacks(swarm: Swarm) -> None:
+    swarm.create(DB | {"mode": "global"})
+    (service,) = swarm.engine.managed().services.values()
+    service["Spec"]["TaskTemplate"]["Placement"]["Constraints"].append("node.id == stopped")
+    service["Spec"]["Labels"]["io.meshwork.swarm.stopped"] = '{"constraint": "node.id == stopped", "cause": {"purpose": "missing"}}'
+    outcome = swarm.deploy(DB)
+    assert outcome.startswith("refused") and "--constraint-rm 'node.id == stopped' db" in outcome
+
+
 def test_deploy_returns_a_removed_service_to_its_data(swarm: Swarm) -> None:
     swarm.create(DB | {"pinned": True})
     swarm.create({"name": "db", "state": "absent"})

@@ -1,0 +1,174 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Where the data of an image really is, and how the plan words its warnings."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from fakes.module import Runner
+
+from .test_data_rule import ABANDON, DB, FREE_DB, NEW_ENV, NFS, PGDATA, START_FIRST, Swarm, mount, on
+
+HOME = "/var/lib/postgresql"
+OWN_IMAGE = {"Cmd": ["postgres"], "Env": [f"PGDATA={PGDATA}", "PG_MAJOR=17"], "Volumes": {PGDATA: {}}}
+
+
+@pytest.fixture
+def swarm(run_module: Runner) -> Swarm:
+    return Swarm(run_module)
+
+
+def server(image: str, target: str) -> dict[str, Any]:
+    return DB | {"image": image} | mount("db", target)
+
+
+@pytest.mark.parametrize(
+    ("image", "target", "folder"),
+    [
+        ("postgres:17", HOME, PGDATA),
+        ("mirror.example.org/library/postgres:17.1", "/var/lib/postgres/data", PGDATA),
+        ("postgres:18", PGDATA, f"{HOME}/18/docker"),
+        ("mongo:8", "/data", "/data/db"),
+        ("bitnami/mariadb:11", "/var/lib/mysql", "/bitnami/mariadb/data"),
+        ("elasticsearch:7.14.0", "/bitnami/elasticsearch/data", "/usr/share/elasticsearch/data"),
+        ("ours:1", HOME, PGDATA),
+    ],
+)
+def test_database_beside_its_volume(swarm: Swarm, image: str, target: str, folder: str) -> None:
+    swarm.engine.images["ours:1"] = {"Id": "sha256:1", "Config": OWN_IMAGE}
+    entry = server(image, target)
+    both_paths = f"service db: volume db is mounted at {target}, but the database is in {folder},"
+    for _run in range(2):
+        assert swarm.deploy(entry).startswith(f"warned: {both_paths}")
+    assert swarm.deploy(entry | NEW_ENV).startswith(f"refused: {both_paths}")
+    assert swarm.deploy(server(image, folder)).startswith("refused")
+    assert swarm.deploy(server(image, folder) | {"labels": {ABANDON: folder}}) == "silent"
+
+
+@pytest.mark.parametrize(
+    "entry",
+    [
+        server("postgres:18-alpine", HOME),
+        server("postgres", HOME),
+        server("postgres", PGDATA),
+        server("postgres:17", f"{PGDATA}/"),
+        server("postgres:17", HOME) | {"env": {"PGDATA": f"{HOME}/pgdata"}},
+        server("mariadb:11", "/var/lib/mysql") | {"env": {"PGDATA": "/pg"}},
+        server("bitnamilegacy/mariadb:11", "/bitnami"),
+        server("linuxserver/mariadb:11", "/config"),
+        server("influxdb:1.8", "/var/lib/influxdb"),
+        server("cassandra:5", "/var/lib/cassandra/data"),
+        server("elasticsearch:8", "/es") | {"env": {"path.data": "/es"}},
+    ],
+    ids=lambda entry: entry["image"],
+)
+def test_database_in_its_volume(swarm: Swarm, entry: dict[str, Any]) -> None:
+    assert swarm.deploy(entry) == swarm.deploy(entry | {"force": True}) == "silent"
+
+
+def test_configuration_file_can_name_the_folder(swarm: Swarm) -> None:
+    entry = server("mongo:8", "/store") | {"args": ["--config", "/etc/mongod.conf"]}
+    swarm.create(entry)
+    assert swarm.deploy(entry) == "silent"
+    outcome = swarm.deploy(entry | NEW_ENV)
+    assert outcome.startswith("warned") and "unless its configuration" in outcome
+
+
+def test_drain_does_not_delete_a_database_beside_its_volume(swarm: Swarm) -> None:
+    swarm.create(server("postgres:17", HOME))
+    outcome = swarm.run("nodes", nodes=[{"id": swarm.node("node2"), "availability": "drain"}])
+    assert outcome.startswith("refused") and "on no named volume" in outcome
+
+
+@pytest.mark.parametrize(
+    ("image", "target", "change", "text"),
+    [
+        ("bitnami/postgresql:16", "/bitnami/postgresql", {"image": "postgres:16"}, f"looks in {PGDATA}"),
+        ("bitnami/mongodb:7", "/bitnami/mongodb", {"image": "mongo:7"}, "looks in /data/db"),
+        ("bitnami/mariadb:11", "/bitnami/mariadb", {"image": "mariadb:11"}, "looks in /var/lib/mysql"),
+        ("linuxserver/mariadb:11", "/config", {"image": "mariadb:11"}, "starts without these files"),
+        ("postgres:17", PGDATA, {"image": "postgres:18"}, "Upgrade PostgreSQL"),
+        ("postgres:16", PGDATA, {"image": "postgres:17", "labels": {ABANDON: "db"}}, "Upgrade PostgreSQL"),
+        ("postgres:17", PGDATA, server("postgres:18", HOME), "Upgrade PostgreSQL"),
+        ("postgres:17", PGDATA, {"image": "postgres:latest"}, "PostgreSQL 18 or newer"),
+        ("postgres:16.4-alpine", PGDATA, {"image": "postgis/postgis:17-3.5"}, "is of PostgreSQL 16"),
+        ("timescale/timescaledb-ha:pg16", "/home/postgres/pgdata", {"image": "timescale/timescaledb-ha:pg17"}, "PostgreSQL 17"),
+        ("pgvector/pgvector:pg18", HOME, {"env": {"PGDATA": PGDATA}}, "starts without these files"),
+        ("postgres:latest", HOME, {"env": {"PGDATA": PGDATA}}, "starts without these files"),
+        ("pgvector/pgvector:pg18", HOME, {"env": {"PGDATA": f"{HOME}/18/docker"}}, ""),
+        ("postgres:17.1", PGDATA, {"image": "pgvector/pgvector:0.8.0-pg17"}, ""),
+        ("postgres:16", PGDATA, {"image": "pgautoupgrade/pgautoupgrade:17-alpine"}, ""),
+        ("bitnami/postgresql:16", "/bitnami/postgresql", {"image": "postgres:16", "env": {"PGDATA": "/bitnami/postgresql/data"}}, ""),
+        ("postgres:17", PGDATA, {"image": "postgres:18", "labels": {ABANDON: "db"}} | mount("db18", HOME), ""),
+    ],
+)
+def test_other_image_or_folder(swarm: Swarm, image: str, target: str, change: dict[str, Any], text: str) -> None:
+    swarm.create(server(image, target))
+    outcome = swarm.deploy(server(image, target) | change)
+    assert outcome.startswith("refused" if text else "silent") and text in outcome, outcome
+
+
+def test_version_comes_from_the_image(swarm: Swarm) -> None:
+    swarm.engine.images["ours:1"] = {"Id": "sha256:1", "Config": OWN_IMAGE}
+    swarm.engine.images["ours:2"] = {"Id": "sha256:2", "Config": OWN_IMAGE | {"Env": [f"PGDATA={PGDATA}", "PG_MAJOR=18"]}}
+    swarm.create(server("ours:1", PGDATA))
+    assert swarm.deploy(server("ours:2", PGDATA)).startswith("refused: service db: its database in volume db is of PostgreSQL 17")
+
+
+def test_failed_upgrade_can_be_reverted(swarm: Swarm) -> None:
+    swarm.create(DB | {"replicas": 0})
+    swarm.create(DB | {"image": "postgres:18", "replicas": 1})
+    (service,) = swarm.engine.managed().services.values()
+    service["UpdateStatus"] = {"State": "paused"}
+    assert swarm.deploy(DB, wait=False) == "silent"
+
+
+@pytest.mark.parametrize(("image", "warnings"), [("busybox:1", 0), ("our-backup:1", 1)])
+def test_sidecar_is_no_database(swarm: Swarm, image: str, warnings: int) -> None:
+    sidecar = DB | {"name": "fix", "image": image}
+    swarm.deploy(DB, sidecar)
+    assert len(swarm.run_module.warnings) == warnings
+    assert swarm.deploy(DB | NEW_ENV, sidecar | NEW_ENV) == "silent"
+    assert swarm.deploy(DB, sidecar | {"mounts": []}) == "silent"
+
+
+def test_one_warning_for_each_cause_and_databases_first(swarm: Swarm) -> None:
+    others = [{"name": name, "image": "app:1", **mount(f"{name}-files", "/data"), **START_FIRST} for name in ("api", "web")]
+    swarm.deploy(*others, FREE_DB)
+    swarm.deploy(*(entry | NEW_ENV for entry in (*others, FREE_DB)))
+    database, moving, writers = swarm.run_module.warnings
+    assert database.startswith("service db: the database is not pinned")
+    assert moving.startswith("services api (api-files), web (web-files): Docker can start a new task on another node")
+    assert writers.startswith("services api (api-files), web (web-files): with the order start-first")
+
+
+@pytest.mark.parametrize(
+    ("option", "warnings"),
+    [
+        ({}, 1),
+        ({"labels": {"meshwork.swarm.disposable": "cache"}}, 0),
+        ({"labels": {"meshwork.swarm.shared": "cache"}}, 0),
+        ({"pinned": True}, 0),
+        ({"mode": "global"}, 0),
+        (on("node2"), 0),
+        (mount("cache", "/data", **NFS), 0),
+    ],
+)
+def test_task_that_can_leave_its_volume(swarm: Swarm, option: dict[str, Any], warnings: int) -> None:
+    cache = {"name": "cache", "image": "redis:7", **mount("cache", "/data"), **option}
+    for entry in (cache, cache | NEW_ENV):
+        swarm.deploy(entry)
+        assert len(swarm.run_module.warnings) == warnings
+
+
+def test_share_that_the_same_run_creates_is_no_local_data(swarm: Swarm) -> None:
+    swarm.deploy()
+    host = {"docker_host": "tcp://127.0.0.1:9"}
+    volumes = {"name": "volumes", "module": "volumes", "options": {"volumes": [{"name": "db", **NFS}], **host}}
+    services = {"name": "services", "module": "services", "options": {"services": [FREE_DB], **host}}
+    assert plan_modules([services])["services"]["warnings"]
+    assert plan_modules([volumes, services])["services"]["warnings"] == []
