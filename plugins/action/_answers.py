@@ -5,7 +5,7 @@
 """Notes and compares the answers of ports and checks, for the role checks.
 
 The module asks the services, and this plugin asks the URLs. The registered result `__checks_notes` has one note for each scope,
-since an operation inside of `site` compares with its own.
+since an operation inside of `site` compares with its own. The first note also locks the swarm, so that no other run makes it untrue.
 """
 
 from __future__ import annotations
@@ -31,9 +31,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.send import
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Errand, Request, Survey
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.urls import url_targets, with_owners
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import LOST
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.table import Json
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._interpreter import execute_module
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._lock_keeper import LockState
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import (
@@ -42,9 +44,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks
     services_to_prove,
     unchecked_services,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.proof import resumed_note, unproved_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._task import current_run, refusal
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import end_with_ansible, this_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import begin_operation, end_with_ansible, this_run
 
 NOTE = "note"
 COMPARE = "compare"
@@ -86,6 +89,8 @@ class ActionModule(ActionBase):
 
     def _run_step(self) -> Json:
         options = self._task.args
+        if self._step == NOTE and not options.get("errand") and self._changes_swarm():
+            begin_operation(self, self._variables)
         if self._step != READ and not rules.compares(self._run):
             return {}
         if self._step == COMPARE and self._scope not in self._notes:
@@ -96,6 +101,15 @@ class ActionModule(ActionBase):
         if options.get("collect"):
             return self._collect(request)
         return self._survey(request)
+
+    def _changes_swarm(self) -> bool:
+        """Whether the run changes more than single hosts."""
+        if not self._run.live_manager:
+            return False
+        if not self._judges_release:
+            return True
+        roles = {file["role"] for file in self._run.result("site_plan")["_includes"] if file["tasks"] != "await"}
+        return any(phase.manager and phase.role in roles for phase in PHASES)
 
     def _request(self) -> Request:
         if self._step != COMPARE:
@@ -210,7 +224,9 @@ class ActionModule(ActionBase):
         return {**refusal(self, [ended["msg"]]), "changed": bool(ended.get("changed"))}
 
     def _proves(self) -> list[str]:
-        return services_to_prove(self._run, unproved_services(self._run)) if self._judges_release else []
+        # without the lock, a record can be that of another run's release
+        _since, lock = LockState().read()
+        return services_to_prove(self._run, unproved_services(self._run)) if self._judges_release and lock != LOST else []
 
     def _shows_logs(self) -> bool:
         requested = rules.settings(self._run).value("swarm_task_logs")

@@ -14,8 +14,9 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.apply_lock import FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import DEPLOYS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._lock_keeper import MODULE, LockState
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import describe_run, lock_marker
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._this_run import describe_run, keeper_marker, lock_marker
 
 
 def end_reservation(run_id: str, path: str = FILE) -> str:
@@ -42,12 +43,19 @@ class ActionModule(ActionBase):
     def _release(self, variables: dict[str, Any]) -> bool:
         host = self._task.delegate_to or variables["inventory_hostname"]
         lock_marker(host).unlink(missing_ok=True)
+        LockState().end()
+        is_kept = keeper_marker(host).exists()
+        keeper_marker(host).unlink(missing_ok=True)
         run = describe_run(variables)
         if "deploy" in run and host == variables.get("live_manager_host"):
-            options = {"unlock": True, "_run": run}
-            result = self._execute_module("meshwork.swarm._deploy", options, task_vars=variables)
-            self._remove_tmp_path(self._connection._shell.tmpdir)
-            return not result.get("failed")
+            return self._run_module("meshwork.swarm._deploy", {"unlock": True, "_run": run}, variables)
+        if is_kept:
+            return self._run_module(MODULE, {"step": "release", "_run": run}, variables)
         # a module would cost each host ten times as much
         command = end_reservation(DEPLOYS if "deploy" in run else run["id"])
         return not self._low_level_execute_command(command)["rc"]
+
+    def _run_module(self, module: str, options: dict[str, Any], variables: dict[str, Any]) -> bool:
+        result = self._execute_module(module, options, task_vars=variables)
+        self._remove_tmp_path(self._connection._shell.tmpdir)
+        return not result.get("failed")

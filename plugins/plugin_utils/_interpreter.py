@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ._this_run import keep_lock_here
+
 FALLBACK = "_python"
 """In `live_manager_info`: the Python that has read the host, if it was not that of the inventory."""
 
@@ -21,6 +23,7 @@ def execute_module(action: Any, module: str, options: Mapping[str, Any], variabl
         chosen = {**variables, "ansible_python_interpreter": python} if python else variables
         return action._execute_module(module, dict(options), task_vars=chosen, wrap_async=background)
 
+    keep_lock_here(action, variables)
     if not options.get("read", options).get("offline"):
         return execute(None if "gather" in options else (variables.get("live_manager_info") or {}).get(FALLBACK))
     result = execute(None)

@@ -19,6 +19,13 @@ from urllib.parse import quote
 from ansible import constants, context
 
 from ..module_utils._core.apply_lock import BOOT_ID
+from ..module_utils._core.errors import SwarmError
+from ..module_utils._core.lock_holder import HELD
+from ._lock_keeper import MODULE, Keeper, LockState
+
+PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
+FORKED_CONNECTIONS = ("ssh", "local")
+"""These start a program for each command. Two processes cannot share the open socket of another kind of connection."""
 
 
 def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict[str, Any]]:
@@ -26,7 +33,59 @@ def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict
     variables = variables or {}
     if "inventory_hostname" in variables and not action._task.check_mode:
         lock_marker(action._task.delegate_to or variables["inventory_hostname"]).touch()
-    return {"_run": describe_run(variables)}
+        keep_lock_here(action, variables)
+    run = describe_run(variables)
+    _since, state = LockState().read()
+    return {"_run": {**run, "lock": state} if state else run}
+
+
+def begin_operation(action: Any, variables: Mapping[str, Any]) -> None:
+    """Lock the swarm through the manager of this task, until the playbook releases its locks. Raises SwarmError.
+
+    A playbook of the user has no such last task, so there each module locks the swarm for itself.
+    """
+    is_ours = Path(variables.get("playbook_dir", "")).resolve() == PLAYBOOKS
+    if not is_ours or action._task.check_mode or action._connection.transport not in FORKED_CONNECTIONS or LockState().path.exists():
+        return
+    host = action._task.delegate_to or variables["inventory_hostname"]
+    run = describe_run(variables)
+    if "deploy" in run:
+        # a deploy with steps has taken the lock with its plan
+        result = {"lock": HELD if lock_marker(host).exists() else ""}
+    else:
+        result = action._execute_module(MODULE, {"step": "take", "_run": run}, task_vars=variables)
+    if result.get("failed"):
+        raise SwarmError(str(result.get("msg")))
+    if result.get("lock") == HELD:
+        LockState().begin(result.get("since", ""))
+        _start_keeper(action, variables, host)
+
+
+def keep_lock_here(action: Any, variables: Mapping[str, Any]) -> None:
+    """Renew the lock of an operation also through the manager of this task. The first one can restart or leave."""
+    host = action._task.delegate_to
+    if not host or not LockState().path.exists() or action._connection.transport not in FORKED_CONNECTIONS:
+        return
+    if keeper_marker(host).exists() or host not in variables["hostvars"] or "deploy" in describe_run(variables):
+        return
+    membership = (variables["hostvars"][host].get("live_manager_info") or {}).get("membership") or {}
+    if membership.get("role") == "manager" or host == variables.get("live_manager_host"):
+        _start_keeper(action, variables, host)
+
+
+def _start_keeper(action: Any, variables: Mapping[str, Any], host: str) -> None:
+    try:
+        keeper_marker(host).touch(exist_ok=False)
+    except FileExistsError:
+        return
+    lock_marker(host).touch()
+    since, _state = LockState().read()
+    Keeper(action, variables, {**describe_run(variables), "since": since}, lock_marker(host)).start()
+
+
+def keeper_marker(host: str) -> Path:
+    """Return the file that exists while this run renews the lock of the swarm through a host."""
+    return Path(constants.DEFAULT_LOCAL_TMP, f"meshwork-kept-{quote(host, safe='')}")
 
 
 def lock_marker(host: str) -> Path:

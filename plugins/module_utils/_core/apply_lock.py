@@ -18,7 +18,7 @@ from typing import Any
 
 from .deploy_queue import Ticket
 from .errors import Interrupted, SwarmError
-from .lock_holder import DEPLOYS, OPTION, RESERVED_SECONDS, Holder, Lock
+from .lock_holder import HELD, LOST, OPTION, RESERVED_SECONDS, Holder, Lock, LockLost
 
 FILE = "/run/meshwork-swarm.lock"
 BOOT_ID = "/proc/sys/kernel/random/boot_id"
@@ -31,7 +31,7 @@ def this_process(run: Mapping[str, Any], module: str) -> Holder:
             boot = file.read().strip()
     except OSError:
         boot = ""
-    since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime())
+    since = str(run.get("since") or time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime()))
     names = {name: str(run.get(name) or "") for name in ("user", "command")}
     holder = Holder(str(run["id"]), module=module, host=os.uname().nodename, process=str(os.getpid()), since=since, boot=boot, **names)
     if run.get("deploy"):
@@ -71,9 +71,20 @@ class HostLock:
         # an earlier play of the same run can have reserved the host
         self._own_runs = (holder.run, self._holder.run)
         self._file: int | None = None
+        self._lost = False
+
+    def resume(self, state: str) -> None:
+        """Note whether the run has lost the lock of the swarm, which a worker cannot read."""
+        self._lost = state == LOST
+
+    def confirm(self) -> None:
+        """Raises LockLost if the run has lost the lock of the swarm. No other process can take that of the host."""
+        if self._lost:
+            raise LockLost
 
     def take(self) -> Holder | None:
-        """Take the lock. Returns the holder if another run has it."""
+        """Take the lock. Returns the holder if another run has it. Raises LockLost."""
+        self.confirm()
         if self._file is not None:
             return None
         try:
@@ -109,8 +120,8 @@ class HostLock:
 def locked(work: Any, module: Any) -> Iterator[None]:
     """Set the locks of the work (a Reconciliation), and release them in the end. Without the option `_run`, there are no locks.
 
-    They stay reserved for the next task of a playbook, unless this task has failed. A deploy keeps
-    them after a failure, too, since it can still roll back.
+    They stay reserved for the next task of a playbook, unless this task has failed. A deploy and an
+    operation keep them after a failure, too, since they can still roll back.
     """
     run = module.params.get(OPTION)
     if run:
@@ -120,12 +131,16 @@ def locked(work: Any, module: Any) -> Iterator[None]:
         if isinstance(holder, Ticket):
             # another run can have taken the host meanwhile, and must not see the ticket expire
             work.locks = work.locks[::-1]
+        if run.get("lock"):
+            for lock in work.locks:
+                lock.resume(run["lock"])
     reserve = True
     try:
         yield
         reserve = bool(run and run["playbook"])
     except SwarmError as error:
-        reserve = bool(run and run.get("deploy")) and not isinstance(error, Interrupted)
+        continues = bool(run and (run.get("deploy") or run.get("lock") == HELD))
+        reserve = continues and not isinstance(error, (Interrupted, LockLost))
         raise
     finally:
         for lock in reversed(work.locks):
@@ -138,8 +153,8 @@ def take_all(locks: Sequence[Lock]) -> str:
         other = lock.take()
         if other is None:
             continue
-        if other.run == DEPLOYS and isinstance(locks[0], HostLock):
-            # the deploys need this host to finish
+        if isinstance(locks[0], HostLock):
+            # the other run can need this host to finish
             locks[0].release(reserve=False)
         return other.refusal(lock.what)
     return ""

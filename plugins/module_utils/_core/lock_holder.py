@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, fields
 from typing import Any, Protocol
 
+from .errors import SwarmError
 from .formats import versioned
 from .plan import Call
 
@@ -18,8 +19,24 @@ RESERVED_SECONDS = 15.0
 """How long a lock stays reserved for a playbook after a module, so that no other run starts between two tasks."""
 STALE_SECONDS = 30.0
 """After so long without an update, the holder of the lock of a swarm has ended."""
+RENEWAL_SECONDS = 15.0
+"""How long a manager keeps the locks between two modules before the controller must ask again."""
 DEPLOYS = "deploys"
 """All deploys hold a lock under this name of a run. So they share it, and exclude all other runs."""
+HELD = "held"
+LOST = "lost"
+"""The values of `lock` in the option `_run`, if the run keeps the lock of the swarm between its modules."""
+
+
+class LockLost(SwarmError):
+    """The run had the lock of the swarm. Another run has taken it, or a user has removed it."""
+
+    def __init__(self, other: Holder | None = None) -> None:
+        reason = f"Another run has it: {other.describe()}" if other and other.run else "It has expired, or a user has removed it"
+        super().__init__(
+            f"this swarm: the run has lost its lock, and starts no further step. {reason}."
+            " To complete the work, run the same command again when no other run is in progress."
+        )
 
 
 class LockCall(Call):
@@ -62,9 +79,11 @@ class Holder:
         return f"{self.command} by {self.user}, since {self.since}"
 
     def refusal(self, what: str) -> str:
-        """The error message for another run. A lock that is only reserved has no process."""
+        """The error message for another run. A lock that is only reserved has no process, and one between two modules no module."""
         if self.run == DEPLOYS:
             return f"{what}: a deploy is in progress: {self.describe()}. Run again when it has finished."
+        if not self.module:
+            return f"{what}: another run is in progress: {self.describe()}. Run again when it has finished."
         stop = f", or stop it with `kill {self.process}` on {self.host}" if self.process else ""
         return (
             f"{what}: another run is in progress: {self.command} by {self.user} (module {self.module} on {self.host}, since {self.since})."
@@ -79,6 +98,12 @@ class Lock(Protocol):
 
     def take(self) -> Holder | None:
         """Take the lock, unless this module already has it. Returns the holder if another run has it. Raises SwarmError."""
+
+    def resume(self, state: str) -> None:
+        """Continue with the lock that the run has kept between its modules. `state` is HELD or LOST."""
+
+    def confirm(self) -> None:
+        """Raises LockLost if the module must not start another step."""
 
     def release(self, reserve: bool) -> None:
         """Release the lock. With `reserve`, it stays reserved for the next module of this run."""

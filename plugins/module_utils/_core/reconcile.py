@@ -40,6 +40,8 @@ FULL_READ_SECONDS = 30.0
 ELECTION = 60.0
 """Seconds within which the managers elect a leader. An election starts 10 to 20 s after the leader is lost."""
 PARALLEL_STEPS = 8
+CONFIRM_SECONDS = 10.0
+"""How often a stage of many steps reads its locks again. No lock expires sooner."""
 LOCK_SECONDS = 60.0
 """How long a module waits for another run. An abandoned lock expires sooner."""
 
@@ -187,6 +189,12 @@ def _lock(work: Reconciliation[State]) -> bool:
         _pause(work)
 
 
+def _confirm_locks(work: Reconciliation[State]) -> None:
+    """Raises LockLost if another run can have changed the swarm since the plan."""
+    for lock in work.locks:
+        lock.confirm()
+
+
 def _pause(work: Reconciliation[State], uninterruptible: bool = False, longest: float = POLL_SECONDS) -> None:
     """Wait before the next read. Raises Interrupted, unless the module must apply its remaining steps."""
     if work.controller and not uninterruptible:
@@ -201,8 +209,10 @@ def _apply(work: Reconciliation[State], steps: Sequence[Step], outcome: Outcome)
     """
     for _stage, members in itertools.groupby(steps, lambda step: step.stage or id(step)):
         group = list(members)
-        if work.controller and not (work.uninterruptible and outcome.done):
-            work.controller.check()
+        if not (work.uninterruptible and outcome.done):
+            if work.controller:
+                work.controller.check()
+            _confirm_locks(work)
         if len(group) > 1:
             _apply_in_parallel(work, group, outcome)
             continue
@@ -223,8 +233,17 @@ def _await_step(work: Reconciliation[State], step: Step) -> State:
 
 def _apply_in_parallel(work: Reconciliation[State], steps: Sequence[Step], outcome: Outcome) -> None:
     """Apply up to PARALLEL_STEPS steps at the same time. After an error, no further step starts. Raises the error of the first step."""
+    confirmed = monotonic()
+
+    def apply(step: Step) -> None:
+        nonlocal confirmed
+        if not work.uninterruptible and monotonic() - confirmed >= CONFIRM_SECONDS:
+            _confirm_locks(work)
+            confirmed = monotonic()
+        work.apply(step)
+
     with ThreadPoolExecutor(PARALLEL_STEPS) as pool:
-        futures = [pool.submit(work.apply, step) for step in steps]
+        futures = [pool.submit(apply, step) for step in steps]
         wait(futures, return_when=FIRST_EXCEPTION)
         for future in futures:
             future.cancel()

@@ -7,6 +7,8 @@
 Names of configs are unique, so the module that creates the config has the lock. Its labels name the run. The module updates the config
 every few seconds. Without updates the module was killed, and the next run removes the config. Clocks of hosts are not compared.
 
+An operation keeps the config between its modules (see kept_lock.py).
+
 Deploys share the config. One label has their queue, and the last one to leave removes the config.
 """
 
@@ -21,8 +23,8 @@ from dataclasses import replace
 
 from .._core.apply_lock import has_ended
 from .._core.deploy_queue import Expiry, Ticket, ahead_of, queue_labels, read_queue, with_ticket
-from .._core.errors import EngineError, OutOfSequence, SwarmError
-from .._core.lock_holder import DEPLOYS, RESERVED_SECONDS, STALE_SECONDS, Holder, LockCall
+from .._core.errors import EngineError, EngineUnreachable, NoControl, OutOfSequence, SwarmError
+from .._core.lock_holder import DEPLOYS, LOST, RESERVED_SECONDS, STALE_SECONDS, Holder, LockCall, LockLost
 from .._core.table import Document
 from .client import Engine
 
@@ -50,6 +52,46 @@ class SwarmLock:
         self._expiry = Expiry(holder.boot)
         self._released = threading.Event()
         self._updates = threading.Thread(target=self._update, daemon=True)
+        self._kept = False
+        self._taken = False
+        self._lost: LockLost | None = None
+
+    def resume(self, state: str) -> None:
+        """Continue with the lock that the run has kept between its modules."""
+        self._kept = True
+        self._lost = LockLost() if state == LOST else None
+
+    def confirm(self) -> None:
+        """Raises LockLost if the run no longer has the lock. While it cannot be read, no other run can take it through this manager."""
+        if self._taken:
+            with contextlib.suppress(EngineError, EngineUnreachable, NoControl):
+                self._check(self._read())
+        if self._lost:
+            raise self._lost
+
+    def renew(self, write: bool, idle: bool = False) -> None:
+        """Check the lock that the run has kept, and update it on request. Raises LockLost and other SwarmErrors."""
+        config = self._read()
+        self._check(config)
+        if not write or not config:
+            return
+        labels = config["Spec"]["Labels"]
+        if isinstance(self._holder, Ticket) or has_ended(Holder.read(labels), self._holder):
+            self._hold(idle)
+        else:
+            # the labels continue to name a module that runs
+            self._write(config, labels)
+
+    def end(self, only_idle: bool) -> bool:
+        """Remove the lock that the run has kept. Returns False if it stays, because a module can still run. Raises SwarmError."""
+        config = self._read()
+        holder = Holder.read(config["Spec"]["Labels"] if config else None)
+        if not config or holder.run != self._holder.run:
+            return True
+        if only_idle and not has_ended(holder, self._holder):
+            return False
+        self._remove(config["ID"])
+        return True
 
     def take(self) -> Holder | None:
         """Take the lock, or return the other run that has it. A host that is not a manager has no swarm to lock. Raises SwarmError."""
@@ -57,16 +99,19 @@ class SwarmLock:
             return None
         try:
             other = self._hold()
-        except EngineError as error:
-            if error.status != UNAVAILABLE:
+        except (EngineError, EngineUnreachable) as error:
+            # during an election, the holder cannot update the config either
+            self._version = -1
+            if not isinstance(error, EngineError) or error.status != UNAVAILABLE:
                 raise
             return None
         if other is None:
+            self._taken = True
             self._updates.start()
         return other
 
     def release(self, reserve: bool) -> None:
-        """Release the lock. With `reserve`, a deploy keeps its place. After an error, the lock expires."""
+        """Release the lock. With `reserve`, a deploy keeps its place, and an operation its lock. After an error, the lock expires."""
         if not self._id:
             return
         if self._updates.is_alive():
@@ -74,12 +119,18 @@ class SwarmLock:
             self._updates.join()
         with contextlib.suppress(SwarmError):
             if not isinstance(self._holder, Ticket):
-                self._remove(self._id)
+                if not (self._kept and reserve):
+                    self._remove(self._id)
             elif reserve:
                 self._hold(idle=True)
             else:
                 self.leave_queue()
         self._id = ""
+
+    @property
+    def is_taken(self) -> bool:
+        """Whether `take` has found a swarm, and has locked it."""
+        return self._taken
 
     def deploys(self) -> list[Ticket]:
         """Read the deploys that run or wait."""
@@ -113,8 +164,23 @@ class SwarmLock:
                 return self._try_to_hold(idle)
         return self._other
 
+    def _check(self, config: Document | None) -> None:
+        """Raises LockLost if the run had the lock, and this config does not have the run. A lost lock stays lost."""
+        if self._lost:
+            raise self._lost
+        holder = Holder.read(config["Spec"]["Labels"] if config else None)
+        runs = {holder.run, *(ticket.run for ticket in _queue_of(config) or ())}
+        if self._holder.run in runs or not (self._kept or self._taken):
+            return
+        # another module of the same run removes the config when it ends
+        if not config and not self._kept and time.monotonic() - self._written < STALE_SECONDS:
+            return
+        self._lost = LockLost(holder)
+        raise self._lost
+
     def _try_to_hold(self, idle: bool) -> Holder | None:
         config = self._read()
+        self._check(config)
         queue = _queue_of(config)
         if config and queue == []:
             self._remove(config["ID"])

@@ -86,6 +86,9 @@ def _take(locks: Sequence[Lock]) -> Holder | EngineError | None:
         except EngineError as error:
             return error
         if other:
+            if other.run != DEPLOYS:
+                # the other run can need this host to finish
+                locks[0].release(reserve=False)
             return other
     return None
 

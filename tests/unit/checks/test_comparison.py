@@ -87,6 +87,9 @@ CASES = {
     "one of two tasks broken before": ([answer(FAILED), answer(PASSED)], answer(FAILED), False),
     "not tested before": ([answer(UNSENT)], answer(FAILED), False),
     "new node": ([answer(PASSED, "m")], answer(FAILED), True),
+    "new node beside a broken one": ([answer(PASSED, "m"), answer(FAILED, "x")], answer(FAILED), True),
+    "all tasks lost beside a lost node": ([answer(PASSED), answer(DOWN, "lost")], answer(FAILED, ""), True),
+    "new node, and broken on all others": ([answer(FAILED, "m")], answer(FAILED), False),
     "new node behind a firewall": ([answer(PASSED, "m")], answer(BLOCKED), False),
     "former manager behind a firewall": ([answer(PASSED, sender="w")], answer(BLOCKED), False),
     "joined again": ([answer(PASSED)], answer(BLOCKED, node_id="new"), True),
@@ -162,3 +165,13 @@ def test_the_check_of_a_port_that_the_run_has_moved_is_a_warning():
 def test_the_plan_names_a_check_without_a_service(name, fix):
     (warning,) = unknown_services(["web", name, name], {"web", "shop_api"})
     assert f"no service {name} " in warning and warning.endswith(fix)
+
+
+@pytest.mark.parametrize(("before", "planned", "worse"), [(PASSED, False, True), (PASSED, True, False), (STOPPED, False, False)])
+def test_a_global_service_that_has_lost_all_tasks_is_worse(before, planned, worse):
+    proxy = service("host")
+    proxy["Spec"]["Mode"] = {"Global": {}}
+    note = Baseline([answer(before)])
+    swarm = Swarm("m", NODES, [proxy], {}, pending_is_planned=planned, answered=note.answered)
+    (target,) = check_targets(swarm, collect_checks([{"service": "web", "port": 80}], {}).by_name)
+    assert note.is_worse(target.answer) == worse

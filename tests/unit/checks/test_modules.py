@@ -13,6 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core import reconc
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._maintenance import send_traffic
 from ansible_collections.meshwork.swarm.plugins.module_utils._probe.send_ports import ask_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._rollout import apply
 from fakes.engine import FakeEngine
 
 
@@ -29,10 +30,12 @@ def engine(monkeypatch):
 
 @pytest.fixture
 def deploy(run_module, engine, server):
-    def run(image):
+    def run(image, **options):
         publish = [{"target_port": 80, "published_port": server.server_port}]
         entry = {"name": "web", "image": image, "publish": publish, "labels": {LABEL: json.dumps({"port": 80})}}
-        return run_module("services", engine, {"services": [{**entry, "on_failure": "rollback"}], "wait_timeout": 20})
+        return run_module(
+            "services", engine, {"services": [{**entry, "on_failure": "rollback", "check_image": False}], "wait_timeout": 20, **options}
+        )
 
     result = run("shop:1")
     assert not result["failed"], result["msg"]
@@ -86,3 +89,12 @@ def test_a_node_without_the_rules_of_the_routing_mesh_is_not_back(engine, server
 def test_a_service_outside_of_the_comparison_gets_no_request(run_module, engine, server):
     survey = run_module("_answers", engine, {"request": {"only_services": []}})["survey"]
     assert (survey["answers"], server.requests) == ([], [])
+
+
+def test_a_slow_start_names_its_time_and_option_and_shows_the_log(deploy, engine, server, run_module, monkeypatch):
+    monkeypatch.setattr(apply, "monotonic", run_module.clock)
+    monkeypatch.setattr(engine, "raw", lambda _call, _timeout: (7).to_bytes(8, "big") + image(engine).encode())
+    server.status = lambda: 503 if image(engine) == "shop:2" else 200
+    result = deploy("shop:2", wait_timeout=300, logs=True)
+    assert "also after 40 s (failure_timeout)" in result["msg"]
+    assert (result["logs"], image(engine)) == ({"web": ["shop:2"]}, "shop:1")

@@ -114,7 +114,7 @@ class Played:
     @property
     def changes(self) -> list[tuple[str, str]]:
         """The modules that can change something, with their hosts."""
-        return [(call.host, call.module) for call in self.calls if call.module not in (*READING, "_unlock")]
+        return [(call.host, call.module) for call in self.calls if call.module not in (*READING, "_lock", "_unlock")]
 
     def of(self, module: str) -> dict[str, Mapping[str, Any]]:
         """The last options of a module on each host."""
