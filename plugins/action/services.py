@@ -101,7 +101,9 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = self._execute_module(MODULE, arguments, task_vars=task_vars, wrap_async=in_background)
         for name, lines in (result.get("logs") or {}).items():
             if lines and lines != self._logs.get(name) and not self._task.no_log:
-                Display().display("\n".join([f"{name}: a task has exited. Its log ends with:", *(f"  | {line}" for line in lines)]))
+                Display().display(
+                    "\n".join([f"{name}: a task has exited, or fails its check. Its log ends with:", *(f"  | {line}" for line in lines)])
+                )
                 self._logs[name] = lines
         return result
 

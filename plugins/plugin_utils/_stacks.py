@@ -110,7 +110,8 @@ def apply_stacks(request: Request, plans: Mapping[str, Any], waits: bool, run_mo
             failed = {f"service {name}" for name in release.failed}
             unfinished -= {step["item"] for step in outcome.get("steps", ())} - failed
         if result.get("failed"):
-            result = end_failed_release(result, _to_roll_back(request.stacks, unfinished), partial(run_module, "services"))
+            members = [[service["name"] for service in stack.services] for stack in request.stacks]
+            result = end_failed_release(result, _to_roll_back(request.stacks, unfinished), partial(run_module, "services"), members)
             if module == "services":
                 for kind, removal in old_objects(request.stacks, plans):
                     names = ", ".join(entry["name"] for entry in removal[kind])

@@ -17,29 +17,28 @@ from typing import Any
 from .._checks.answers import Answer
 from .._core.errors import NotReady, SwarmError
 from .._core.item import Item, parse_items
-from .._core.plan import Call, Plan, Step, Wait
+from .._core.plan import Plan, Step, Wait
 from .._core.progress import Watch
 from .._core.table import Document, check_api, dig, show
 from .._engine import client
 from .._membership.apply_manager import ManagerWork
 from .._registries.image_references import with_references
 from .._registries.logins import Logins, NewCredentials
-from .._registries.pulls import deployed_digest, image_of
+from .._registries.pulls import deployed_digest
 from .._registries.registry import credentials
 from .._secrets.digest import SALT_BYTES
 from .._secrets.use import CAN_ROLL_BACK
 from .._services.check import check_service
-from .._services.image_names import host, registry_of
-from .._services.model import SERVICE, forced_updates, is_job, read_service
+from .._services.image_names import host
+from .._services.model import SERVICE, forced_updates
 from .._services.mounts import without_defaults
 from .._services.ports import read_ports, show_ports
 from .._services.read_listeners import known_listeners
-from .._services.spec import has_placement, with_placement
 from .._services.suspended_ports import mesh_ports
 from .._services.taken_ports import with_taken_ports
-from .._services.tasks import moved_tasks
 from .apply_ports import VirtualIP
 from .apply_proof import Proofs
+from .apply_update import Preparation
 from .apply_wait import Waiting
 from .convergence import Progress, not_started, unfinished
 from .impact import tasks_text
@@ -61,7 +60,7 @@ from .read_data import DataReader
 from .read_options import failure_timeouts, options, planned_objects
 from .read_pulls import PullTests
 from .release import Release
-from .unproved import CHECK
+from .unproved import CHECK, before_releases
 
 __all__ = ["ServicesWork", "options"]
 
@@ -209,7 +208,9 @@ class ServicesWork(ManagerWork[Services]):
             step = self._before_change(step)
         if step.action == "rollback" and step.name not in (*self.updated, *self._module.params["_roll_back"]):
             self.waiting.note_paused(self._progress([step.name])[0])
-        super().apply(self._with_credentials(self._before_new_ports(self._with_safe_previous(step))))
+        preparation = Preparation(self.engine, self.listed, self.requested.logins, self._credentials, self._ids, self._broken)
+        step_to_send = self._before_new_ports(preparation.with_safe_previous(step))
+        super().apply(preparation.with_credentials(step_to_send))
         self.waiting.restart()
         self._record(step)
 
@@ -227,7 +228,8 @@ class ServicesWork(ManagerWork[Services]):
         """Return the answers of the checks before the first step."""
         if self.listed is None or self._module.params["_skip_checks"]:
             return []
-        return self.waiting.note_checks(self.engine, self.awaited, self.listed.documents, dict(self._proofs.records))
+        adjust = partial(before_releases, records=dict(self._proofs.records))
+        return self.waiting.checks.begin(self.engine, self.awaited, self.listed.documents, adjust)
 
     def _runs(self, name: str) -> bool:
         """Return False if the tasks of a service do not run, and its last release can be the reason."""
@@ -262,40 +264,6 @@ class ServicesWork(ManagerWork[Services]):
             (self.updated if step.action == "update" else self.created).append(step.name)
         self.release.note(step)
 
-    def _with_safe_previous(self, step: Step) -> Step:
-        """Return a step after preparing the spec that a rollback of it restores.
-
-        This spec must have the section Placement (see `with_placement`), and today's credentials, since the old ones can be revoked.
-        """
-        if self.listed is None or step.action not in ("create", "update") or not step.name:
-            return step
-        call = replace(step.call, body=with_placement(step.call.body))
-        service = self.listed.by_id[self._ids[step.name]] if step.action == "update" else None
-        renews = service is not None and self._can_send_credentials_first(step, service)
-        # a change of the ports adds the section on its way
-        if service is None or (not renews and (has_placement(service["Spec"]) or isinstance(call, PortChange))):
-            return replace(step, call=call)
-        if not has_placement(step.call.body) or is_job(service):
-            return step
-        # this spec becomes the previous one
-        first = replace(step, call=replace(call, body=with_placement(service["Spec"])))
-        if renews:
-            first = self._with_credentials(replace(step, call=replace(call, body=self.requested.logins.labeled(service["Spec"]))))
-        super().apply(first)
-        (updated,) = self.engine.get("/services", {"filters": {"id": [service["ID"]]}})
-        return replace(step, call=replace(call, query={"version": updated["Version"]["Index"]}))
-
-    def _can_send_credentials_first(self, step: Step, service: Document) -> bool:
-        """Return whether a step changes credentials and more, and an update of the credentials alone would replace no task."""
-        if isinstance(step.call, NewCredentials) or is_job(service) or not has_placement(service["Spec"]):
-            return False
-        if step.name in self._broken or dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK:
-            return False
-        registry = registry_of(image_of(service["Spec"]))
-        if registry != registry_of(image_of(step.call.body)) or not self.requested.logins.may_differ(registry, read_service(service)):
-            return False
-        return not (self.listed and moved_tasks(service, self.listed.tasks([service["ID"]])[service["ID"]]))
-
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
         if self.listed is None or step.action not in ("update", "rollback") or not step.name:
@@ -306,13 +274,6 @@ class ServicesWork(ManagerWork[Services]):
         if (renews or differs) and step.action == "update" and self.waits and self.engine.on_this_host:
             self.waiting.ports.begin(service, self.listed.addresses())
         return VirtualIP(self.engine, step, self.listed.mesh).renewed() if renews and self.listed.mesh else step
-
-    def _with_credentials(self, step: Step) -> Step:
-        """The step with the credentials for the image of the service, if there are any."""
-        body = step.call.body if isinstance(step.call, Call) else None
-        image = dig(body, ("TaskTemplate", "ContainerSpec", "Image")) or ""
-        auth = self._credentials.get(registry_of(image), "") if image else ""
-        return replace(step, call=replace(step.call, auth=auth)) if auth else step
 
     def settled(self, awaited: str, found: Services) -> bool:
         name = awaited.partition(":")[2]

@@ -6,21 +6,19 @@
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .._checks.answers import Answer, read_answers, show_answers
 from .._core.reconcile import look_until
 from .._core.table import Document
 from .._engine.client import Engine
+from .._engine.logs import read_log
 from .apply_checks import CheckTests
 from .apply_ports import PortTests
 from .convergence import Progress, with_attempts
 from .failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_repeats
-from .read import ServiceList, read_health, read_log
-from .unproved import Unproved, before_releases
+from .read import ServiceList, read_health
 
 SHOWN_FAILURES = 5
 """For how many services the module reads a log and returns a report."""
@@ -38,25 +36,12 @@ class Waiting:
         self.paused: dict[str, dict[str, Any]] = kept.setdefault("paused", {})
         self.ports = PortTests(kept.setdefault("ports", {}))
         self.checks = CheckTests(kept.setdefault("checks", {}), checks)
-        self._kept = kept["checks"]
-        self._lock = threading.Lock()
         self.found: list[Progress] = []
         self._logs: dict[str, list[str]] = {}
 
     def restart(self) -> None:
         """A step has changed a service, so earlier failures do not count."""
         self._history.clear()
-
-    def note_checks(
-        self, engine: Engine, names: Collection[str], services: Sequence[Document], records: Mapping[str, Unproved]
-    ) -> list[Answer]:
-        """Send the checks before the first step, and return their answers."""
-        with self._lock:
-            if "noted" not in self._kept:
-                self.checks.begin(engine, names, services)
-                self._kept["noted"] = self._kept["before"]
-                self._kept["before"] = show_answers(before_releases(read_answers(self._kept["noted"]), records))
-        return read_answers(self._kept["noted"])
 
     def note_paused(self, found: Progress) -> None:
         """The run rolls back an update that it has found paused. The service still counts as failed."""
@@ -66,16 +51,16 @@ class Waiting:
         """Judge the progress of the awaited services, and test the ports and checks of the `changed` ones that run."""
         judged = with_repeats([with_attempts(each, self._attempts) for each in found], self._history, self._timeouts, now)
         services = {each["Spec"]["Name"]: each for each in listed.documents}
-        self.found = []
-        for each in judged:
-            tested = each
-            timeout = seconds_to_fail(self._timeouts[each.name])
-            if each.done and each.running and not each.updating.startswith("rollback"):
-                if each.name in self.ports:
-                    tested = self.ports.judged(each, services, timeout, now)
-                if tested.done and each.name in changed:
-                    tested = self.checks.judged(tested, engine, services[each.name], timeout, now)
-            self.found.append(Progress(**self.paused[each.name]) if each.name in self.paused else tested)
+        running = [each for each in judged if each.done and each.running and not each.updating.startswith("rollback")]
+        timeouts = {each.name: seconds_to_fail(self._timeouts[each.name]) for each in running}
+        with_ports = self.ports.judge_all(running, services, timeouts, now)
+        due = [each for each in with_ports if each.done and each.name in changed]
+        with_checks = self.checks.judge_all(due, engine, services, timeouts, now)
+        latest = {each.name: each for each in (*judged, *with_ports, *with_checks)}
+        self.found = [Progress(**self.paused[name]) if name in self.paused else each for name, each in latest.items()]
+        # a rollback can delete the task
+        for each in [each for each in with_checks if each.ended][:SHOWN_FAILURES]:
+            self._read_log(engine, each)
 
     def find_causes(self, engine: Engine, listed: ServiceList) -> None:
         """Watch the next attempt of the services whose failed tasks Docker has deleted."""
@@ -95,7 +80,11 @@ class Waiting:
                 self.found[index] = replace(each, failure=caught[each.name].failure, exited=caught[each.name].exited)
 
     def _read_log(self, engine: Engine, found: Progress) -> None:
-        if self._shows_logs and found.exited and found.name not in self._logs:
+        if not self._shows_logs or found.name in self._logs:
+            return
+        if found.fails_check:
+            self._logs[found.name] = self.checks.read_log(engine, found.name)
+        elif found.exited:
             self._logs[found.name] = read_log(engine, found.exited)
 
     def warnings(self) -> list[str]:

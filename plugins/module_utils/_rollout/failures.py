@@ -130,16 +130,17 @@ def _serving(found: Progress, rolled_back: bool) -> str:
 
 def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs: bool) -> list[str]:
     steps = [f"docker service ps --no-trunc {found.name}"]
+    logs = f"docker service logs --tail 20 {found.name}" + ("" if shows_logs else "   (or run again with -e swarm_task_logs=true)")
     if found.without_nodes:
         return ["correct the constraints, or the labels of the nodes. To stop the service on purpose, set swarm_compare=false"]
     if found.failure == DELETED or (found.exited and not found.failures and not rolled_back):
         steps = [f"docker service logs --follow {found.name}   (shows the next attempt)"]
-    elif found.fails_check or (found.exited and shows_logs and not found.closed):
-        steps = [f"docker service logs --tail 20 {found.name}"]
+    elif found.fails_check:
+        steps = [logs, "if it only starts slowly, let a health check wait for it, or raise failure_timeout in its entry"]
     elif found.closed:
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
     elif found.exited:
-        steps = [f"docker service logs --tail 20 {found.name}   (or run again with -e swarm_task_logs=true)"]
+        steps = [logs]
     if found.stuck and not rolled_back:
         steps.append(f"Docker does not repeat this pull. When the node reaches the registry: docker service update --force {found.name}")
     if found.periodic and found.completed and not found.failed and found.updating in ("paused", "rollback_completed"):

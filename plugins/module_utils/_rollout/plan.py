@@ -21,6 +21,7 @@ from .._secrets.model import Named
 from .._secrets.use import IN_PROGRESS
 from .._service_data.data_steps import DataFacts, judge_first_starts, judge_steps
 from .._service_data.pinning import ONE_NODE, Pins, declaration_warnings
+from .._services.labels import label_warnings
 from .._services.model import SERVICE, forced_updates, has_completed, is_job, with_forced
 from .._services.node_size import check_sizes
 from .._services.ports import Port, ports_text
@@ -211,6 +212,8 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
     unchanged = [draft.after[item.name] for item in present if item.name not in draft.changed and item.name not in draft.resent]
     draft.warnings += requested.logins.warnings(unchanged)
+    for item in present:
+        draft.warnings += label_warnings(item)
     entries = {item.name: item for item in present}
     for step in (*draft.updates, *draft.creations):
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)

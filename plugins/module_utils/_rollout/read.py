@@ -7,16 +7,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 
 from .._core.errors import SwarmError
 from .._core.item import Item
-from .._core.plan import Call
-from .._core.private import HIDDEN
 from .._core.table import Document, dig, read
 from .._engine.client import Engine
+from .._engine.logs import LOG_WIDTH, printable
 from .._networks.capacity import NetworkSpace
 from .._networks.model import ENCRYPTED_OPTION, Networks, read_network
 from .._networks.parallel import temporary_networks
@@ -39,19 +38,8 @@ from .stuck import is_stuck
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
 PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
-LOG_LINES, LOG_WIDTH, LOG_SECONDS = 10, 500, 10.0
-SHORTEST_CREDENTIAL = 4
 GOSSIP_READS = 50
 """For each service, the Engine shows the ports of one task, which it chooses at random and lists first (moby libnetwork: Services)."""
-
-
-def read_log(engine: Engine, task: Document) -> list[str]:
-    """The last lines of the log of a task, without the values of its environment, and without control characters."""
-    try:
-        raw = engine.raw(Call("GET", f"/tasks/{task['ID']}/logs", {"stdout": 1, "stderr": 1, "tail": LOG_LINES}), LOG_SECONDS)
-    except SwarmError as error:
-        return [f"(the log cannot be read: {error})"]
-    return _printable((raw if dig(task, ("Spec", "ContainerSpec", "TTY")) else b"".join(_frames(raw))).decode(errors="replace"), task)
 
 
 def read_health(engine: Engine, task: Document) -> str:
@@ -61,22 +49,8 @@ def read_health(engine: Engine, task: Document) -> str:
     except SwarmError:
         return ""
     last = (dig(container, ("State", "Health", "Log")) or [{}])[-1]
-    output = " ".join(_printable(str(last.get("Output") or ""), task)).strip()[-LOG_WIDTH:]
+    output = " ".join(printable(str(last.get("Output") or ""), task)).strip()[-LOG_WIDTH:]
     return f"exit code {last['ExitCode']}" + (f": {output}" if output else "") if last.get("ExitCode") else ""
-
-
-def _printable(text: str, task: Document) -> list[str]:
-    for value in sorted((each.partition("=")[2] for each in dig(task, ("Spec", "ContainerSpec", "Env")) or ()), key=len, reverse=True):
-        text = text.replace(value, HIDDEN) if len(value) >= SHORTEST_CREDENTIAL else text
-    return ["".join(each if each.isprintable() else " " for each in line[:LOG_WIDTH]) for line in text.splitlines()[-LOG_LINES:]]
-
-
-def _frames(stream: bytes) -> Iterator[bytes]:
-    """Without a terminal, each part of a log begins with eight bytes, of which the last four are its length."""
-    while stream:
-        end = 8 + int.from_bytes(stream[4:8], "big")
-        yield stream[8:end]
-        stream = stream[end:]
 
 
 def tasks_held(engine: Engine, services: Sequence[str]) -> int:

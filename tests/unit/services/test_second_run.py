@@ -9,6 +9,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import FAILED, PASSED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine.releases import forget_releases
 from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.unproved import Unproved, before_releases
 from fakes.releases import CheckedStack, http_server
 
@@ -90,6 +91,13 @@ def test_the_failure_of_a_stuck_release_names_its_timeout_and_offers_the_rollbac
     result = shop.deploy("stuck")
     assert result["failures"]["shop_web"][-1] == "  Next:    docker service rollback shop_web"
     assert "Timed out after 2 s" in result["msg"] and "stacks_wait_timeout" in result["msg"]
+
+
+@pytest.mark.parametrize(("tag", "records"), [("2", 0), ("stuck", 1)])
+def test_the_comparison_proves_no_update_in_progress(shop, tag, records):
+    shop.cancel(tag)
+    forget_releases(shop.engine, ["shop_web"])
+    assert len(shop.configs()) == records
 
 
 def test_the_record_ends_with_its_service(shop):

@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A pipeline cancels a deploy, retries it, and deploys the fix. Each test begins with a release that works."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from stories.machines import Machines, eventually
+from stories.playing import Ansible, Run
+
+PORT = 8493
+CHECK = {"meshwork.swarm.check": json.dumps({"port": PORT, "contains": "good"})}
+NO_NODE = {"constraints": ["node.labels.egde == true"]}
+
+
+def web(message: str, **deploy: Any) -> dict[str, Any]:
+    environment = {"MESSAGE": message}
+    return {"image": "meshwork-lab:1", "environment": environment, "ports": [f"{PORT}:8080"], "deploy": {"labels": CHECK, **deploy}}
+
+
+class Pipeline:
+    """Deploys the stack retry."""
+
+    def __init__(self, cluster: Machines, ansible: Ansible, folder: Path) -> None:
+        self.cluster = cluster
+        self.ansible = ansible
+        self.file = folder / "compose.yml"
+
+    def deploy(self, on_failure: str = "rollback", cancel_at: str = "", **services: Any) -> Run:
+        """With `cancel_at`, the run is killed as soon as the spec of web has this text."""
+        self.file.write_text(json.dumps({"services": services}))
+        stack = {"name": "retry", "files": [str(self.file)], "on_failure": on_failure, "failure_timeout": 15}
+        variables = json.dumps({"stack": "retry", "swarm_stacks": [stack], "swarm_compare_timeout": 15})
+        kill_when = (lambda: cancel_at in self.inspect("Spec")) if cancel_at else None
+        return self.ansible.playbook("stack.yml", "-e", variables, kill_when=kill_when)
+
+    def docker(self, line: str) -> str:
+        return self.cluster.shell(self.cluster.manager, f"docker {line}", timeout=180).strip()
+
+    def inspect(self, key: str) -> str:
+        return json.dumps(json.loads(self.docker("service inspect retry_web"))[0][key])
+
+    def is_unproved(self) -> bool:
+        return bool(self.docker("config ls -q --filter label=io.meshwork.swarm.unproved=retry_web"))
+
+    def serves(self, message: str) -> None:
+        url = f"http://127.0.0.1:{PORT}"
+        eventually(lambda: self.cluster.curl(url, self.cluster.manager) or "", lambda page: message in page.split(), 60, message)
+
+
+@pytest.fixture(scope="module")
+def pipeline(cluster: Machines, ansible: Ansible, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pipeline]:
+    retry = Pipeline(cluster, ansible, tmp_path_factory.mktemp("retry"))
+    retry.deploy(web=web("good-1")).succeeded()
+    yield retry
+    remove = "stack rm retry > /dev/null 2>&1; docker network ls -q --filter name=retry_"
+    eventually(lambda: retry.docker(remove), lambda left: not left, 120, "the stack is removed")
+
+
+def test_retry_of_a_canceled_bad_release_rolls_it_back(pipeline: Pipeline) -> None:
+    assert not pipeline.is_unproved()
+    pipeline.deploy(web=web("broken"), cancel_at="broken")
+    pipeline.serves("broken")
+    assert "failure_timeout" in pipeline.deploy(web=web("broken")).refused()
+    pipeline.serves("good-1")
+    assert not pipeline.is_unproved()
+
+
+def test_retry_of_a_canceled_good_release_keeps_the_previous_spec(pipeline: Pipeline) -> None:
+    pipeline.deploy(web=web("good-2"), cancel_at="good-2")
+    assert pipeline.is_unproved()
+    pipeline.deploy(web=web("good-2")).succeeded()
+    assert not pipeline.is_unproved() and "good-1" in pipeline.inspect("PreviousSpec")
+
+
+def test_stuck_release_is_replaced_and_no_rollback_returns_to_it(pipeline: Pipeline) -> None:
+    pipeline.deploy(web=web("good-stuck", placement=NO_NODE), cancel_at="good-stuck")
+    assert "last working version" in pipeline.deploy(web=web("broken")).refused()
+    pipeline.serves("good-2")
+
+
+def test_fix_replaces_a_release_that_never_becomes_healthy(pipeline: Pipeline) -> None:
+    hanging = {**web("good-slow", update_config={"order": "start-first"}), "healthcheck": {"test": "false", "start_period": "1h"}}
+    pipeline.deploy(web=hanging, cancel_at="good-slow")
+    pipeline.deploy(web=web("good-3")).succeeded()
+    pipeline.serves("good-3")
+
+
+def test_retry_after_a_dead_port_fails_until_the_fix(pipeline: Pipeline) -> None:
+    silent = {**web("none", labels={}), "environment": {"PORT": "81"}}
+    for _attempt in range(2):
+        assert f"port {PORT}" in pipeline.deploy("fail", web=silent).refused()
+    pipeline.deploy("fail", web=web("good-4")).succeeded()
+    pipeline.serves("good-4")
+    assert not pipeline.is_unproved()
+
+
+def test_global_service_with_a_mistyped_constraint_is_rolled_back(pipeline: Pipeline) -> None:
+    agent = {"image": "meshwork-lab:1", "deploy": {"mode": "global"}}
+    pipeline.deploy(agent=agent).succeeded()
+    assert "egde" in pipeline.deploy(agent={**agent, "deploy": {"mode": "global", "placement": NO_NODE}}).refused()
+    assert "Running" in pipeline.docker("service ps --format '{{.CurrentState}}' --filter desired-state=running retry_agent")
+
+
+def test_periodic_job_is_deployed_and_updated(pipeline: Pipeline) -> None:
+    deploy = {"restart_policy": {"condition": "any", "delay": "1h"}}
+    for version in ("one", "two", "two"):
+        run = pipeline.deploy(hourly={"image": "meshwork-lab:1", "command": ["echo", version], "deploy": deploy}).succeeded()
+    assert run.shows("Nothing to do") and sorted(pipeline.docker("service logs --raw retry_hourly").split()) == ["one", "two"]
