@@ -8,6 +8,7 @@ action_groups:
     - _engine_documents
     - _first_start
     - _ingress_bypass
+    - _lock
     - _maintenance_host
     - _maintenance_swarm
     - _network_test

@@ -73,7 +73,9 @@ options:
     description: HTTP requests that show whether the applications work.
     options:
       service:
-        description: The name of the service, with the prefix of its stack.
+        description: The name of the service, with the prefix of its stack. With a URL, the service whose release it judges.
+      stack:
+        description: With a URL, the stack whose release it judges.
       port:
         description: A published port of the service, or a port of its containers.
       path:
@@ -81,7 +83,7 @@ options:
       scheme:
         description: The protocol for a service. By default V(http).
       url:
-        description: In place of a service, a URL that the controller requests.
+        description: In place of a port, a URL that the controller requests.
       status:
         description: The status codes that pass. By default 200 to 299.
       contains:
@@ -99,7 +101,7 @@ options:
   swarm_progress:
     description: Show the progress of services. By default V(true).
   swarm_task_logs:
-    description: Show the last log lines of tasks that exit. By default only with C(-v), because logs can contain secrets.
+    description: Show the last log lines of tasks that exit, or whose check fails. By default only with C(-v), because logs can contain secrets.
   swarm_wait_timeout:
     description: How many seconds each step can take. It is the default of each C(*_wait_timeout), which otherwise is 120 to 300.
   swarm_allow_interruption:

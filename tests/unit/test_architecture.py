@@ -45,6 +45,7 @@ CONTROLLER_FLOORS = (
         "_text_table",
         "_files",
         "_results",
+        "_lock_keeper",
         "_this_run",
         "_plumbing",
         "_interpreter",

@@ -225,10 +225,3 @@ def includes(planned: Collection[str], changing: Collection[str], new_swarm: boo
     due = [phase for phase in PHASES if phase.name in changing or (phase.name in planned and set(phase.follows) & set(changing))]
     files = [(phase.role, (new_swarm and phase.first_tasks) or phase.tasks) for phase in due]
     return [{"role": role, "tasks": tasks} for (role, tasks), _same in groupby(files)]
-
-
-def with_comparison(files: Sequence[Json]) -> list[Json]:
-    """Put the note and the comparison around the `includes` of a run, unless it only waits."""
-    if all(file["tasks"] == "await" for file in files):
-        return list(files)
-    return [{"role": "checks", "tasks": "note"}, *files, {"role": "checks", "tasks": "compare"}]
