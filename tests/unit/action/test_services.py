@@ -142,4 +142,4 @@ def test_the_same_log_is_shown_once(monkeypatch: pytest.MonkeyPatch) -> None:
     logs = {"web": ["no database"]}
     runs = Runs(monkeypatch, [unfinished(0, logs=logs), {**DONE, "failed": True, "logs": logs}])
     runs(swarm_task_logs=True)
-    assert runs.shown == ["web: a task has exited. Its log ends with:\n  | no database", LINES[0]["web"]]
+    assert runs.shown == ["web: a task has exited, or fails its check. Its log ends with:\n  | no database", LINES[0]["web"]]
