@@ -70,6 +70,19 @@ options:
         type: bool
         default: false
         version_added: 1.4.0
+      restore_only:
+        description: Restore from the repository, and never save to it. This is for staging, and for the rehearsal of a total loss.
+        type: bool
+        default: false
+        version_added: 1.5.0
+      restore_from:
+        description: The name of the backup whose snapshots an entry with restore_only restores. By default its own name.
+        type: str
+        version_added: 1.5.0
+      saved_as:
+        description: For a volume or a folder of this entry, the name or the path that it has in snapshots that lack its own.
+        type: dict
+        version_added: 1.5.0
       repository:
         description: The repository of restic, which all nodes must reach. It is created if it does not exist. Required unless absent.
         type: str
@@ -79,6 +92,14 @@ options:
       env:
         description: Environment variables for restic, such as the credentials of the storage.
         type: dict
+      ssh_key:
+        description: The contents of the private key for an SFTP repository, without a passphrase. By default, ssh uses the keys of root.
+        type: str
+        version_added: 1.5.0
+      ssh_known_hosts:
+        description: The host keys of the SFTP server, as lines of a known_hosts file. By default, ssh uses the file of root.
+        type: str
+        version_added: 1.5.0
       schedule:
         description: A calendar event of systemd.time(7), in the time zone of the node.
         type: str

@@ -12,6 +12,7 @@ import json
 import os
 import shutil
 from dataclasses import asdict
+from datetime import UTC, datetime
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -25,8 +26,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.mod
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.report import backup_states
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer import apply_restore, apply_switch
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.model import Location, Member, RestoreRequest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 from cryptography.hazmat.primitives.poly1305 import Poly1305
+from cryptography.hazmat.primitives.serialization import Encoding
 
 ENTRY = {"name": "db", "service": "db", "folders": ["/srv/db"], "repository": "rest:http://me:letmein@store/", "password": "hunter22"}
 HERE = Member("n1", "node1", True)
@@ -36,6 +41,7 @@ cd "$(dirname "$0")"
 case "$*" in
   *status=paused*) cat paused 2>/dev/null || true;;
   *holds-volume*) ;;
+  info*) echo "$PWD/docker-root";;
   ps*restores*) ls temporary 2>/dev/null || true;;
   ps*) ls task 2>/dev/null || true;;
   "volume ls"*) ls volumes;;
@@ -91,6 +97,7 @@ class BackupNode:
         self.data.mkdir()
         self.repository = folder / "repository"
         self.warnings = []
+        self.other_mounts = []
         (folder / "volumes").mkdir()
         (folder / "restic").symlink_to(restic)
         (folder / "docker").write_text(DOCKER)
@@ -106,10 +113,20 @@ class BackupNode:
         mount = {"Source": str(data or self.data), "RW": True}
         config = {"Labels": {"com.docker.swarm.service.name": "db"}}
         state = {"Paused": False, "Running": True}
-        document = {"Id": name, "Name": name, "State": state, "Mounts": [mount], "Config": config, "HostConfig": {}}
+        document = {"Id": name, "Name": name, "State": state, "Mounts": [mount, *self.other_mounts], "Config": config, "HostConfig": {}}
         (self.folder / name).write_text(json.dumps([document]))
         (self.folder / f"{name}.data").unlink(missing_ok=True)
         (self.folder / f"{name}.data").symlink_to(mount["Source"])
+
+    def join(self, swarm):
+        """Give the host the certificate of a node in a swarm, whose ID begins with this word."""
+        key = ec.generate_private_key(ec.SECP256R1())
+        issuer, subject = (x509.Name.from_rfc4514_string(f"CN=node,O={name:0<25}") for name in ("issuer", swarm))
+        now = datetime.now(UTC)
+        certificate = x509.CertificateBuilder(issuer, subject, key.public_key(), 1, now, now).sign(key, hashes.SHA256())
+        path = self.folder / "docker-root/swarm/certificates/swarm-node.crt"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(certificate.public_bytes(Encoding.PEM))
 
     def stop(self):
         (self.folder / "task").unlink(missing_ok=True)

@@ -10,22 +10,33 @@ import errno
 import json
 import os
 import re
-import threading
+import stat
 import time
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from pathlib import Path
 
 from . import apply_files as files
-from .apply_programs import Container, Ended, last_lines, next_run, tail
+from .apply_programs import Container, Ended, Programs, last_lines, next_run, tail
 from .apply_state import Backup
 from .apply_storage import Storage, uses
 from .databases import DATABASES
 from .model import FORMAT_VERSION, Busy, Failed
-from .snapshots import DUMP_FILE, Lineage, combined_origin, earlier_data, hashed_origin, histories, may_forget, read_snapshot
+from .read_task import ON_ANONYMOUS_VOLUME, anonymous_database, is_anonymous, swarm_id
+from .retention import expired
+from .snapshots import (
+    DUMP_FILE,
+    STRANGER,
+    Lineage,
+    Own,
+    Snapshot,
+    combined_origin,
+    earlier_data,
+    hashed_origin,
+    histories,
+    second_writer,
+)
 
 MACHINE_ID = "/etc/machine-id"
-LOOK_SECONDS = 20
 UNREAD_FILES = 3
 """The status of restic if it has saved a snapshot without some files."""
 _TRANSIENT = ("/dev/", "/proc/", "/sys/", "/run/", "/var/run/", "/tmp/")
@@ -47,6 +58,8 @@ def storage_of(backup: Backup) -> Storage:
 def make_backup(backup: Backup, manual: bool) -> str:
     """Save the data of this host, and return the ID of the snapshot. Raises Failed."""
     settings = backup.settings
+    if settings.restore_only:
+        raise NothingHere("its entry has `restore_only: true`")
     tasks = backup.tasks()
     if settings.service and not tasks:
         raise NothingHere(f"no task of service {settings.service} runs on this host")
@@ -57,28 +70,43 @@ def make_backup(backup: Backup, manual: bool) -> str:
     origins = set(map(files.ensure_origin, folders))
     lineage = lineage_of(backup, folders)
     paths = sorted(set(sources.values()))
+    warnings = _unused_volumes(backup, sources)
+    misplaced = anonymous_database(tasks[0]) if tasks else ""
+    if misplaced:
+        warnings.append(ON_ANONYMOUS_VOLUME.format(service=settings.service, folder=misplaced))
+        if sources and not any(map(_has_files, paths)):
+            raise Failed(f"{' and '.join(sources)} has no files, so no snapshot was made: {warnings[-1]}")
+        if not sources:
+            # the next task starts empty, and its dumps must not displace these
+            lineage = Lineage(hashed_origin({tasks[0]["Id"]}))
     if not sources:
         paths = [f"{backup.folder}/{DUMP_FILE}"]
         dump(backup, tasks[0], paths[0])
     if not any(map(files.has_content, paths)):
         raise Failed(f"{' and '.join(sources) or 'the output of the command'} is empty, so no snapshot was made")
-    tags = _tags(backup, lineage, sources, manual)
+    swarm = swarm_id(backup.programs)
+    tags = _tags(backup, lineage, swarm, sources, manual)
     snapshot = _saved_snapshot(backup, backup.programs.patiently(lambda: _save(backup, tasks, paths, tags)))
     with backup.recording() as status:
         status.last_success = time.time()
         status.snapshot = snapshot
         status.generation = lineage.generation
         status.due = next_run(settings.schedule)
-    warnings = _unused_volumes(backup, sources)
     if settings.keep and "" in origins and not settings.forget_without_origin:
         warnings.append(WITHOUT_ORIGIN)
-    known = histories(backup.snapshots())
-    if settings.keep and WITHOUT_ORIGIN not in warnings:
-        _forget(backup, lineage)
+    snapshots = backup.snapshots()
+    own = read_own(backup, snapshots)
     with backup.recording() as status:
-        status.histories = known
+        status.histories = histories(snapshots)
+        status.second_writer = second_writer(snapshots, own, time.time())
         status.warning = ". Also, ".join(warnings)
+    if WITHOUT_ORIGIN not in warnings and not (misplaced and sources):
+        _forget(backup, expired(snapshots, settings.keep, lineage, swarm, time.time()), manual)
     return snapshot
+
+
+def _has_files(path: str) -> bool:
+    return any(not stat.S_ISDIR(status.st_mode) for _path, status in files.walk(path))
 
 
 def _reach_sources(backup: Backup) -> dict[str, str]:
@@ -112,8 +140,7 @@ def data_folders(task: Container) -> list[str]:
     folders = []
     for mount in task["Mounts"]:
         source = mount.get("Source") or ""
-        is_anonymous = re.fullmatch("[0-9a-f]{64}", mount.get("Name") or "")
-        if mount.get("RW") and not is_anonymous and os.path.isdir(source) and not f"{source}/".startswith(_TRANSIENT):
+        if mount.get("RW") and not is_anonymous(mount) and os.path.isdir(source) and not f"{source}/".startswith(_TRANSIENT):
             folders.append(source)
     return folders
 
@@ -141,22 +168,20 @@ def folders_in_use(backup: Backup) -> list[str]:
     return data_folders(tasks[0]) if tasks else []
 
 
+def read_own(backup: Backup, snapshots: Sequence[Snapshot]) -> Own:
+    """Read what this host knows about its own data."""
+    if backup.settings.restore_only:
+        return STRANGER
+    status = backup.status()
+    # the status can also name a snapshot that the host has only restored
+    made_here = [snapshot.short_id for snapshot in snapshots if snapshot.host == os.uname().nodename]
+    saved = status.snapshot if status.last_attempt and status.snapshot in made_here else ""
+    in_use = lineage_of(backup, folders_in_use(backup)) if backup.tasks() else None
+    return Own(swarm_id(backup.programs), status.restored, saved, in_use)
+
+
 def unrestored_snapshot(backup: Backup) -> str:
     """Describe the last snapshot of earlier data if the service runs here on new data, else ""."""
-    answers = []
-
-    def look() -> None:
-        with suppress(Failed, OSError):
-            answers.append(_unrestored_snapshot(backup))
-
-    # a share whose server is down would block doctor and the plan
-    thread = threading.Thread(target=look, daemon=True)
-    thread.start()
-    thread.join(LOOK_SECONDS)
-    return "".join(answers)
-
-
-def _unrestored_snapshot(backup: Backup) -> str:
     status = backup.status()
     if not status.histories or not backup.tasks():
         return ""
@@ -184,9 +209,11 @@ def check_dump(database: str, path: str, plain: bool = False) -> None:
             raise Failed(f"the dump of {database} is incomplete: its last line is missing")
 
 
-def _tags(backup: Backup, lineage: Lineage, sources: Mapping[str, str], manual: bool) -> list[str]:
-    """Build the tags. `keep` counts each set of tags on its own, so a manual snapshot displaces no scheduled one."""
+def _tags(backup: Backup, lineage: Lineage, swarm: str, sources: Mapping[str, str], manual: bool) -> list[str]:
+    """Build the tags."""
     tags = [f"backup={backup.name}", f"origin={lineage.origin}", f"format_version={FORMAT_VERSION}"]
+    if swarm:
+        tags.append(f"swarm={swarm}")
     if lineage.generation:
         tags.append(f"generation={lineage.generation}")
     if backup.settings.database:
@@ -243,21 +270,13 @@ def only_vanished_files(errors: str) -> bool:
     return bool(vanished) and all(vanished)
 
 
-def _forget(backup: Backup, lineage: Lineage) -> None:
-    """Forget the snapshots of this data that `keep` does not cover."""
-    policy = [f"--keep-{unit}={count}" for unit, count in backup.settings.keep.items()]
-    selection = ["--tag", f"backup={backup.name},origin={lineage.origin}", "--group-by", "tags"]
-
-    def forget() -> None:
-        expired = []
-        for group in json.loads(backup.restic("forget", "--dry-run", "--json", *selection, *policy)):
-            for snapshot in map(read_snapshot, group["remove"] or ()):
-                if may_forget(snapshot, lineage, time.time()):
-                    expired.append(snapshot.id)
-        if expired:
-            backup.restic("forget", "--quiet", "--prune", *expired)
-
+def _forget(backup: Backup, snapshots: Sequence[Snapshot], manual: bool) -> None:
+    """Forget snapshots, and delete their data. A person does not wait for the lock of the repository."""
+    ids = [snapshot.id for snapshot in snapshots]
+    if not ids:
+        return
+    waiting = Programs(0) if manual else backup.programs
     try:
-        backup.programs.patiently(forget)
+        waiting.patiently(lambda: backup.restic("forget", "--quiet", "--prune", *ids))
     except Busy:
-        backup.log("another backup uses the repository, so the next run forgets the old snapshots")
+        backup.log("another backup or a restore uses the repository, so the next run forgets the old snapshots")

@@ -11,17 +11,20 @@ import os
 import tempfile
 from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 
 from . import apply_files as files
 from .apply_backup import check_dump, pattern_of
 from .apply_programs import Programs
 from .apply_state import Backup, alone
-from .apply_storage import Staging, Storage, check_replaceable
+from .apply_storage import Staging, Storage, beside, check_replaceable
 from .job import FILES, INTO_COPY, INTO_EMPTY, RESTORE, Job, Part, Prepared, temporary_name
 from .model import Failed
 from .mounts import TEMPORARY_LABEL, Mount, Replacement, outermost, volume_of, within
 from .snapshots import Snapshot
+
+NFS4_ACL = "system.nfs4_acl"
 
 
 class Builder:
@@ -37,7 +40,7 @@ class Builder:
     def job(self, snapshot: Snapshot, mounts: Sequence[Mount]) -> Job:
         """Find what a snapshot has for this host. A dump goes into empty storage. Raises Failed."""
         settings = self.backup.settings
-        sizes = self._sizes(snapshot)
+        sizes = self.backup.read_data(partial(self._sizes, snapshot), may_lock=False)
         parts = []
         can_load = snapshot.database or settings.database or settings.restore_command
         if snapshot.is_dump and can_load:
@@ -48,10 +51,15 @@ class Builder:
             return Job(settings.name, self.purpose, INTO_EMPTY, snapshot, tuple(parts), tuple(mounts), sum(sizes.values()))
         for source in outermost(settings.sources or self.data_sources(mounts)):
             stored = snapshot.path_of(source, self.storage.peek(source))
+            if source in settings.saved_as:
+                stored = stored or snapshot.path_of(settings.saved_as[source], "")
             if stored:
                 parts.append(Part(source, sizes[stored], stored))
         if not parts:
-            raise Failed(f"snapshot {snapshot} has only {', '.join(snapshot.paths)}. Choose another one, or change swarm_backups")
+            raise Failed(
+                f"snapshot {snapshot} has only {', '.join(snapshot.paths)}. "
+                "Choose another one. If the volume or the folder had another name, give this in `saved_as` of the entry, and run site"
+            )
         return Job(settings.name, self.purpose, FILES, snapshot, tuple(parts), tuple(mounts))
 
     def data_sources(self, mounts: Sequence[Mount]) -> tuple[str, ...]:
@@ -64,15 +72,16 @@ class Builder:
                 sources.append(mount.source)
         return outermost(sources)
 
-    def _sizes(self, snapshot: Snapshot) -> dict[str, int]:
+    def _sizes(self, snapshot: Snapshot, locking: Sequence[str]) -> dict[str, int]:
         """Count the bytes below each path of a snapshot."""
         if len(snapshot.paths) == 1:
-            statistics = json.loads(self.backup.restic("stats", "--no-lock", "--json", snapshot.id))
+            # restic 0.19.0 prints its progress first
+            statistics = json.loads(self.backup.restic("stats", *locking, "--json", snapshot.id).strip().splitlines()[-1])
             return {snapshot.paths[0]: statistics["total_size"]}
         sizes = dict.fromkeys(snapshot.paths, 0)
         # the list can have millions of lines
         with tempfile.TemporaryFile(dir=self.backup.folder) as listing:
-            self.backup.call_restic("ls", "--no-lock", "--json", snapshot.id, stdout=listing).checked()
+            self.backup.call_restic("ls", *locking, "--json", snapshot.id, stdout=listing).checked()
             listing.seek(0)
             for entry in map(json.loads, listing):
                 for path in snapshot.paths:
@@ -81,25 +90,25 @@ class Builder:
         return sizes
 
     def staging(self, source: str) -> Staging:
-        """Name the place for the new data of a source. A drill never writes inside of a volume."""
+        """Name the place for the new data of a source. A drill uses the same file system as a restore, which can refuse the files."""
         if self.purpose == RESTORE:
             return Staging.of(self.storage.reach(source))
-        volume = self.storage.volume(source)
-        path = self.storage.peek(source)
-        name = temporary_name(self.purpose, self.backup.name)
-        is_plain = volume is None or (volume.folder and volume.name == source)
-        if is_plain and os.path.exists(path) and path not in files.mount_points():
-            return Staging(f"{path}.{name}")
+        # beside a subpath, the files would be a part of the volume's data
+        path = self.storage.reach(volume_of(source) or source)
+        if os.path.exists(path):
+            return Staging(beside(path, temporary_name(self.purpose, f"{self.backup.name} {source}")))
         return Staging(f"{self.backup.folder}/{temporary_name(self.purpose, source)}")
 
     def check_room(self, job: Job) -> None:
         """Raises Failed if the data does not fit. Volumes that are not mounted are checked later."""
         needs = [(self.dump_path, job.dump_size)]
         for part in job.parts:
-            path = self.staging(part.source).folder if job.is_drill else self.storage.peek(part.source)
+            path = self.storage.peek(part.source)
             if path:
                 check_replaceable(path)
                 needs.append((path, part.size))
+            elif job.is_drill and self.storage.lacks_volume(part.source):
+                needs.append((self.backup.folder, part.size))
         files.check_space(needs)
 
     def prepare(self, job: Job) -> Prepared:
@@ -113,10 +122,9 @@ class Builder:
         self.check_room(job)
         if job.method == FILES:
             for part in job.parts:
-                self._download_files(job.snapshot, part)
+                self.backup.read_data(partial(self._download_files, job.snapshot, part))
             return Prepared(replacements=self._replacements(job))
-        with files.private_file(self.dump_path) as file:
-            self.backup.call_restic("dump", "--no-lock", job.snapshot.id, job.snapshot.paths[0], stdout=file).checked()
+        self.backup.read_data(partial(self._download_dump, job.snapshot))
         if job.snapshot.database:
             check_dump(job.snapshot.database, self.dump_path)
         elif not self.backup.settings.restore_command:
@@ -135,13 +143,33 @@ class Builder:
         """Take the fingerprint of the new data of each part."""
         return tuple(files.fingerprint(self.staging(source).ready) for source in job.sources)
 
-    def _download_files(self, snapshot: Snapshot, part: Part) -> None:
+    def _download_dump(self, snapshot: Snapshot, locking: Sequence[str]) -> None:
+        with files.private_file(self.dump_path) as file:
+            self.backup.call_restic("dump", *locking, snapshot.id, snapshot.paths[0], stdout=file).checked()
+
+    def _download_files(self, snapshot: Snapshot, part: Part, locking: Sequence[str]) -> None:
+        """Download one source. restic removes each attribute that the snapshot lacks, which SELinux and NFS 4 refuse for theirs."""
         staging = self.staging(part.source)
-        options = ["--no-lock", "--verify", "--target", staging.work, "--include", pattern_of(part.stored)]
-        if self.backup.restic_version() >= (0, 15):
-            options.append("--sparse")
-        self.backup.restic("restore", snapshot.id, *options)
-        os.rename(staging.work + part.stored, staging.ready)
+        version = self.backup.restic_version()
+        root, path = snapshot.id, part.stored
+        if version >= (0, 16):
+            # the folders above the source are of another file system
+            parent, name = os.path.split(part.stored)
+            root, path = f"{snapshot.id}:{parent}", f"/{name}"
+        words = ["restore", root, *locking, "--verify", "--target", staging.work, "--include", pattern_of(path)]
+        if version >= (0, 15):
+            words.append("--sparse")
+        if version >= (0, 18):
+            words.append("--exclude-xattr=security.selinux")
+        # an earlier attempt can have left files
+        staging.create()
+        ended = self.backup.call_restic(*words)
+        if ended.status and NFS4_ACL in ended.errors and version >= (0, 18):
+            # only now, because a snapshot of the share keeps its ACLs
+            staging.create()
+            ended = self.backup.call_restic(*words, f"--exclude-xattr={NFS4_ACL}")
+        ended.checked()
+        os.rename(staging.work + path, staging.ready)
 
     def _create_storage(self, job: Job) -> None:
         for part in job.parts:

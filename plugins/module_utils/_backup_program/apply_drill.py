@@ -6,28 +6,21 @@
 
 from __future__ import annotations
 
-import http.client
-import json
 import os
-import socket
-from collections.abc import Mapping
-from contextlib import closing
-from pathlib import Path
-from typing import Any
 
 from .apply_backup import NothingHere, folders_in_use, lineage_of
 from .apply_build import Builder
-from .apply_files import unescaped
+from .apply_container import copy_of, start_container
 from .apply_load import Loader, check_repository, record_drill, recording_failure
-from .apply_programs import Container, next_run
+from .apply_programs import next_run
 from .apply_state import Backup, load, store
-from .job import FILES, SCHEDULED_DRILL, Job, Prepared
+from .job import FILES, SCHEDULED_DRILL, Job
 from .model import Failed
-from .mounts import TEMPORARY_LABEL, read_mounts, temporary_mounts
+from .mounts import read_mounts, temporary_mounts
+from .read_task import swarm_id
 from .records import read_record
 from .snapshots import Snapshot, choose
 
-SOCKET = "/var/run/docker.sock"
 START_SECONDS = 600
 
 
@@ -55,8 +48,8 @@ def run_drill(backup: Backup) -> Snapshot:
         store(_job_file(backup), job)
         prepared = builder.prepare(job)
         if job.method != FILES or settings.test_command:
-            _create_container(job.temporary_name, _copy_of(tasks[0], job, prepared, settings.service))
-            backup.programs.run("docker", "start", job.temporary_name)
+            new_mounts = temporary_mounts(tasks[0]["HostConfig"].get("Mounts") or (), prepared.replacements, job.temporary_name)
+            start_container(backup.programs, job.temporary_name, copy_of(tasks[0], new_mounts, job.temporary_name, settings.service))
             Loader(builder, job, START_SECONDS).run(settings.test_command)
     record_drill(backup)
     return snapshot
@@ -68,7 +61,9 @@ def finish_drill(backup: Backup, result: str) -> None:
         record_drill(backup, f"it was interrupted ({result})")
     document = load(_job_file(backup))
     if document:
-        Builder(backup, SCHEDULED_DRILL).discard(read_record(Job, document).sources)
+        builder = Builder(backup, SCHEDULED_DRILL)
+        builder.discard(read_record(Job, document).sources)
+        builder.storage.release()
         os.unlink(_job_file(backup))
 
 
@@ -80,47 +75,11 @@ def _last_snapshot(backup: Backup, snapshots: list[Snapshot]) -> Snapshot:
     """Choose the last complete snapshot, if possible of the data that this host has."""
     lineage = lineage_of(backup, folders_in_use(backup))
     complete = [snapshot for snapshot in snapshots if not snapshot.is_incomplete]
-    candidates = [snapshot for snapshot in complete if snapshot.lineage == lineage] or complete
+    swarm = swarm_id(backup.programs)
+    of_swarm = [snapshot for snapshot in complete if snapshot.swarm in ("", swarm)]
+    candidates = [snapshot for snapshot in of_swarm if snapshot.lineage == lineage] or of_swarm
+    if backup.settings.restore_only or not candidates:
+        candidates = complete
     if not candidates:
         raise Failed("its repository has no complete snapshot of it")
     return choose(candidates, candidates[-1].id, os.uname().nodename)
-
-
-def _copy_of(task: Container, job: Job, prepared: Prepared, service: str) -> dict[str, Any]:
-    """Define a container that is like a task, with the new data and without a network."""
-    mounts = temporary_mounts(task["HostConfig"].get("Mounts") or (), prepared.replacements, job.temporary_name)
-    host_config = {
-        **task["HostConfig"],
-        "Mounts": [*mounts, *_secret_mounts(task)],
-        "NetworkMode": "none",
-        "PortBindings": {},
-        "ExtraHosts": [f"{name}:127.0.0.1" for name in (service, task["Config"]["Hostname"])],
-        "LogConfig": {"Type": "local"},
-    }
-    labels = {TEMPORARY_LABEL: job.temporary_name}
-    return {**task["Config"], "Image": task["Image"], "Labels": labels, "HostConfig": host_config}
-
-
-def _secret_mounts(task: Container) -> list[dict[str, Any]]:
-    """Mount the secrets and configs of a task. Docker keeps them in a tmpfs, and `inspect` omits them."""
-    folder = Path(task["HostnamePath"]).parent / "mounts" / "secrets"
-    mounts = []
-    for line in Path(f"/proc/{task['State']['Pid']}/mountinfo").read_text(encoding="utf-8").splitlines():
-        fields = line.split()
-        source = folder / fields[3].lstrip("/")
-        if source.is_file():
-            mounts.append({"Type": "bind", "Source": str(source), "Target": unescaped(fields[4]), "ReadOnly": True})
-    return mounts
-
-
-def _create_container(name: str, definition: Mapping[str, Any]) -> None:
-    """Create a container through the API. The docker CLI would have its variables in a command line."""
-    with closing(http.client.HTTPConnection("docker")) as connection:
-        connection.sock = socket.socket(socket.AF_UNIX)
-        connection.sock.settimeout(120)
-        connection.sock.connect(SOCKET)
-        headers = {"Content-Type": "application/json"}
-        connection.request("POST", f"/containers/create?name={name}", json.dumps(definition), headers)
-        response = connection.getresponse()
-        if response.status != http.client.CREATED:
-            raise Failed(f"Docker does not create the temporary container: {json.load(response).get('message')}")

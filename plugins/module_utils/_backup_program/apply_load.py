@@ -15,11 +15,13 @@ from contextlib import contextmanager
 
 from . import apply_files as files
 from .apply_build import Builder
+from .apply_container import copy_of, start_container
 from .apply_programs import Container, Programs, attempts, last_lines, next_run
 from .apply_state import Backup
-from .databases import DATABASES
+from .databases import DATABASES, EXTENSION_LINES, PRELOAD, preload_arguments
 from .job import FILES, Job
 from .model import Failed
+from .read_task import ON_ANONYMOUS_VOLUME, anonymous_database
 
 GUESS_SECONDS = 60
 """How long a server gets to start if nothing shows when it is ready."""
@@ -55,6 +57,8 @@ class Loader:
         """Load the dump if there is one, run the test, and shut the container down. Raises Failed."""
         if self._job.method != FILES:
             self._await_server()
+            self._check_data_folder()
+            self._preload_extensions()
             self.load(self._container())
         if test_command:
             self._test(test_command)
@@ -70,7 +74,7 @@ class Loader:
             containers = self._programs.containers("--all", "--filter", f"label={self._builder.label}")
             if not containers:
                 raise Failed("the temporary task was removed. Run this again")
-            container = containers[0]
+            container = max(containers, key=lambda container: str(container.get("Created")))
             if container["State"]["Running"]:
                 return container
             if not can_still_start(container):
@@ -110,6 +114,30 @@ class Loader:
                 self._last_error(self._settings.command, min(10 if state else GUESS_SECONDS, self._wait_seconds))
                 return
         raise Failed(f"{timed_out}: its health check does not pass")
+
+    def _check_data_folder(self) -> None:
+        """Raises Failed if the loaded data would end with the temporary container."""
+        folder = anonymous_database(self._container(), [mount.target for mount in self._job.mounts])
+        if folder and (self._job.parts or self._job.snapshot.database):
+            raise Failed(ON_ANONYMOUS_VOLUME.format(service=self._settings.service, folder=folder))
+
+    def _preload_extensions(self) -> None:
+        """Restart PostgreSQL with the libraries that the dump needs at its start. No dump has the settings."""
+        if self._job.snapshot.database != "postgres":
+            return
+        arguments = preload_arguments(self._programs.run("sed", "-n", EXTENSION_LINES, self._builder.dump_path))
+        first = self._container()
+        pid_file = self._programs.run("docker", "exec", first["Id"], *PRELOAD, *arguments).strip() if arguments else ""
+        if not pid_file:
+            return
+        # A task cannot restart, and its secrets end with it. So a copy takes them over, and waits for the data.
+        name = self._job.temporary_name
+        second = copy_of(first, first["HostConfig"].get("Mounts") or (), name, self._settings.service)
+        second["Entrypoint"] = ["sh", "-c", 'while [ -e "$0" ]; do sleep 1; done; exec "$@"', pid_file]
+        second["Cmd"] = [*(first["Config"].get("Entrypoint") or ()), *(first["Config"].get("Cmd") or ())]
+        start_container(self._programs, f"{name}-restarted", second)
+        self._programs.run("docker", "stop", "-t", str(SHUTDOWN_SECONDS), first["Id"])
+        self._await_server()
 
     def _load_command(self) -> Sequence[str]:
         if self._database and self._job.snapshot.database:
@@ -156,7 +184,7 @@ def check_repository(backup: Backup) -> None:
     """Let restic check the repository and read a part of its data. Records and raises a failure."""
     percent = backup.settings.test_read_percent
     subset = [f"--read-data-subset={percent}%"] if percent else []
-    ended = backup.programs.patiently(lambda: backup.call_restic("check", "--quiet", *subset))
+    ended = backup.programs.patiently(lambda: backup.call_restic("check", "--quiet", *backup.lock_options(), *subset))
     if ended.status:
         # a repository that is down is not damaged
         backup.restic("cat", "config", "--no-lock")

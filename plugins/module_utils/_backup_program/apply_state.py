@@ -11,20 +11,24 @@ import json
 import re
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import asdict
 from typing import IO, Any
 
 from .apply_files import private_file, save
-from .apply_programs import Container, Ended, Programs
-from .model import FORMAT_VERSION, Busy, Failed, Settings, Status
+from .apply_programs import Container, Ended, Programs, Result
+from .apply_sftp import sftp_options
+from .model import FORMAT_VERSION, Busy, Failed, Settings, Status, TimedOut
 from .records import read_record
 from .snapshots import Snapshot, read_snapshot
 
 SETTINGS = "/etc/meshwork-swarm/backups"
 STATE = "/var/lib/meshwork-swarm/backups"
 CACHE = "/var/cache/meshwork-swarm/restic"
+NO_LOCK = ("--no-lock",)
+LOCK_SECONDS = 45
+"""restic tries to write its lock to a read-only repository for up to a quarter of an hour."""
 
 
 def load(path: str) -> dict[str, Any] | None:
@@ -103,12 +107,38 @@ class Backup:
     def call_restic(self, *words: str, stdout: IO[bytes] | int = subprocess.PIPE) -> Ended:
         """Run restic. The repository and the credentials are only in its environment. Raises Busy."""
         env = {"RESTIC_CACHE_DIR": CACHE, "RESTIC_REPOSITORY": self.settings.repository, **self.settings.env}
-        ended = self.programs.call(["restic", *words], env, stdout=stdout)
-        if ended.status and "already locked" in ended.errors:
-            # this removes only the locks of processes that have ended
-            self.programs.call(["restic", "unlock"], env)
-            ended.checked()
+        with sftp_options(self.settings) as options:
+            ended = self.programs.call(["restic", words[0], *options, *words[1:]], env, stdout=stdout)
+            if ended.status and "already locked" in ended.errors:
+                # this removes only the locks of processes that have ended
+                self.programs.call(["restic", "unlock", *options], env)
+                ended.checked()
         return ended
+
+    def lock_options(self) -> tuple[str, ...]:
+        """Return the option that restic needs if it cannot write its lock to the repository. Raises Busy."""
+        try:
+            Backup(self.settings, LOCK_SECONDS).restic("cat", "config")
+        except Busy:
+            raise
+        except Failed:
+            return NO_LOCK
+        return ()
+
+    def read_data(self, read: Callable[[Sequence[str]], Result], may_lock: bool = True) -> Result:
+        """Call `read` with options of restic, so that a prune, which moves the data of all snapshots, does not break it.
+
+        The first attempt waits for no other lock: that of a lost node stays for half an hour.
+        """
+        with suppress(Busy):
+            if may_lock and not self.lock_options():
+                return read(())
+        try:
+            return read(NO_LOCK)
+        except TimedOut:
+            raise
+        except Failed:
+            return self.programs.patiently(lambda: read(self.lock_options()))
 
     def restic(self, *words: str) -> str:
         """Run restic, and return its output. Raises Failed."""
@@ -120,7 +150,8 @@ class Backup:
 
     def snapshots(self) -> list[Snapshot]:
         """List its snapshots, beginning with the oldest."""
-        documents = json.loads(self.restic("snapshots", "--no-lock", "--json", "--tag", f"backup={self.name}"))
+        name = self.settings.restore_from or self.name
+        documents = json.loads(self.restic("snapshots", "--no-lock", "--json", "--tag", f"backup={name}"))
         return sorted(map(read_snapshot, documents or ()), key=lambda snapshot: snapshot.time)
 
     @contextmanager

@@ -6,12 +6,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 FORMAT_VERSION = 1
 """That of "volume-backup" in _core/formats.py: of the settings, the status and the snapshots."""
 DAY = 86400
+_LOGIN = r"((?P<user>\w[\w.@+-]*)@)?(?P<host>\w[\w.-]*|\[[\w:.]+\])"
 
 
 class Failed(Exception):
@@ -47,6 +49,11 @@ class Settings:
     test_schedule: str = ""
     test_command: tuple[str, ...] = ()
     test_read_percent: int = 10
+    restore_only: bool = False
+    restore_from: str = ""
+    saved_as: Mapping[str, str] = field(default_factory=dict)
+    ssh_key: str = field(default="", repr=False)
+    ssh_known_hosts: str = ""
 
     @property
     def sources(self) -> tuple[str, ...]:
@@ -82,6 +89,8 @@ class Status:
     generation: float = 0
     """The generations that the last restore has begun, and that the last backup has saved."""
     histories: tuple[History, ...] = ()
+    second_writer: str = ""
+    """The last snapshot of another swarm that saves under the same name."""
     testing: bool = False
     last_test: float = 0
     last_proof: float = 0
@@ -89,3 +98,15 @@ class Status:
     test_error: str = ""
     last_check: float = 0
     repository_error: str = ""
+
+
+def ssh_destination(repository: str) -> list[str]:
+    """Return the arguments with which ssh reaches a repository, [] if it is none of SFTP."""
+    match = re.match(rf"sftp://{_LOGIN}(:(?P<port>\d+))?/", repository) or re.match(rf"sftp:{_LOGIN}:", repository)
+    if not match:
+        return []
+    words = []
+    for option, part in (("-l", "user"), ("-p", "port")):
+        if match.groupdict().get(part):
+            words += [option, match[part]]
+    return [*words, match["host"].strip("[]")]

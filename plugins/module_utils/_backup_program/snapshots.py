@@ -6,7 +6,8 @@
 
 An *origin* is the random ID of one set of data. It follows the data through a move and a restore,
 and a new volume gets another one. A restore also starts a new *generation*, because the copy on a
-lost node has the same origin, and can come back.
+lost node has the same origin, and can come back. A snapshot also has the ID of its *swarm*, unless a
+release before 1.5.0 has made it, or a host that is in none.
 """
 
 from __future__ import annotations
@@ -24,10 +25,17 @@ from .model import DAY, FORMAT_VERSION, Failed, History
 LATEST = "latest"
 DUMP_FILE = "output"
 LISTED = 10
+LOCAL_TIME = "%Y-%m-%d %H:%M:%S %z"
 MANUAL_SECONDS = 7 * DAY
 """How long a manual snapshot stays, whatever `keep` says."""
 NEW_DATA_SECONDS = 7 * DAY
 """After this time with backups, data that has replaced other data counts as meant."""
+COPY_ENDED_SECONDS = 7 * DAY
+ORIGINAL_ENDED_SECONDS = 40 * DAY
+"""Of two writers, one no longer counts if the other has continued for this long.
+
+The earlier writer gets more time: it is usually production, and its backup can be a monthly one.
+"""
 
 
 @dataclass(frozen=True)
@@ -40,7 +48,7 @@ class Lineage:
 
 @dataclass(frozen=True)
 class Snapshot:
-    """A snapshot of restic. `tags` are those of the form key=value."""
+    """A snapshot of restic. A tag that is not of the form key=value has the value ""."""
 
     id: str
     time: float
@@ -50,7 +58,8 @@ class Snapshot:
     tags: Mapping[str, str]
 
     def __str__(self) -> str:
-        return f"{self.short_id} of {self.local_time} from {self.host}"
+        swarm = f" in swarm {self.swarm[:8]}" if self.swarm else ""
+        return f"{self.short_id} of {self.local_time} from {self.host}{swarm}"
 
     @property
     def short_id(self) -> str:
@@ -61,8 +70,16 @@ class Snapshot:
         return self.tags.get("origin", "")
 
     @property
+    def swarm(self) -> str:
+        return self.tags.get("swarm", "")
+
+    @property
+    def generation(self) -> int:
+        return int(self.tags.get("generation") or 0)
+
+    @property
     def lineage(self) -> Lineage:
-        return Lineage(self.origin, int(self.tags.get("generation", 0)))
+        return Lineage(self.origin, self.generation)
 
     @property
     def database(self) -> str:
@@ -94,30 +111,51 @@ class Snapshot:
         return ""
 
 
+@dataclass(frozen=True)
+class Own:
+    """What a host knows about its own data."""
+
+    swarm: str = ""
+    restored: float = 0
+    """When it has last restored this backup."""
+    saved: str = ""
+    """The short ID of the last snapshot that it has made."""
+    in_use: Lineage | None = None
+    """The data on which it runs the service."""
+
+
+STRANGER = Own()
+Swarms = Mapping[str, Sequence[Snapshot]]
+"""The snapshots of each swarm. "" has those whose swarm is not known."""
+
+
 def read_snapshot(document: Mapping[str, Any]) -> Snapshot:
     """Read an entry of `restic snapshots --json`."""
     # Python 3.9 reads neither nanoseconds nor Z
     moment = datetime.fromisoformat(re.sub(r"\.\d+", "", document["time"]).replace("Z", "+00:00"))
-    tags = dict(tag.split("=", 1) for tag in document.get("tags") or () if "=" in tag)
+    tags = {}
+    for tag in document.get("tags") or ():
+        key, _equals, value = tag.partition("=")
+        tags[key] = value
     return Snapshot(
         id=document["id"],
         time=moment.timestamp(),
-        local_time=f"{moment:%Y-%m-%d %H:%M:%S %z}",
+        local_time=moment.strftime(LOCAL_TIME),
         host=document["hostname"],
         paths=tuple(sorted(document["paths"])),
         tags=tags,
     )
 
 
-def choose(snapshots: Sequence[Snapshot], wanted: str, host: str, restored: float = 0) -> Snapshot:
+def choose(snapshots: Sequence[Snapshot], wanted: str, host: str, own: Own | float = STRANGER) -> Snapshot:
     """Choose the snapshot with an ID, or the latest one. Raises Failed.
 
-    `snapshots` begin with the oldest. `restored` is when the host has last restored this backup.
+    `snapshots` begin with the oldest.
     """
     if not snapshots:
         raise Failed("its repository has no snapshot of it. Check the name and the repository in swarm_backups")
     if wanted == LATEST:
-        snapshot = _latest(snapshots, host, restored)
+        snapshot = _latest(snapshots, host, own if isinstance(own, Own) else Own(restored=own))
     else:
         matches = [snapshot for snapshot in snapshots if snapshot.id.startswith(wanted)]
         if len(matches) != 1 or not wanted:
@@ -129,25 +167,130 @@ def choose(snapshots: Sequence[Snapshot], wanted: str, host: str, restored: floa
     return snapshot
 
 
-def _latest(snapshots: Sequence[Snapshot], host: str, restored: float) -> Snapshot:
-    """Return the latest snapshot, unless it can be of an empty volume or an abandoned copy."""
-    latest = snapshots[-1]
+def _latest(snapshots: Sequence[Snapshot], host: str, own: Own) -> Snapshot:
+    """Return the latest snapshot, unless it can be of another swarm, an empty volume or an abandoned copy."""
+    swarms = _by_swarm(snapshots, own)
+    if own.swarm and own.swarm in swarms:
+        swarm = own.swarm
+    else:
+        swarm = next(name for name, made in swarms.items() if made[-1] == snapshots[-1])
+        _check_one_writer(swarms, swarm)
+    # one without a swarm can be of this swarm
+    ours = _in_order(snapshots, swarms[swarm], swarms.get("", ()))
+    latest = ours[-1]
     if latest.is_incomplete:
-        raise _ask_for_id("its latest snapshot lacks files that restic could not read", snapshots)
-    generation = latest.lineage.generation
-    candidates = list({snapshot.lineage: snapshot for snapshot in snapshots}.values())
-    last_restore = max(restored, *(snapshot.lineage.generation for snapshot in snapshots))
-    if generation < last_restore <= latest.time:
-        reason = "its latest snapshot is not of the restored data. The old node can still be running"
-        raise _ask_for_id(reason, candidates)
-    # a restore has settled which of the earlier data counts
-    rivals = [snapshot for snapshot in snapshots if snapshot.time >= min(generation, latest.time)]
-    has_one_origin = all(snapshot.origin == latest.origin for snapshot in rivals)
-    continues_first_data = latest.origin == rivals[0].origin and latest.host == host
-    if not has_one_origin and not continues_first_data:
-        reason = "its snapshots are of different data, for example of a new, empty volume"
-        raise _ask_for_id(reason, candidates)
+        raise _ask_for_id("its latest snapshot lacks files that restic could not read", ours)
+    if not latest.swarm and swarms[swarm][-1].swarm:
+        raise _ask_for_id("an earlier release has made its latest snapshot, which can be of another swarm", _last_of_each(ours))
+    replaced = [made for name, made in swarms.items() if name not in _concurrent(swarms, swarm)]
+    _check_origin(_in_order(snapshots, ours, *replaced), latest, host)
+    # a restore in this swarm says nothing about the data of another one
+    _check_generation(ours, host, own if swarm in ("", own.swarm) else STRANGER)
     return latest
+
+
+def _in_order(snapshots: Sequence[Snapshot], *groups: Sequence[Snapshot]) -> list[Snapshot]:
+    ids = {snapshot.id for snapshot in itertools.chain(*groups)}
+    return [snapshot for snapshot in snapshots if snapshot.id in ids]
+
+
+def _last_of_each(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
+    return list({snapshot.lineage: snapshot for snapshot in snapshots}.values())
+
+
+def _by_swarm(snapshots: Sequence[Snapshot], own: Own) -> dict[str, list[Snapshot]]:
+    """Group snapshots. One without a swarm belongs to the swarm in which its host has continued to save the same data."""
+    continued: dict[tuple[str, Lineage], str] = {}
+    for snapshot in snapshots:
+        if snapshot.swarm or snapshot.short_id == own.saved:
+            continued.setdefault((snapshot.host, snapshot.lineage), snapshot.swarm or own.swarm)
+    swarms: dict[str, list[Snapshot]] = {}
+    for snapshot in snapshots:
+        swarm = snapshot.swarm or continued.get((snapshot.host, snapshot.lineage), "")
+        swarms.setdefault(swarm, []).append(snapshot)
+    return swarms
+
+
+def _began(swarms: Swarms, swarm: str) -> float:
+    """Find when a swarm got its data: with the restore before its first snapshot, if it has made one."""
+    first = swarms[swarm][0]
+    for snapshot in itertools.chain(*swarms.values()):
+        # the hosts have kept their volumes from an earlier swarm
+        if snapshot.lineage == first.lineage and snapshot.time < first.time:
+            return first.time
+    return min(first.generation or first.time, first.time)
+
+
+def _concurrent(swarms: Swarms, swarm: str) -> list[str]:
+    """List the other swarms that have saved since this one began. It has replaced the rest."""
+    began = _began(swarms, swarm)
+    return [name for name, made in swarms.items() if name != swarm and made[-1].time > began]
+
+
+def _check_one_writer(swarms: Swarms, swarm: str) -> None:
+    """Raises Failed if another swarm can have the data that the user means."""
+    latest = swarms[swarm][-1]
+    rivals = []
+    for name in _concurrent(swarms, swarm):
+        is_copy = _began(swarms, name) > _began(swarms, swarm)
+        if latest.time - swarms[name][-1].time < (COPY_ENDED_SECONDS if is_copy else ORIGINAL_ENDED_SECONDS):
+            rivals.append(swarms[name][-1])
+    if rivals:
+        raise _ask_for_id("several swarms have saved it at the same time, for example production and staging", [*rivals, latest])
+
+
+def _check_origin(snapshots: Sequence[Snapshot], latest: Snapshot, host: str) -> None:
+    """Raises Failed if the latest snapshot can be of a volume that has started empty."""
+    # a restore has settled which of the earlier data counts
+    rivals = [snapshot for snapshot in snapshots if snapshot.time >= min(latest.generation, latest.time)]
+    others = [snapshot for snapshot in rivals if snapshot.origin != latest.origin]
+    if not others:
+        return
+    reason = "its snapshots are of different data"
+    if latest.origin != rivals[0].origin:
+        earlier = [snapshot for snapshot in rivals if snapshot.origin == rivals[0].origin][-1]
+        restored = [snapshot for snapshot in others if snapshot.generation > earlier.generation]
+        reason += (
+            f". The latest one, {latest.short_id}, is of a new volume, which can be empty. "
+            f"The last one of the earlier data is {(restored or [earlier])[-1].short_id}"
+        )
+    elif latest.host == host:
+        return
+    raise _ask_for_id(reason, _last_of_each(snapshots))
+
+
+def _check_generation(snapshots: Sequence[Snapshot], host: str, own: Own) -> None:
+    """Raises Failed if a restore has left two copies of the data, and the latest snapshot can be of the wrong one."""
+    latest = snapshots[-1]
+    copies = _last_of_each(snapshots)
+    restores = [copy.generation for copy in copies if latest.time - copy.time < COPY_ENDED_SECONDS]
+    if latest.generation < max(own.restored, *restores) <= latest.time:
+        raise _ask_for_id("its latest snapshot is not of the restored data. The old node can still be running", copies)
+    if own.restored >= latest.generation or own.in_use == latest.lineage:
+        return
+    is_in_use = own.in_use is not None and own.in_use.origin == latest.origin and own.in_use.generation < latest.generation
+    for copy in copies:
+        has_continued = copy.generation < latest.generation < copy.time and latest.time - copy.time < ORIGINAL_ENDED_SECONDS
+        is_of_lost_node = bool(copy.swarm) and copy.host != host
+        if has_continued and not is_of_lost_node:
+            is_in_use = True
+    if is_in_use:
+        raise _ask_for_id("its latest snapshot is of a restored copy, and the original has stayed in use, as in a rehearsal", copies)
+
+
+def second_writer(snapshots: Sequence[Snapshot], own: Own, now: float) -> str:
+    """Describe the last snapshot of another swarm that saves beside this one, "" if none does."""
+    swarms = _by_swarm(snapshots, own)
+    began = _began(swarms, own.swarm) if own.swarm in swarms else own.restored
+    if not own.swarm or not began:
+        return ""
+    for name, made in swarms.items():
+        last = made[-1]
+        is_copy = own.in_use is not None and last.generation > own.in_use.generation and last.origin == own.in_use.origin
+        is_foreign = name != own.swarm and (bool(name) or is_copy)
+        if is_foreign and last.time > max(began, now - COPY_ENDED_SECONDS):
+            return str(last)
+    return ""
 
 
 def _ask_for_id(reason: str, snapshots: Sequence[Snapshot]) -> Failed:

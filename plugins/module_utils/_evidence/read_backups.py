@@ -11,27 +11,30 @@ from dataclasses import asdict
 from pathlib import Path
 
 from .._backup_program import apply_state
-from .._backup_program.apply_backup import unrestored_snapshot
 from .._backup_program.apply_state import Backup
-from .._backup_program.model import Failed
+from .._backup_program.model import Failed, Settings, Status
 from .._core.table import Json
+from .._volume_backups.read_health import Health, read_health
 from .._volume_backups.report import BackupReport
 
 
 def read_backups(clock: float, services: Collection[str]) -> list[Json]:
     """Report each backup, without its credentials. `services` have a container here."""
     reports = []
+    backups = []
     for path in sorted(Path(apply_state.SETTINGS).glob("*.json")):
         try:
-            reports.append(_report(Backup.named(path.stem, 30), clock, services))
+            backup = Backup.named(path.stem)
+            backups.append((backup.settings, backup.status()))
         except (Failed, OSError) as error:
             reports.append(BackupReport(path.stem, has_data=True, error=str(error), last_attempt=clock))
+    health = read_health([settings for settings, _status in backups if not settings.service or settings.service in services])
+    for settings, status in backups:
+        reports.append(_report(settings, status, health.get(settings.name, Health()), clock, services))
     return [asdict(report) for report in reports]
 
 
-def _report(backup: Backup, clock: float, services: Collection[str]) -> BackupReport:
-    settings = backup.settings
-    status = backup.status()
+def _report(settings: Settings, status: Status, health: Health, clock: float, services: Collection[str]) -> BackupReport:
     has_task = bool(settings.service) and settings.service in services
     return BackupReport(
         name=settings.name,
@@ -40,14 +43,17 @@ def _report(backup: Backup, clock: float, services: Collection[str]) -> BackupRe
         last_success=status.last_success or None,
         age=max(clock - status.last_success, 0) if status.last_success else None,
         last_attempt=status.last_attempt or None,
-        error=status.error,
-        overdue=clock > status.due + settings.timeout,
+        error="" if settings.restore_only else status.error,
+        overdue=not settings.restore_only and clock > status.due + settings.timeout,
         snapshot=status.snapshot,
         in_repository=status.histories[-1].latest if status.histories else "",
-        warning=status.warning,
+        warning=status.warning or health.warning,
         restored=status.restored,
         generation=status.generation,
-        unrestored=unrestored_snapshot(backup) if has_task else "",
+        unrestored=health.unrestored,
+        obstacle=health.obstacle,
+        second_writer=health.second_writer,
+        restore_only=settings.restore_only,
         last_proof=status.last_proof,
         proof_age=max(clock - status.last_proof, 0) if status.last_proof else None,
         last_test=status.last_test,

@@ -9,19 +9,20 @@ from __future__ import annotations
 import inspect
 import shutil
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 from .._backup_program import apply_state as state
-from .._backup_program import apply_timer
-from .._backup_program.apply_backup import unrestored_snapshot
+from .._backup_program import apply_timer, read_repository
 from .._backup_program.apply_programs import next_run
 from .._backup_program.apply_state import Backup
-from .._backup_program.model import Failed, Settings, TimedOut
-from .._backup_program.snapshots import histories
+from .._backup_program.model import Failed, Settings, TimedOut, ssh_destination
+from .._backup_program.read_task import swarm_id
+from .._backup_program.snapshots import COPY_ENDED_SECONDS, Snapshot, histories
 from .._core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from .._core.errors import SwarmError, sentence
 from .._core.lock_holder import run_option
@@ -32,6 +33,8 @@ from .._service_data.read_filesystems import filesystems
 from .._system.host import Host
 from .model import BACKUP, BACKUPS, DRILL, LAUNCHER, PACKAGE, PROGRAM, UNITS, parse_backups, schedules, unit, unit_files
 from .plan import SetTimer, Timers, plan_backups
+from .read_health import read_health
+from .report import SECOND_WRITER, SECOND_WRITER_FIX
 
 RELOAD = Command(("systemctl", "daemon-reload"))
 REPOSITORY_SECONDS = 120
@@ -51,10 +54,11 @@ def reported(where: str) -> Iterator[None]:
 def program_files() -> dict[str, str]:
     """Return the source of the program of the timers, by its path on the host."""
     files = {f"{PACKAGE}/__init__.py": "# Managed by meshwork.swarm\n"}
-    # apply_timer has imported all files of its folder
+    # these two have imported all files of their folder
+    packages = {module.__name__.rpartition(".")[0] for module in (apply_timer, read_repository)}
     for name, module in sorted(sys.modules.items()):
         package, _dot, file = name.rpartition(".")
-        if package == apply_timer.__name__.rpartition(".")[0]:
+        if package in packages:
             files[f"{PACKAGE}/{file}.py"] = inspect.getsource(module)
     files[PROGRAM] = LAUNCHER
     return files
@@ -67,19 +71,20 @@ class BackupsWork(Reconciliation[Timers]):
         self.requested = parse_backups(module.params["backups"])
         self._module = module
         self._host = Host(timeout=180)
+        self._warnings: tuple[str, ...] | None = None
 
     def read(self) -> Timers:
         with reported("swarm_backups"):
             installed = {path.stem: Backup.named(path.stem).settings for path in sorted(Path(state.SETTINGS).glob("*.json"))}
         complete = set()
         bad_schedules = {}
-        warnings = []
+        if self._warnings is None:
+            self._warnings = tuple(_data_warnings([backup.settings for backup in self.requested if backup.is_present], installed))
         for backup in self.requested:
             if not backup.is_present:
                 continue
             if installed.get(backup.name) == backup.settings and self._is_complete(backup.settings):
                 complete.add(backup.name)
-                warnings += _data_warnings(backup.settings)
                 continue
             for schedule in schedules(backup.settings).values():
                 try:
@@ -87,7 +92,7 @@ class BackupsWork(Reconciliation[Timers]):
                 except Failed as error:
                     bad_schedules[schedule] = str(error)
         has_restic = self._host.has("restic")
-        return Timers(installed, frozenset(complete), has_restic, bad_schedules, filesystems(), _lacks_epel(), tuple(warnings))
+        return Timers(installed, frozenset(complete), has_restic, bad_schedules, filesystems(), _lacks_epel(), self._warnings)
 
     def _outdated_files(self, settings: Settings) -> list[WriteFile]:
         files = {**program_files(), **unit_files(settings, sys.executable)}
@@ -100,6 +105,8 @@ class BackupsWork(Reconciliation[Timers]):
         if not is_private or not has_status or self._outdated_files(settings):
             return False
         timers = [unit(settings.name, "timer", work) for work in schedules(settings)]
+        if not timers:
+            return True
         shown = self._host.run(Command(("systemctl", "show", "--property=ActiveState,UnitFileState", *timers)))
         return set(shown.output.split()) == {"ActiveState=active", "UnitFileState=enabled"}
 
@@ -118,14 +125,15 @@ class BackupsWork(Reconciliation[Timers]):
     def _install(self, settings: Settings) -> None:
         """Install a backup. The settings come last, so an interrupted run has the same step again."""
         open_repository(settings)
-        begin_status(settings)
-        if not settings.test_schedule:
-            self._remove_units(settings.name, DRILL)
+        snapshots = begin_status(settings)
+        for work in (BACKUP, DRILL):
+            if work not in schedules(settings):
+                self._remove_units(settings.name, work)
         timers = [unit(settings.name, "timer", work) for work in schedules(settings)]
-        start = [Command(("systemctl", verb, *timers)) for verb in ("enable", "restart")]
+        start = [Command(("systemctl", verb, *timers)) for verb in ("enable", "restart") if timers]
         self._host.do(Commands((*self._outdated_files(settings), RELOAD, *start)))
         state.store(f"{state.SETTINGS}/{settings.name}.json", settings)
-        for warning in _data_warnings(settings):
+        for warning in (*_data_warnings([settings], {settings.name: settings}), *repository_warnings(settings, snapshots)):
             self._module.warn(warning)
 
     def _remove_units(self, name: str, work: str) -> None:
@@ -150,7 +158,10 @@ class BackupsWork(Reconciliation[Timers]):
     def show(self, state: Timers) -> Document:
         shown = {}
         for name, settings in state.settings.items():
-            shown[name] = {option: value for option, value in asdict(settings).items() if value and option != "name"}
+            shown[name] = {option: value for option, value in asdict(settings).items() if value and option not in ("name", "ssh_key")}
+            if settings.ssh_key:
+                # no output shows the values of `env`
+                shown[name]["env"]["ssh_key"] = settings.ssh_key
         return shown
 
 
@@ -160,21 +171,44 @@ def _lacks_epel() -> bool:
     return not any(b"epel" in path.read_bytes().lower() for path in Path("/etc/yum.repos.d").glob("*.repo"))
 
 
-def _data_warnings(settings: Settings) -> list[str]:
-    """Repeat the warning of the last backup, and warn about new data beside the snapshots of other data."""
-    backup = Backup(settings, 30)
-    warnings = []
-    # Docker can be stopped, and the run is to start it
-    with suppress(Failed):
-        if backup.status().warning and (backup.tasks() or not settings.service):
-            warnings.append(f"backup {backup.name}: {backup.status().warning}.")
-    snapshot = unrestored_snapshot(backup)
-    if snapshot:
-        warnings.append(
-            f"backup {backup.name}: service {settings.service} runs on new data, and the repository has snapshot {snapshot} "
-            "of earlier data. Run restore_volume to bring it back. With `restore_on_create: true`, site does so for a new service."
+def _data_warnings(backups: Sequence[Settings], installed: Mapping[str, Settings]) -> Iterator[str]:
+    """Warn about the backups whose data is on this host."""
+    found = read_health(backups)
+    for settings in backups:
+        where = f"backup {settings.name}"
+        health = found[settings.name]
+        if health.obstacle:
+            yield f"{where}: {health.obstacle}."
+        # the new settings can be the fix for what the last run has recorded
+        if installed.get(settings.name) != settings:
+            continue
+        if health.repository_error:
+            yield f"{where}: the node with its data cannot read the repository: {health.repository_error}."
+        if health.warning:
+            yield f"{where}: {health.warning}."
+        if health.second_writer:
+            yield f"{where}: {SECOND_WRITER.format(snapshot=health.second_writer)}. {SECOND_WRITER_FIX}."
+        if health.unrestored:
+            yield (
+                f"{where}: service {settings.service} runs on new data, and the repository has snapshot {health.unrestored} "
+                "of earlier data. Run restore_volume to bring it back. With `restore_on_create: true`, site does so for a new service."
+            )
+
+
+def repository_warnings(settings: Settings, snapshots: Sequence[Snapshot]) -> Iterator[str]:
+    """Warn if new settings have nothing to restore, or begin to save where another swarm does."""
+    where = f"backup {settings.name}"
+    if settings.restore_only:
+        if not snapshots:
+            name = settings.restore_from or settings.name
+            yield f"{where}: it only restores, and its repository has no snapshot of {name}. Give the saved name in restore_from."
+        return
+    recent = [snapshot for snapshot in snapshots if snapshot.swarm and time.time() - snapshot.time < COPY_ENDED_SECONDS]
+    if recent and swarm_id(Backup(settings, 30).programs) not in {snapshot.swarm for snapshot in snapshots}:
+        yield (
+            f"{where}: this swarm continues the snapshots of another one, after {recent[-1]}. "
+            "If that swarm still runs, as with staging or a rehearsal, set `restore_only: true` here, and run site again."
         )
-    return warnings
 
 
 def open_repository(settings: Settings) -> None:
@@ -190,6 +224,10 @@ def open_repository(settings: Settings) -> None:
             raise Failed(f"{reason}. Check its address") from None
         if "unsupported repository version" in str(error):
             raise Failed(f"{reason}. A newer restic has created it. Install restic 0.14 or later here") from None
+        if ssh_destination(settings.repository) and "unable to start the sftp session" in str(error):
+            raise Failed(f"{reason}. Check its address, and give the entry a valid ssh_key and ssh_known_hosts") from None
+        if settings.restore_only:
+            raise Failed(f"{reason}. Check `repository` and `password`: an entry with restore_only creates none") from None
         try:
             # this refuses a repository that exists
             Backup(settings, REPOSITORY_SECONDS).restic("init")
@@ -197,23 +235,25 @@ def open_repository(settings: Settings) -> None:
             raise Failed(f"{reason}. It cannot create it either: {second}") from None
 
 
-def begin_status(settings: Settings) -> None:
-    """Note what the repository has, and when the timers of new settings are due."""
+def begin_status(settings: Settings) -> list[Snapshot]:
+    """Note what the repository has, and when the timers of new settings are due. Returns the snapshots."""
     backup = Backup(settings, REPOSITORY_SECONDS)
-    known = histories(backup.snapshots())
+    snapshots = backup.snapshots()
     earlier = state.load(f"{state.SETTINGS}/{settings.name}.json") or {}
     with backup.recording() as status:
-        status.histories = known
+        status.histories = histories(snapshots)
+        status.second_writer = ""
         status.warning = ""
         status.next_run = next_run(settings.schedule)
         # a change of other options must not hide that a backup is overdue
-        if not status.due or earlier.get("schedule") != settings.schedule:
+        if not status.due or earlier.get("restore_only") or earlier.get("schedule") != settings.schedule:
             status.due = status.next_run
         if settings.test_schedule and (not status.test_due or earlier.get("test_schedule") != settings.test_schedule):
             status.test_due = next_run(settings.test_schedule)
         if earlier.get("repository") != settings.repository:
             status.repository_error = ""
             status.last_proof = 0
+    return snapshots
 
 
 def options() -> Json:

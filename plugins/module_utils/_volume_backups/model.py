@@ -12,8 +12,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from .._backup_program.databases import DATABASES
-from .._backup_program.model import Settings
+from .._backup_program.model import Settings, ssh_destination
 from .._backup_program.records import read_record
+from .._backup_program.retention import PERIODS
 from .._core.errors import InvalidOptions, SwarmError
 from .._core.item import parse_items
 from .._core.table import Document
@@ -41,7 +42,6 @@ raise SystemExit(main(*sys.argv[1:]))
 _NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]{0,199}")
 _OWN_ENV = re.compile(r"RESTIC_(PASSWORD|REPOSITORY).*")
 _TEXTS = {"type": "list", "elements": "str"}
-_PERIODS = ("last", "hourly", "daily", "weekly", "monthly", "yearly")
 OPTIONS: Document = {
     "name": {"type": "str", "required": True},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
@@ -53,11 +53,16 @@ OPTIONS: Document = {
     "command": _TEXTS,
     "restore_command": _TEXTS,
     "restore_on_create": {"type": "bool", "default": False},
+    "restore_only": {"type": "bool", "default": False},
+    "restore_from": {"type": "str"},
+    "saved_as": {"type": "dict"},
     "repository": {"type": "str"},
     "password": {"type": "str", "no_log": True},
     "env": {"type": "dict"},
+    "ssh_key": {"type": "str", "no_log": True},
+    "ssh_known_hosts": {"type": "str"},
     "schedule": {"type": "str", "default": "daily"},
-    "keep": {"type": "dict", "options": {period: {"type": "int"} for period in _PERIODS}},
+    "keep": {"type": "dict", "options": {period: {"type": "int"} for period in PERIODS}},
     "forget_without_origin": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 3600},
     "test_schedule": {"type": "str"},
@@ -95,8 +100,7 @@ def parse_backups(entries: Sequence[Document]) -> tuple[RequestedBackup, ...]:
 
 def _mistakes(entry: Document) -> Iterator[str]:
     names = [("name", entry["name"]), *(("volumes", name) for name in entry["volumes"] or ())]
-    if entry["service"]:
-        names.append(("service", entry["service"]))
+    names += [(option, entry[option]) for option in ("service", "restore_from") if entry[option]]
     for option, name in names:
         if not _NAME.fullmatch(name):
             yield f".{option}: {name!r} is not valid. Use letters, digits, _, . and -."
@@ -107,6 +111,31 @@ def _mistakes(entry: Document) -> Iterator[str]:
             yield f": the option {option} is missing."
     yield from _mistakes_in_data(entry)
     yield from _mistakes_in_values(entry)
+    yield from _mistakes_in_names(entry)
+    yield from _mistakes_in_ssh(entry)
+
+
+def _mistakes_in_names(entry: Document) -> Iterator[str]:
+    if entry["restore_from"] and not entry["restore_only"]:
+        yield ".restore_from: an entry that saves restores its own snapshots. Set `restore_only: true`, or remove restore_from."
+    sources = [*(entry["volumes"] or ()), *map(posixpath.normpath, entry["folders"] or ())]
+    if entry["saved_as"] and not sources:
+        yield ".saved_as: a dump is restored into the volumes of `service`, whatever their names are. Remove saved_as."
+        return
+    for source, saved in (entry["saved_as"] or {}).items():
+        if posixpath.normpath(str(source)) not in sources:
+            yield f".saved_as: {source!r} is not in volumes or folders. Write `{sources[0]}: NAME`, with its name in the snapshots."
+        elif not isinstance(saved, str) or not (_NAME.fullmatch(saved) or saved.startswith("/")):
+            yield f".saved_as: {saved!r} is not valid. Use the name of a volume, or an absolute path."
+
+
+def _mistakes_in_ssh(entry: Document) -> Iterator[str]:
+    if (entry["ssh_key"] or entry["ssh_known_hosts"]) and not ssh_destination(entry["repository"] or ""):
+        yield ": ssh_key and ssh_known_hosts need a repository such as sftp:USER@HOST:/PATH. Correct it, or remove them."
+    if entry["ssh_key"] and not re.search(r"PRIVATE KEY-----\r?\n", entry["ssh_key"]):
+        yield ".ssh_key: this is no private key. Give the contents of its file, with the line breaks."
+    if entry["ssh_known_hosts"] and not re.search(r"\S[ \t]+\S+[ \t]+AAAA", entry["ssh_known_hosts"]):
+        yield ".ssh_known_hosts: this has no line of the form HOST TYPE KEY. Give the output of `ssh-keyscan HOST`."
 
 
 def _mistakes_in_values(entry: Document) -> Iterator[str]:
@@ -146,11 +175,18 @@ def _mistakes_in_data(entry: Document) -> Iterator[str]:
 def _settings(entry: Document) -> Settings:
     values = {option: value for option, value in entry.items() if value is not None}
     values["folders"] = [posixpath.normpath(folder) for folder in values.get("folders", ())]
+    values["saved_as"] = {posixpath.normpath(str(new)): posixpath.normpath(str(old)) for new, old in values.get("saved_as", {}).items()}
     values["keep"] = {period: count for period, count in values.get("keep", KEEP).items() if count}
-    values["env"] = {name: str(value) for name, value in values.get("env", {}).items()}
+    values["env"] = {name: _text(value) for name, value in values.get("env", {}).items()}
     # no output shows the values of `env`. restic also strips a password that it reads from a file
     values["env"]["RESTIC_PASSWORD"] = values.get("password", "").strip()
     return read_record(Settings, values)
+
+
+def _text(value: object) -> str:
+    if value is None:
+        return ""
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def unit(name: str, kind: str, work: str = BACKUP) -> str:
@@ -160,9 +196,10 @@ def unit(name: str, kind: str, work: str = BACKUP) -> str:
 
 def schedules(settings: Settings) -> dict[str, str]:
     """Return the schedule of each timer that a backup has."""
+    timers = {} if settings.restore_only else {BACKUP: settings.schedule}
     if settings.test_schedule:
-        return {BACKUP: settings.schedule, DRILL: settings.test_schedule}
-    return {BACKUP: settings.schedule}
+        timers[DRILL] = settings.test_schedule
+    return timers
 
 
 def unit_files(settings: Settings, python: str) -> dict[str, str]:

@@ -42,6 +42,8 @@ class SetTimer:
         timer = unit(self.backup.name, "timer")
         if not self.backup.is_present:
             return f"systemctl disable --now {timer}; remove its files"
+        if self.backup.settings.restore_only:
+            return f"restic cat config; write {PROGRAM} and the settings"
         return f"restic cat config || restic init; write {PROGRAM}, the settings and the units; systemctl enable --now {timer}"
 
 
@@ -68,9 +70,12 @@ def plan_backups(requested: Sequence[RequestedBackup], current: Timers) -> Plan[
 def _install_step(backup: RequestedBackup, action: str) -> Step:
     settings = backup.settings
     description = f"{action} backup {backup.name}, with the schedule {settings.schedule}"
+    impact = f"service {settings.service} does not answer during each backup" if settings.pause else ""
+    if settings.restore_only:
+        description = f"{action} backup {backup.name}, only for restores"
+        impact = "this swarm makes no snapshots of it"
     if settings.test_schedule:
         description += f" and a drill at {settings.test_schedule}"
-    impact = f"service {settings.service} does not answer during each backup" if settings.pause else ""
     return Step(action, f"backup {backup.name}", description, SetTimer(backup), impact)
 
 
@@ -84,7 +89,8 @@ def _problems(present: Sequence[RequestedBackup], current: Timers) -> Iterator[P
 
 def _warnings(requested: Sequence[RequestedBackup], current: Timers) -> Iterator[str]:
     for name in sorted(current.settings.keys() - {backup.name for backup in requested}):
-        yield f"backup {name}: its timer runs, but it is not in swarm_backups. To remove it, list it with `state: absent`."
+        left = "its credentials are on this host" if current.settings[name].restore_only else "its timer runs"
+        yield f"backup {name}: {left}, but it is not in swarm_backups. To remove it, list it with `state: absent`."
     present = [backup.settings for backup in requested if backup.is_present]
     if present and not current.restic and current.lacks_epel:
         yield "swarm_backups: restic comes from EPEL, which this host does not seem to have. Install epel-release, or restic itself, first."

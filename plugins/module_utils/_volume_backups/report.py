@@ -14,6 +14,8 @@ from .._backup_program.records import read_record
 from .._core.table import Document
 
 Seconds = Optional[float]
+SECOND_WRITER = "another swarm also saves under this name, most recently snapshot {snapshot}"
+SECOND_WRITER_FIX = "In the swarm that has the copy, set `restore_only: true`. Then remove its snapshots with `restic forget`"
 
 
 @dataclass(frozen=True)
@@ -37,6 +39,9 @@ class BackupReport:
     generation: float = 0
     unrestored: str = ""
     """The last snapshot of earlier data, if the service runs on new data."""
+    obstacle: str = ""
+    second_writer: str = ""
+    restore_only: bool = False
     last_proof: float = 0
     proof_age: Seconds = None
     last_test: float = 0
@@ -44,6 +49,16 @@ class BackupReport:
     test_overdue: bool = False
     last_check: float = 0
     repository_error: str = ""
+
+
+@dataclass(frozen=True)
+class Attempt:
+    """The result of one backup of the playbook backup_volume on one host. Check mode has neither a snapshot nor an error."""
+
+    name: str
+    snapshot: str = ""
+    error: str = ""
+    warnings: tuple[str, ...] = ()
 
 
 def backup_states(evidence: Mapping[str, Document]) -> list[BackupReport]:
@@ -58,7 +73,7 @@ def backup_states(evidence: Mapping[str, Document]) -> list[BackupReport]:
         if len(holders) > 1:
             states += [_with_drills(holder, reports) for holder in holders]
         else:
-            holder = holders[0] if holders else BackupReport(reports[0].name, reports[0].service)
+            holder = holders[0] if holders else BackupReport(reports[0].name, reports[0].service, restore_only=reports[0].restore_only)
             states.append(_with_drills(_with_snapshot(holder, reports), reports))
     return states
 

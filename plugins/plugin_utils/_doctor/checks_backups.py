@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from ...module_utils._evidence.cluster import Cluster
 from ...module_utils._volume_backups.model import DRILL, unit
-from ...module_utils._volume_backups.report import BackupReport, backup_states
+from ...module_utils._volume_backups.report import SECOND_WRITER, SECOND_WRITER_FIX, BackupReport, backup_states
 from .cases import TASKS, Case
 from .model import HINT, NOT_CHECKED, UNKNOWN, Finding, Note, duration
 
@@ -28,6 +28,8 @@ def _is_unknown(cluster: Cluster, state: BackupReport) -> bool:
 
 
 def _last_snapshot(state: BackupReport) -> str:
+    if state.restore_only:
+        return "it saves nothing because of restore_only"
     if state.age is None and state.in_repository:
         return f"its repository has the earlier snapshot {state.in_repository}"
     if state.age is None:
@@ -45,6 +47,8 @@ def _missed_backup(cluster: Cluster, state: BackupReport) -> str:
     """Say why there is no current snapshot, "" if there is one."""
     if state.error:
         return "its last run has failed"
+    if state.obstacle:
+        return "it cannot work"
     # a misspelled service would otherwise show only after the first night
     if state.service and cluster.live and all(service["name"] != state.service for service in cluster.services):
         return f"the swarm has no service {state.service}"
@@ -52,8 +56,8 @@ def _missed_backup(cluster: Cluster, state: BackupReport) -> str:
 
 
 def _missed_cause(state: BackupReport) -> str:
-    if state.error:
-        return state.error
+    if state.obstacle or state.error:
+        return state.obstacle or state.error
     if state.host:
         return f"{UNKNOWN}. `systemctl status {unit(state.name, 'timer')}` shows whether its timer runs"
     if state.service:
@@ -69,11 +73,12 @@ def _findings(cluster: Cluster, state: BackupReport) -> Iterator[Finding]:
     missed = _missed_backup(cluster, state)
     if missed:
         yield finding(
-            id="F134" if state.error else "F135",
+            id="F134" if state.error or state.obstacle else "F135",
             seen=f"{missed}, and {_last_snapshot(state)}",
             cause=_missed_cause(state),
             impact="if the node is lost, all changes since the last snapshot are lost",
-            fix=f"Read `journalctl -u {service}` on the node with the data, remove the cause, and run `systemctl start {service}`",
+            fix=f"Read `journalctl -u {service}` on the node with the data, remove the cause, "
+            f"and run `backup_volume -e backup_volume_backup={state.name}`",
         )
     if state.repository_error:
         yield finding(
@@ -100,13 +105,21 @@ def _findings(cluster: Cluster, state: BackupReport) -> Iterator[Finding]:
             impact="clients do not see the earlier data, and a restore replaces what they write now",
             fix=f"Run `{restore}`. If the new data is meant, rename the backup, or wait until it has a week of snapshots",
         )
+    if state.second_writer:
+        yield finding(
+            id="F184",
+            seen=SECOND_WRITER.format(snapshot=state.second_writer),
+            cause="two swarms have the same name and repository in swarm_backups, for example production and staging",
+            impact="after the loss of all nodes, site cannot choose the snapshot to restore",
+            fix=SECOND_WRITER_FIX,
+        )
     if state.warning:
         yield finding(
             id="F183",
-            seen="its last run has ended with a warning",
+            seen="it has a warning",
             cause=state.warning,
             impact="the repository does not have the snapshots that swarm_backups suggests",
-            fix="Change the entry in swarm_backups, and run site",
+            fix="Change the service or its entry in swarm_backups, and run site",
         )
 
 

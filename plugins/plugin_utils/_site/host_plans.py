@@ -14,6 +14,7 @@ from ...module_utils._membership.apply_manager import ASSUMED
 from .._inventory.variables import locate
 from .._stacks import load_stacks, readable
 from .answers import plan_warnings
+from .backup_warnings import backup_warnings
 from .networks import absent, names
 from .phases import PHASES, TASKS, Phase, selected
 from .run import Run
@@ -60,6 +61,7 @@ def requested_plans(run: Run) -> HostPlans:
             run.own.value(name)
     if acts:
         found.warnings += plan_warnings(run)
+        found.warnings += backup_warnings(run)
     found.problems += run.site.problems
     found.warnings += run.site.warnings
     return found

@@ -30,9 +30,7 @@ def registries(run: Run) -> Json:
 def _restored_on_create(run: Run) -> list[Json]:
     if run.selection:
         return []
-    entries = [entry for entry in present(run.own.volume_backups_list) if entry.get("restore_on_create") and entry.get("service")]
-    # of two backups of the same volume, the first one is restored, and a dump is the consistent one
-    return sorted(entries, key=lambda entry: bool(entry.get("volumes") or entry.get("folders")))
+    return [entry for entry in present(run.own.volume_backups_list) if entry.get("restore_on_create") and entry.get("service")]
 
 
 def _selected_services(run: Run) -> dict[str, Json]:

@@ -25,11 +25,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.formats import VERSIONS
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.private import hide
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups import apply
-from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.model import FORMAT, PROGRAM
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.model import FORMAT, PROGRAM, unit_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.plan import Timers, plan_backups
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups.report import backup_states
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_backups import backup_notes, check_backups
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.backup_volume import choose_backups, judge_backups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.data import list_snapshots
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.backup_warnings import unworkable
 from fakes.backup_node import parsed
 
 
@@ -50,6 +52,12 @@ from fakes.backup_node import parsed
         ({"service": None, "restore_on_create": True}, ".restore_on_create: this option needs a service"),
         ({"test_schedule": "daily\nUnit=other.service"}, ".test_schedule:"),
         ({"test_read_percent": 101}, "from 0 to 100"),
+        ({"restore_from": "other"}, "Set `restore_only: true`"),
+        ({"saved_as": {"old": "/srv/db"}}, "Write `/srv/db: NAME`"),
+        ({"saved_as": {"/srv/db": None}}, "Use the name of a volume"),
+        ({"ssh_known_hosts": "store ssh-rsa AAAA"}, "need a repository such as sftp:"),
+        ({"repository": "sftp:store:/srv", "ssh_key": "~/.ssh/id_rsa"}, "Give the contents of its file"),
+        ({"repository": "sftp:store:/srv", "ssh_known_hosts": "ssh-rsa AAAA"}, "HOST TYPE KEY"),
         ({"keep": {"daily": 0}}, "one must be above 0"),
     ],
 )
@@ -185,6 +193,9 @@ def test_the_snapshot_of_an_abandoned_copy_is_not_that_of_the_service():
         ({"test_overdue": True}, ["F180"], "its drill is overdue"),
         ({"test_error": "check", "repository_error": "pack 1a"}, ["F181"], "pack 1a"),
         ({"unrestored": "e8e474ba"}, ["F182"], "has snapshot e8e474ba of earlier data"),
+        ({"second_writer": "e8e474ba"}, ["F184"], "most recently snapshot e8e474ba"),
+        ({"obstacle": "no mariadb-dump"}, ["F134"], "no mariadb-dump"),
+        ({"restore_only": True}, [], "saves nothing"),
         ({"warning": "does not mount"}, ["F183"], "does not mount"),
     ],
 )
@@ -212,3 +223,54 @@ def test_each_host_lists_a_repository_that_is_a_path():
 )
 def test_a_restore_waits_while_the_swarm_repeats_the_start_of_its_task(state, error, waits):
     assert can_still_start({"State": {"Status": state, "Error": error}}) == waits
+
+
+def test_an_entry_that_only_restores_has_no_timer_and_the_plan_hides_its_key():
+    backups = parsed(restore_only=True, repository="sftp:store:/srv", ssh_key="PRIVATE KEY-----\nc2VjcmV0")
+    plan = plan_backups(backups, Timers({}))
+    assert not unit_files(backups[0].settings, "python3") and "makes no snapshots" in plan.steps[0].impact
+    assert "c2VjcmV0" not in repr([hide(apply.BackupsWork.show(None, plan.after)), plan])
+
+
+@pytest.mark.parametrize(
+    ("service", "database", "text"),
+    [
+        ("db", "postgres", "Did you mean shop_db?"),
+        ("shop_my", "mariadb", "whose image is mysql. Use `command`"),
+        ("shop_db", "mariadb", "Use `database: postgres`"),
+        ("hashed", "mariadb", "MARIADB_ROOT_PASSWORD_HASH gives it no password"),
+        ("shop_db", "postgres", ""),
+        ("of_a_pipeline", "postgres", ""),
+    ],
+)
+def test_the_plan_names_an_entry_that_cannot_work(service, database, text):
+    services = [
+        {"name": "shop_db", "image": "postgres:17"},
+        {"name": "shop_my", "image": "mysql:8.4"},
+        {"name": "hashed", "image": "mariadb", "env": {"MARIADB_ROOT_PASSWORD_HASH": "*AB"}},
+    ]
+    warnings = unworkable([{"name": "a", "service": service, "database": database}], services, ["of_a_pipeline"])
+    assert [text in warning for warning in warnings] == ([True] if text else [])
+
+
+def backup_run(wanted="", attempts=()):
+    entries = [{"name": name, "service": name, "restore_only": name == "seed"} for name in ("db", "files", "mail", "seed")]
+    variables = SimpleNamespace(volume_backups_list=entries, text=lambda _name: wanted, result=lambda _name: {"attempts": attempts})
+    run = SimpleNamespace(own=variables, active=["node1"], site={"node1": variables}, result=lambda _name: choose_backups(run))
+    return run
+
+
+def test_backup_volume_fails_for_each_backup_without_a_new_snapshot():
+    result = judge_backups(backup_run(attempts=[{"name": "db", "snapshot": "e8e474ba"}, {"name": "files", "error": "the disk is full"}]))
+    assert result["lines"] == ["Backup db is saved as snapshot e8e474ba, from node1."]
+    assert [failure.partition(":")[0] for failure in result["failures"]] == ["backup files on node1", "backup mail"]
+
+
+@pytest.mark.parametrize(("wanted", "message"), [("bd", "Use one of db, files"), ("seed", "restore_only")])
+def test_backup_volume_refuses_a_backup_that_it_cannot_make(wanted, message):
+    with pytest.raises(SwarmError, match=message):
+        choose_backups(backup_run(wanted))
+
+
+def test_restic_gets_no_words_of_python():
+    assert parsed(env={"A": None, "B": True})[0].settings.env.items() >= {("A", ""), ("B", "true")}

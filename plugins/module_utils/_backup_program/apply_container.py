@@ -1,0 +1,61 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Starts a container that is like a task, with its secrets. This needs no manager."""
+
+from __future__ import annotations
+
+import http.client
+import json
+import socket
+from collections.abc import Mapping, Sequence
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+from .apply_files import unescaped
+from .apply_programs import Container, Programs
+from .model import Failed
+from .mounts import TEMPORARY_LABEL
+
+SOCKET = "/var/run/docker.sock"
+
+
+def copy_of(task: Container, mounts: Sequence[Mapping[str, Any]], label: str, service: str) -> dict[str, Any]:
+    """Define a temporary container that is like a task, with these mounts and without a network."""
+    host_config = {
+        **task["HostConfig"],
+        "Mounts": [*mounts, *_secret_mounts(task)],
+        "NetworkMode": "none",
+        "PortBindings": {},
+        "ExtraHosts": [f"{name}:127.0.0.1" for name in (service, task["Config"]["Hostname"])],
+        "LogConfig": {"Type": "local"},
+    }
+    return {**task["Config"], "Image": task["Image"], "Labels": {TEMPORARY_LABEL: label}, "HostConfig": host_config}
+
+
+def _secret_mounts(task: Container) -> list[dict[str, Any]]:
+    """Mount the secrets and configs of a task. Docker keeps them in a tmpfs, and `inspect` omits them."""
+    folder = Path(task["HostnamePath"]).parent / "mounts" / "secrets"
+    mounts = []
+    for line in Path(f"/proc/{task['State']['Pid']}/mountinfo").read_text(encoding="utf-8").splitlines():
+        fields = line.split()
+        source = folder / fields[3].lstrip("/")
+        if source.is_file():
+            mounts.append({"Type": "bind", "Source": str(source), "Target": unescaped(fields[4]), "ReadOnly": True})
+    return mounts
+
+
+def start_container(programs: Programs, name: str, definition: Mapping[str, Any]) -> None:
+    """Create a container through the API, and start it. The docker CLI would have its variables in a command line."""
+    with closing(http.client.HTTPConnection("docker")) as connection:
+        connection.sock = socket.socket(socket.AF_UNIX)
+        connection.sock.settimeout(120)
+        connection.sock.connect(SOCKET)
+        headers = {"Content-Type": "application/json"}
+        connection.request("POST", f"/containers/create?name={name}", json.dumps(definition), headers)
+        response = connection.getresponse()
+        if response.status != http.client.CREATED:
+            raise Failed(f"Docker does not create the temporary container: {json.load(response).get('message')}")
+    programs.run("docker", "start", name)
