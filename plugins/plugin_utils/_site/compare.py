@@ -60,8 +60,9 @@ def read_options(run: Run) -> Json:
         gather += ["interfaces", "local_networks"] if local else []
     if run.selection or own.live_manager_gather is None:
         gather = [*gather, "_ports"]
-    if own.source("swarm_checks") and (run.selection or own.live_manager_gather is None):
-        # the plan names a check whose service does not exist
+    names_services = own.source("swarm_checks") or (own.source("volume_backups_list") and not run.selection)
+    if names_services and (run.selection or own.live_manager_gather is None):
+        # the plan names a check or a backup whose service does not exist
         gather = [*gather, "services"]
     # the list of nodes shows which hosts are in the same swarm
     gather = list(dict.fromkeys([*gather, "nodes", *(["interfaces"] if named else [])]))
