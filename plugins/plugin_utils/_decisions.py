@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from ..module_utils._core.table import Json
-from ._operations import batches, commands, data, exec_command, readdress, recovery, removal, restarts, turns
+from ._operations import backup_volume, batches, commands, data, exec_command, readdress, recovery, removal, restarts, turns
 from ._site import cluster, compare, engine, floating, hosts, network_test, networks, one_manager, services
 from ._site.run import Run
 from ._verify import role as verify
@@ -53,6 +53,8 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "undo_restore": data.undo_restore,
     "restored_services": data.restored_services,
     "list_snapshots": data.list_snapshots,
+    "backup_volume": backup_volume.choose_backups,
+    "backup_volume_result": backup_volume.judge_backups,
     "reboot": lambda run: batches.plan_batches(run, "reboot"),
     "upgrade": lambda run: batches.plan_batches(run, "upgrade"),
     "reset_confirmation": commands.confirm_reset,

@@ -122,4 +122,4 @@ def test_a_failed_operation_releases_its_hosts_and_still_fails(play: Play) -> No
 def test_each_playbook_that_changes_something_releases_its_locks(path: Path) -> None:
     last = yaml.safe_load(path.read_text())[-1].get("tasks", [{}])[-1]
     releases = "tasks/unlock.yml" in str(last.get("always"))
-    assert releases or path.stem in ("adopt", "doctor", "list_snapshots", "preflight", "report", "trace", "verify")
+    assert releases or path.stem in ("adopt", "backup_volume", "doctor", "list_snapshots", "preflight", "report", "trace", "verify")
