@@ -23,6 +23,9 @@ from ..module_utils._core.errors import SwarmError
 from ..module_utils._core.lock_holder import HELD
 from ._lock_keeper import MODULE, Keeper, LockState
 
+COLLECTION = "meshwork.swarm."
+SHARED_ROLES = ("engine", "maintenance", "move_volume", "upgrade")
+"""A role that includes one of these passes its own timeout to it."""
 PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
 FORKED_CONNECTIONS = ("ssh", "local")
 """These start a program for each command. Two processes cannot share the open socket of another kind of connection."""
@@ -36,7 +39,21 @@ def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict
         keep_lock_here(action, variables)
     run = describe_run(variables)
     _since, state = LockState().read()
-    return {"_run": {**run, "lock": state} if state else run}
+    if state:
+        run["lock"] = state
+    if "wait_timeout" in action._task.args:
+        run["timeout_name"] = timeout_name(variables)
+    return {"_run": run}
+
+
+def timeout_name(variables: Mapping[str, Any]) -> str:
+    """Return what the user sets to change the option wait_timeout of a task; "" if its role has no such variable."""
+    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
+    ours = [role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)]
+    if not ours:
+        return "wait_timeout"
+    role = ours[-1] if ours[0] in SHARED_ROLES else ours[0]
+    return f"{role}_wait_timeout" if f"{role}_wait_timeout" in variables else ""
 
 
 def begin_operation(action: Any, variables: Mapping[str, Any]) -> None:

@@ -18,6 +18,7 @@ from ansible.module_utils import basic
 
 from .apply_lock import locked, take_all
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
+from .lock_holder import OPTION
 from .plan import Problem, Step
 from .private import hide
 from .progress import Watch
@@ -362,6 +363,8 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
     unfinished = False
     try:
         work = build(module)
+        if work.timeout_name in ("", "wait_timeout"):
+            work.timeout_name = (module.params.get(OPTION) or {}).get("timeout_name", work.timeout_name)
         with Controller() as work.controller, locked(work, module):
             reconcile(work, module.check_mode, outcome)
     except Interrupted as raised:

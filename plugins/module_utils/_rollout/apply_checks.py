@@ -47,10 +47,6 @@ class CheckTests:
                 self._kept.update(noted=show_answers(answers), before=show_answers(adjust(answers)))
         return read_answers(self._kept["noted"])
 
-    def judged(self, progress: Progress, engine: Engine, service: Document, timeout: int, now: float) -> Progress:
-        """Judge one service."""
-        return self.judge_all([progress], engine, {progress.name: service}, {progress.name: timeout}, now)[0]
-
     def judge_all(
         self, running: Sequence[Progress], engine: Engine, services: Mapping[str, Document], timeouts: Mapping[str, int], now: float
     ) -> list[Progress]:

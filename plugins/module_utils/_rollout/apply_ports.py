@@ -86,19 +86,12 @@ class PortTests:
         self._kept = kept
         self.warnings: list[str] = []
 
-    def __contains__(self, name: str) -> bool:
-        return name in self._kept
-
     def begin(self, service: Document, addresses: Mapping[str, str]) -> None:
         """Note which ports of a service answer on these nodes. JSON has no numbers as keys."""
         name, nodes = service["Spec"]["Name"], dict(sorted(addresses.items())[:MOST_NODES])
         if name not in self._kept:
             answers = _answers(nodes, _tested(service)[:MOST_PORTS])
             self._kept[name] = {"nodes": nodes, "before": {node: [*each.items()] for node, each in answers.items()}}
-
-    def judged(self, found: Progress, services: Mapping[str, Document], timeout: int, now: float) -> Progress:
-        """Judge one service."""
-        return self.judge_all([found], services, {found.name: timeout}, now)[0]
 
     def judge_all(
         self, running: Sequence[Progress], services: Mapping[str, Document], timeouts: Mapping[str, int], now: float
@@ -111,7 +104,7 @@ class PortTests:
         judged = {progress.name: progress for progress in running}
         nodes: dict[str, str] = {}
         due = {}
-        for name in filter(self._kept.__contains__, judged):
+        for name in sorted(judged.keys() & self._kept.keys()):
             old, tested = self._old_ports(name), _tested(services[name])
             new = [port for port in tested if port not in old]
             due[name] = [*old.intersection(tested), *new[:MOST_PORTS], *(old - taken)]
