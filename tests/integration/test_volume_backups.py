@@ -144,9 +144,12 @@ def test_a_killed_move_is_completed_by_the_next_run(lab: Machines, ansible: Ansi
 
 def test_a_restore_onto_another_node_keeps_what_it_replaces(lab: Machines, ansible: Ansible) -> None:
     lab.shell(NEW, f"echo two >>{VOLUME}/rows")
-    back_up(lab, NEW, "saved-files")
+    made = play(ansible, "backup_volume", variables={"backup_volume_backup": "saved-files"}).succeeded()
+    assert made.shows(f"snapshot {snapshots(lab, 'saved-files')[-1]}, from {NEW}")
     listed = play(ansible, "list_snapshots", variables={"restore_volume_backup": "saved-files"}).succeeded()
     assert all(map(listed.shows, snapshots(lab, "saved-files")))
+    swarm = lab.shell(lab.manager, "docker info --format '{{.Swarm.Cluster.ID}}'")
+    assert listed.shows(f"this swarm {swarm[:8]}")
     assert len(set(re.findall(r"origin \w+", listed.output))) == 1, "the moved data continues its snapshots"
     saved = lab.shell(NEW, LISTING)
     lab.shell(NEW, f"echo three >>{VOLUME}/rows")
