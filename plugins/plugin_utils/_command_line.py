@@ -19,7 +19,7 @@ from ansible.vars.manager import VariableManager
 from ..module_utils._core import renames
 from ..module_utils._core.errors import SwarmError
 from ._ansible_internals import extra_variables
-from ._inventory.extra_variables import Command, Extra, Slip, find_slips
+from ._inventory.extra_variables import LOOSE_WORDS, Command, Extra, Slip, find_slips
 from ._inventory.playbooks import PLAYBOOKS, SPECS, playbook_variables
 from ._inventory.source import located
 from ._inventory.variables import VARIABLES
@@ -102,6 +102,8 @@ def referenced_names(value: Any) -> set[str]:
 
 def _message(playbook: str, slip: Slip) -> str:
     """Without the value, which can be a secret."""
+    if slip.extra.name == LOOSE_WORDS:
+        return f"-e: Ansible ignores a word without `=`. {slip.fix}"
     return located(slip.extra.file, f"{slip.extra.name}: the playbook {playbook} has no such variable. {slip.fix}")
 
 

@@ -17,6 +17,8 @@ from .names import meant_variable, one_slip
 from .playbooks import PLAYBOOKS, Playbook
 
 OF_OTHERS = ("ansible_", "awx_", "tower_", "vault_", "molecule_", "semaphore_", "_")
+LOOSE_WORDS = "_raw_params"
+"""Ansible puts the words of `-e` that have no `=` into this variable."""
 FILLERS = ("swarm", "id", "name", "only", "mode", "to", "target", "new", "is", "do", "use", "list")
 """Words that do not change what a name means."""
 SYNONYMS = {
@@ -74,11 +76,24 @@ def find_slips(command: Command) -> Iterator[Slip]:
     """The slips, by their names alone. The caller knows which of these names the user's own files use."""
     for extra in command.extras:
         name = renames.VARIABLES.get(extra.name, extra.name)
+        if name == LOOSE_WORDS:
+            yield _loose_words(command, extra)
         if {name, extra.name}.intersection(command.own) or name.startswith(OF_OTHERS):
             continue
         slip = _of_other_playbook(command, extra, name) if name in command.known else _unknown(command, extra)
         if slip:
             yield slip
+
+
+def _loose_words(command: Command, extra: Extra) -> Slip:
+    """A switch without its value, or the rest of a value with spaces."""
+    words = re.findall(r"[\w.-]+", str(extra.value))
+    for word in words:
+        if word in command.own and "_" in word:
+            return Slip(extra, f"Write -e {word}=VALUE.", True)
+    meant = any(word in command.hosts or word in ("check", *SYNONYMS["check"]) for word in words)
+    fix = """Write NAME=VALUE, and quote a value with spaces twice: -e "NAME='two words'"."""
+    return Slip(extra, fix, meant or bool(command.playbook.reserved))
 
 
 def _of_other_playbook(command: Command, extra: Extra, name: str) -> Slip | None:

@@ -104,6 +104,7 @@ ADVICE = {
     },
 }
 """For names of other tools without an option of ours, by an option that shows the kind of the entry."""
+OTHER_CHOICES = {"database": " For another database, such as MySQL, use `command` and `restore_command`."}
 
 
 def common_default(name: str) -> str:

@@ -23,7 +23,7 @@ from ...module_utils._secrets.model import Family, check_size
 from ...module_utils._services.file_mode import FILE_MODE
 from .._ansible_internals import origin
 from . import short_forms
-from .names import meant_option
+from .names import OTHER_CHOICES, meant_option
 from .source import WORDS, Sources, located, where
 from .templates import Templates, explain, is_template
 
@@ -174,7 +174,8 @@ class Reader:
         # the lookup `file` keeps the byte order mark of an editor
         text = text.removeprefix("\ufeff") if option.endswith(KEYS) else text
         if spec.get("choices") and text not in map(str, spec["choices"]):
-            return self._problem(at, f"{_shown(text)} is not valid. Use one of {', '.join(filter(None, map(str, spec['choices'])))}.")
+            choices = ", ".join(filter(None, map(str, spec["choices"])))
+            return self._problem(at, f"{_shown(text)} is not valid. Use one of {choices}.{OTHER_CHOICES.get(option, '')}")
         if isinstance(value, bool) and text == str(value):
             _add(self.warnings, at, "Ansible begins the text of a boolean with a capital letter. Put the value in quotes.")
         return text

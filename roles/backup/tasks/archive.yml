@@ -34,9 +34,8 @@
   delay: 3
 
 - name: Check that Docker has started with the routing mesh
-  ansible.builtin.assert:
-    that: backup_mesh.host.routing_mesh is not sameas false
-    fail_msg: >-
+  meshwork.swarm._fail:
+    msg: >-
       {{ inventory_hostname }}: the backup is complete, but published ports do not answer on this manager, because Docker has started without its
       ingress sandbox. Run the playbook site with --tags cluster, which restores the routing mesh.
-    quiet: true
+  when: backup_mesh.host.routing_mesh is sameas false

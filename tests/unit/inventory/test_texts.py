@@ -28,3 +28,8 @@ def test_the_commands_of_a_backup_are_split_alike(option, text, words):
 def test_a_header_can_have_the_form_of_curl():
     check = entry("swarm_checks", service="web", port=80, headers=["Host: shop.example.org", "Cookie:a=b", "Referer=http://a"])
     assert check["headers"] == {"Host": "shop.example.org", "Cookie": "a=b", "Referer": "http://a"}
+
+
+def test_another_database_needs_commands():
+    (problem,) = parse_variable("swarm_backups", [{"name": "db", "database": "mysql"}], lambda value: value).problems
+    assert problem.endswith("use `command` and `restore_command`.")
