@@ -93,6 +93,12 @@ class SwarmLock:
         self._remove(config["ID"])
         return True
 
+    def discard_foreign(self) -> None:
+        """Remove the lock of another run. A swarm that is just restored has that of its backup. Raises SwarmError."""
+        config = self._read()
+        if config and Holder.read(config["Spec"]["Labels"]).run != self._holder.run:
+            self._remove(config["ID"])
+
     def take(self) -> Holder | None:
         """Take the lock, or return the other run that has it. A host that is not a manager has no swarm to lock. Raises SwarmError."""
         if self._updates.is_alive():

@@ -158,3 +158,10 @@ def test_a_worker_starts_no_step_after_the_loss():
 def test_a_run_that_waits_leaves_its_manager_to_the_operation(engine):
     assert apply_lock.take_all([HostLock(this_process(BOB, "services")), elsewhere(engine, BOB)])
     assert HostLock(this_process(ALICE, "nodes")).take() is None
+
+
+@pytest.mark.usefixtures("lock")
+@pytest.mark.parametrize(("run", "left"), [(ALICE, 1), (BOB, 0)])
+def test_a_restore_discards_the_lock_of_the_backup(engine, run, left):
+    elsewhere(engine, run).discard_foreign()
+    assert len(locks(engine)) == left
