@@ -10,8 +10,10 @@ A dump is the content of one file, which the restore command names.
 
 from __future__ import annotations
 
+import functools
 import json
 import os
+import typing
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -40,6 +42,8 @@ from .tasks import Play, TaskFailed
 
 HOSTS = ["node1", "node2", "node3"]
 SERVICE = {"name": "db", "image": "postgres:17", "pinned": True, "mounts": [{"source": "db", "target": "/var/lib/postgresql/data"}]}
+TYPE_HINTS = functools.cache(typing.get_type_hints)
+"""A sweep reads the same kinds of records many thousand times."""
 FILES = {"restore_volume": "main", "drill": "drill", "undo_restore": "undo", "first_start": "first_start"}
 
 
@@ -101,8 +105,9 @@ class DataSwarm:
         patch(apply_switch, "STOP_SECONDS", 0)
         patch(apply_restore, "next_run", lambda _schedule: 0)
         patch(apply_load, "GUESS_SECONDS", 0)
+        patch(typing, "get_type_hints", TYPE_HINTS)
         patch(os, "fsync", lambda _file: None)
-        patch(Builder, "_download_files", lambda builder, snapshot, part: self._download(builder.staging(part.source), snapshot))
+        patch(Builder, "_download_files", lambda builder, snapshot, part, _options: self._download(builder.staging(part.source), snapshot))
         real = apply_programs.Programs.call
 
         def call(programs, argv, *arguments, **options):

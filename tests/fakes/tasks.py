@@ -29,6 +29,7 @@ class Undefined(jinja2.ChainableUndefined, jinja2.StrictUndefined):
 
 JINJA = jinja2.Environment(undefined=Undefined)
 JINJA.filters["flatten"] = lambda lists: [entry for entries in lists for entry in entries]
+JINJA.filters["bool"] = bool
 JINJA.tests["failed"] = lambda result: bool(result.get("failed"))
 
 

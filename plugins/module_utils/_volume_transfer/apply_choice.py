@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import os
 import time
 from collections.abc import Sequence
 from dataclasses import asdict, replace
@@ -21,8 +20,10 @@ from .._backup_program.apply_state import Backup
 from .._backup_program.job import FILES, Job
 from .._backup_program.model import Failed
 from .._backup_program.mounts import within
+from .._backup_program.read_repository import choose_for
+from .._backup_program.read_task import ON_ANONYMOUS_VOLUME, anonymous_database
 from .._backup_program.records import read_record
-from .._backup_program.snapshots import LATEST, choose
+from .._backup_program.snapshots import LATEST
 from .._core.table import Json
 from .._volume_backups.apply import REPOSITORY_SECONDS
 from .apply_journal import proved_switches
@@ -31,7 +32,6 @@ from .apply_switch import Switcher
 from .layers import Layers, layer_of
 from .model import UNCHANGED, Layer, Location, RestorePlan, RestoreRequest, Switch
 from .plan_restore import Target, plan_restore
-from .read_anonymous import anonymous_database, anonymous_reason
 
 STARTING_SECONDS = 60
 
@@ -65,11 +65,12 @@ def make_plan(module: Any) -> Json:
     if kept:
         return kept
     try:
-        snapshot = choose(snapshots, request.snapshot, os.uname().nodename, backup.status().restored)
+        choice = choose_for(backup, snapshots, request.snapshot)
     except Failed as error:
         if request.keeps_data:
             raise Failed(f"{error}. Service {location.service} has not started. Run restore_volume with an ID, and then site") from None
         raise
+    snapshot = choice.snapshot
     job = builder.job(snapshot, location.mounts)
     has_test = bool(module.params["test_command"] or backup.settings.test_command)
     target = read_target(builder, job, location, has_test)
@@ -83,9 +84,7 @@ def make_plan(module: Any) -> Json:
         target = replace(target, sizes=_base_sizes(builder, job, location, layers, layer))
     _check_anonymous(module, backup, job)
     plan = plan_restore(request, location, job, target)
-    plan = replace(plan, switch=replace(plan.switch, layer=layer))
-    if snapshot != snapshots[-1]:
-        plan = replace(plan, newer_snapshot=snapshots[-1].short_id)
+    plan = replace(plan, switch=replace(plan.switch, layer=layer), newer_snapshot=choice.newer, warnings=(*choice.warnings, *plan.warnings))
     return _checked(module, builder, location, plan)
 
 
@@ -102,10 +101,10 @@ def _checked(module: Any, builder: Builder, location: Location, plan: RestorePla
 
 def _check_anonymous(module: Any, backup: Backup, job: Job) -> None:
     """Raises Failed if the restore would end a task whose database is on an anonymous volume."""
-    path = anonymous_database(backup.tasks())
+    path = next(filter(None, map(anonymous_database, backup.tasks())), "")
     if not path:
         return
-    reason = anonymous_reason(backup.settings.service, path)
+    reason = ON_ANONYMOUS_VOLUME.format(service=backup.settings.service, folder=path)
     targets = [mount.target for mount in job.mounts if mount.source in job.sources]
     if job.snapshot.database or any(within(path, target) for target in targets):
         raise Failed(f"{reason}. {UNCHANGED}")

@@ -19,6 +19,7 @@ from .._core.plan import Plan, Step
 from .._core.reconcile import look_until, run, run_reading
 from .._core.table import Document, Json
 from .._engine import client
+from .._engine.lock import SwarmLock
 from .._maintenance.read_storage import read_storage
 from .._maintenance.workload import Service, read_services
 from .._membership.apply_manager import ManagerWork
@@ -74,6 +75,11 @@ class HoldWork(ManagerWork[Restored]):
 
     def read(self) -> Restored:
         self.on_manager()
+        if self._is_new and not self._checking:
+            # the archive has the lock of its backup, and tasks would start while this expires
+            for lock in self.locks:
+                if isinstance(lock, SwarmLock):
+                    lock.discard_foreign()
         storage = {"": Storage(**read_storage(self.engine))}
         services = read_services(self.engine.get("/services") or (), self.engine.get("/tasks") or (), storage)
         return Restored(list_nodes(self.engine), services, list(filter(self._lacks_data, services)))

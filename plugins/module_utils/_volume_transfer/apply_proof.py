@@ -26,7 +26,6 @@ from .apply_postgres import carry_settings
 from .apply_switch import Switcher
 from .model import RestorePlan, Switch
 from .plan_restore import DEFAULT_SETTINGS
-from .read_anonymous import anonymous_database, anonymous_reason
 
 
 def prove(module: Any) -> Json:
@@ -61,11 +60,6 @@ def _load(module: Any, plan: RestorePlan, builder: Builder, test_command: Sequen
     prepared = read_record(Prepared, module.params["prepared"])
     if plan.needs_task:
         Loader(builder, plan.job, module.params["wait_timeout"]).run(test_command)
-    if plan.needs_task and plan.job.method != FILES and plan.job.parts:
-        containers = builder.backup.programs.containers("--all", "--filter", f"label={builder.label}")
-        path = anonymous_database(containers, [replacement.target for replacement in prepared.replacements if replacement.path])
-        if path:
-            raise Failed(anonymous_reason(plan.switch.service, path))
     return _changed_sources(builder, plan.job, prepared)
 
 

@@ -19,6 +19,7 @@ from .._backup_program.apply_programs import attempts, next_run
 from .._backup_program.apply_state import Backup, alone
 from .._backup_program.job import FILES, INTO_COPY, INTO_EMPTY, Job
 from .._backup_program.model import Failed
+from .._backup_program.read_task import ON_ANONYMOUS_VOLUME, anonymous_database
 from .._backup_program.records import read_record
 from .._backup_program.snapshots import DUMP_FILE
 from .._core.table import Json
@@ -87,6 +88,9 @@ def finish(module: Any) -> Json:
         _record(builder, plan.job)
     except (Failed, OSError) as error:
         module.warn(f"The data is restored, but doctor does not know it: {error}.")
+    # the plan sees this only if the service ran on this node
+    for folder in filter(None, map(anonymous_database, builder.backup.tasks())):
+        module.warn(f"{ON_ANONYMOUS_VOLUME.format(service=plan.switch.service, folder=folder)}.")
     location = read_record(Location, module.params["location"])
     if location.awaits_restore:
         return _before_first_start(read_record(RestoreRequest, module.params["request"]), location, lines)

@@ -76,7 +76,7 @@ class Switcher:
                 raise Failed(f"the new data of {path} is gone. Run this again")
         # data that was never proved must not become the data to which a rollback returns
         self.back()
-        journal = Journal(self._switch.sources, _unused_stamp(paths), switch=self._switch, time=time.time())
+        journal = Journal(self._switch.sources, _unused_stamp(paths, self._switch.cause.replaced), switch=self._switch, time=time.time())
         self.await_stop()
         kept = {}
         with state.alone(Programs(BACKUP_SECONDS), self._switch.name):
@@ -145,12 +145,12 @@ class Switcher:
         return journal.stamp
 
 
-def _unused_stamp(paths: Sequence[str]) -> str:
+def _unused_stamp(paths: Sequence[str], undone: str) -> str:
     """Format the time for the names of saved data. A name that exists would be taken for a step that is done."""
     for seconds in range(60):
         stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(time.time() + seconds))
         names = (f"replaced-{stamp}", f"failed-{stamp}")
-        if not any(os.path.lexists(beside(path, name)) for path in paths for name in names):
+        if stamp != undone and not any(os.path.lexists(beside(path, name)) for path in paths for name in names):
             return stamp
     raise Failed("saved copies have the current time in their names. Check the clock of this host")
 

@@ -9,6 +9,13 @@
     live_manager_gather: [nodes]
     live_manager_needs: [swarm, manager]
 
+# the note takes the lock of the swarm. Without it, the switch of a run that still works would look like an interrupted one
+- name: Note what answers
+  ansible.builtin.import_role:
+    name: meshwork.swarm.checks
+    tasks_from: note
+  when: not ansible_check_mode
+
 - name: Find the service
   ansible.builtin.import_tasks: begin.yml
   vars: &shared
@@ -23,10 +30,11 @@
 - name: Apply the plan
   when: not ansible_check_mode
   block:
-    - name: Note what answers
-      ansible.builtin.include_role:
+    - name: Note what answers on the earlier data
+      ansible.builtin.import_role:
         name: meshwork.swarm.checks
         tasks_from: note
+      when: move_volume_returned is defined
 
     - name: Move the service
       ansible.builtin.import_tasks: move.yml

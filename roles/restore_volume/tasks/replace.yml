@@ -9,6 +9,14 @@
   vars:
     live_manager_gather: [nodes]
     live_manager_needs: [swarm, manager]
+    __live_manager_may_be_lost: "{{ restore_volume_node not in ['', inventory_hostname] }}"
+
+# the note takes the lock of the swarm. Without it, the switch of a run that still works would look like an interrupted one
+- name: Note what answers
+  ansible.builtin.import_role:
+    name: meshwork.swarm.checks
+    tasks_from: note
+  when: not ansible_check_mode and not restore_volume_test | bool
 
 - name: Find the service
   ansible.builtin.import_role:
@@ -28,11 +36,11 @@
     <<: *shared
     __restore_volume_compares: "{{ move_volume_request.restore.purpose != 'drill' }}"
   block:
-    - name: Note what answers
+    - name: Note what answers on the earlier data
       ansible.builtin.import_role:
         name: meshwork.swarm.checks
         tasks_from: note
-      when: __restore_volume_compares
+      when: move_volume_returned is defined
 
     - name: Replace the data
       ansible.builtin.import_tasks: restore.yml

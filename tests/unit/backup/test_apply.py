@@ -123,3 +123,19 @@ def test_another_file_is_not_an_archive(tmp_path: Path) -> None:
         pass
     with pytest.raises(SwarmError, match="this is not an archive of meshwork"):
         apply.read_archive(str(path), "x", "x")
+
+
+def test_the_modes_stay_with_the_default_filter_of_python_3_14(state: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    extract = tarfile.TarFile.extract
+
+    def filtered(self: tarfile.TarFile, entry: tarfile.TarInfo, path: str, numeric_owner: bool) -> None:
+        if getattr(self, "extraction_filter", None) is None:
+            entry.mode = 0o755
+        extract(self, entry, path, numeric_owner=numeric_owner)
+
+    monkeypatch.setattr(tarfile.TarFile, "extract", filtered)
+    (state / "raft").chmod(0o700)
+    archive = str(tmp_path / "swarm.tar.gz")
+    apply.write_archive(archive, str(state), MANIFEST)
+    apply.StateFolder(str(tmp_path / "new")).restore(archive, apply.checksum(archive))
+    assert (tmp_path / "new/raft").stat().st_mode & 0o777 == 0o700

@@ -12,7 +12,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_state
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.apply_programs import Programs
+from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.apply_programs import SERVICE_LABEL, Programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.restores import restore_labels
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer import read_location
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_restores import check_restores
@@ -186,3 +186,12 @@ def test_doctor_names_the_restore_that_has_stopped_a_service(swarm):
     findings = {case.finding.id: case.finding for case in check_restores(SimpleNamespace(services=services, running=lambda _name: []))}
     assert f"restore_volume_backup=sales -e restore_volume_snapshot={snapshot}" in findings["F187"].fix
     assert findings["F187"].subject == "service db" and "meshwork-restore-sales" in findings["F189"].subject
+
+
+@pytest.mark.parametrize("playbook", ["restore_volume", "drill"])
+def test_a_database_on_an_anonymous_volume_is_not_reported_as_restored(swarm, tmp_path, playbook):
+    (tmp_path / "PG_VERSION").write_text("17")
+    task = container("task", tmp_path, {SERVICE_LABEL: "db"})
+    task["Mounts"][0] |= {"Name": "a" * 64, "Destination": "/var/lib/postgresql/data/inner"}
+    swarm.containers = [task]
+    assert not swarm.play(playbook) and swarm.shows("on an anonymous volume") and len(swarm.opened) == 1

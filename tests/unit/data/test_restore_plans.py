@@ -142,3 +142,10 @@ def test_a_restore_is_due_until_the_service_has_started():
 def test_the_plan_warns_if_the_settings_of_postgresql_do_not_follow():
     assert planned(DATABASE).carries_settings and not planned(DATABASE).warnings
     assert "pg_hba.conf" in planned(DATABASE, ELSEWHERE, Target()).warnings[0]
+
+
+def test_only_a_share_is_restored_through_any_node():
+    location = replace(SPREAD, is_any_node=True)
+    assert planned(FILES, location, ON_A_SHARE).switch.stops
+    with pytest.raises(Failed, match="restore_volume_node: no single running node"):
+        planned(FILES, location, Target())

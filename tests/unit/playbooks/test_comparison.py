@@ -17,7 +17,7 @@ from .conftest import CHECKOUT, Node, Play, listed
 DIES = {"m1": Node("manager", answers=("passed", "failed")), "w1": Node()}
 WORSE = "worse than before this run, also after 120 s: port 80/tcp of service web fails on m1"
 WEB = {"swarm_services": [{"name": "web", "image": "nginx:1.27"}]}
-ONLY_READ = {"adopt", "doctor", "list_snapshots", "preflight", "report", "trace", "verify"}
+ONLY_READ = {"adopt", "backup_volume", "doctor", "list_snapshots", "preflight", "report", "trace", "verify"}
 BACKUP = {"name": "db", "service": "db", "volumes": ["db"], "repository": "/backups", "password": "x"}
 SWITCH = {"service": "db", "source": {"host": "m1"}, "target": {"host": "w1", "id": "id-w1"}, "moves": True, "stops": True, "lost_host": ""}
 PLANNED = {"plan": {"switch": SWITCH, "creates_volumes": False, "needs_task": False, "loads_into_service": False}, "lines": []}
