@@ -31,6 +31,8 @@ RESULTS := .build/results
 PEER := .build/bench/peer
 DOCS := .build/docs/venv
 DOCS_TOOLS := $(DOCS)/installed-$(call fingerprint,requirements/docs.txt)
+RELEASE := .build/release/venv
+RELEASE_TOOLS := $(RELEASE)/installed-$(call fingerprint,requirements/release.txt)
 MOLECULE_STATE = $(CURDIR)/.build/molecule/$(LAB_NAME)
 
 export LAB_NAME
@@ -77,7 +79,7 @@ $(DEVELOPMENT): $(CONTROLLER)
 
 .PHONY: lock
 lock: $(CONTROLLER) ## update the pinned versions in requirements/*.txt
-	@cd requirements && for set in uv development controller docs; do \
+	@cd requirements && for set in uv development controller docs release; do \
 	    ../.venv/bin/uv pip compile --quiet --upgrade --universal --fork-strategy fewest --python-version 3.11 --generate-hashes \
 	        --custom-compile-command "make lock" $$([[ $$set != controller && $$set != docs ]] || echo --constraints development.txt) \
 	        $$set.in --output-file $$set.txt; \
@@ -90,7 +92,7 @@ $(LINK):
 # --- without a lab -----------------------------------------------------------------------------
 
 .PHONY: lint
-lint: venv ## run ruff, mypy, shellcheck, yamllint and ansible-lint, and check the changelog and the documentation
+lint: venv ## run ruff, mypy, vulture, shellcheck, yamllint and ansible-lint, and check the changelog and the documentation
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@tests/bin/lint.sh
 
@@ -144,7 +146,7 @@ fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED re
 test-quick: lint-quick unit ## run lint-quick and unit, before each commit
 
 .PHONY: check
-check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, unit-newest and docs
+check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, unit-newest, docs and galaxy-import
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@.venv/bin/python tests/bin/suite.py check
 
@@ -152,13 +154,26 @@ check: venv ## run what is too slow for test and needs no lab: lint, sanity, uni
 build: venv ## build the archive of the collection in .build/
 	@ansible-galaxy collection build --force --output-path .build
 
-$(DOCS_TOOLS): | $(CONTROLLER)
-	@echo "Installing the tools of requirements/docs.txt in $(DOCS)"
-	@rm -rf $(DOCS)
-	@$(PYTHON) -m venv $(DOCS)
-	@.venv/bin/uv pip install --quiet --python $(DOCS)/bin/python -r requirements/docs.txt || \
-	    $(DOCS)/bin/python -m pip install -qq --disable-pip-version-check -r requirements/docs.txt
+$(DOCS_TOOLS): TOOLS := requirements/docs.txt
+$(RELEASE_TOOLS): TOOLS := requirements/release.txt
+$(DOCS_TOOLS) $(RELEASE_TOOLS): | $(CONTROLLER)
+	@echo "Installing the tools of $(TOOLS) in $(@D)"
+	@rm -rf $(@D)
+	@$(PYTHON) -m venv $(@D)
+	@.venv/bin/uv pip install --quiet --python $(@D)/bin/python -r $(TOOLS) || \
+	    $(@D)/bin/python -m pip install -qq --disable-pip-version-check -r $(TOOLS)
 	@touch $@
+
+.PHONY: galaxy-import
+galaxy-import: build $(RELEASE_TOOLS) ## test the archive with the importer of Ansible Galaxy
+	@# `make lint` runs ansible-lint.
+	@printf '[galaxy-importer]\nRUN_ANSIBLE_LINT = False\n' >.build/release/importer.cfg
+	@cd .build/release && PATH="$$PWD/venv/bin:$$PATH" GALAXY_IMPORTER_CONFIG=importer.cfg \
+	    python -m galaxy_importer.main ../meshwork-swarm-$$(sed -n 's/^version: //p' ../../galaxy.yml).tar.gz
+
+.PHONY: mutants
+mutants: venv $(RELEASE_TOOLS) ## plant bugs in the code for data, rollbacks, locks and checks for MINUTES (60), and list those that no test finds
+	@$(RELEASE)/bin/python tests/bin/mutants.py --minutes $(or $(MINUTES),60) $(AREAS)
 
 .PHONY: docs
 docs: $(DOCS_TOOLS) ## render the manual and the reference of modules, roles and the inventory plugin in .build/docs/html
@@ -222,8 +237,14 @@ test: venv system ## run the tests of CI: lint-quick, unit, molecule and the sto
 	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
 
+.PHONY: test-release
+test-release: venv system ## run the stories of a release on two new labs: in one run, on a clean commit, without a skip or a retry
+	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
+	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-release
+	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
+
 .PHONY: test-all
-test-all: venv system ## run all tests, or PARTS, on LABS (2) labs; a second run continues with those that have not passed
+test-all: venv system ## run all tests, or PARTS, on LABS (2) labs
 	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-all --labs $(LABS) $(PARTS)
 	@for lab in $(TEST_LAB)-{1..$(LABS)}; do $(LAB) --name $$lab down; done
 

@@ -36,9 +36,10 @@ def public_plugins() -> list[Path]:
 
 
 def pages() -> list[Path]:
-    """First those that the README links, in its order."""
+    """First those that docs/README.md links, in its order."""
     found = sorted([*CHECKOUT.glob("docs/*.md"), *CHECKOUT.glob("inventories/**/README.md")])
-    linked = [CHECKOUT / link[2] for link in LINK.finditer(README.read_text().partition("\n## Documentation\n")[2])]
+    index = CHECKOUT / "docs" / "README.md"
+    linked = [index, *((index.parent / link[2]).resolve() for link in LINK.finditer(index.read_text()))]
     return [*dict.fromkeys([*(path for path in linked if path in found), *found])]
 
 

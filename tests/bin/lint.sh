@@ -25,6 +25,13 @@ types() (
     cd .build/collections && mypy --config-file ../../pyproject.toml -p ansible_collections.meshwork.swarm.plugins
 )
 
+uncalled() {
+    # Only functions: Ansible finds classes by their names, and the fields of records are read as JSON. Libraries call the ignored ones.
+    local found
+    found=$(vulture plugins --ignore-names get_filename,ignore_aliases,path_stats) || [ $? = 3 ] || return
+    ! grep -E 'unused (function|method|property)' <<<"$found"
+}
+
 scripts() {
     # also those without an extension, such as the programs of the lab's nodes
     git -c 'safe.directory=*' grep -lzIE --untracked '^#!.*/(env )?(ba)?sh\b' -- ':!*.py' ':!*.md' ':!*.yml' ':!*.j2' | xargs -0 shellcheck
@@ -34,6 +41,7 @@ run ruff ruff check --quiet --output-format concise .
 run "ruff format" ruff format --check --output-format concise .
 run mypy types
 if [ "${1:-}" != --quick ]; then
+    run vulture uncalled
     run shellcheck scripts
     run yamllint yamllint --strict .
     run ansible-lint ansible-lint --offline --nocolor -q

@@ -1,39 +1,27 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the parts of ``make test``, ``make check`` and ``make test-all`` in parallel.
+"""Runs the parts of ``make test``, ``make check``, ``make test-release`` and ``make test-all`` in parallel.
 
-``test-all`` records each part. If you run it again, it continues with the parts that have not passed with the current files, also in
-another clone. The last line has the counts of all tests, in the format of pytest.
+The last line has the counts of all tests, in the format of pytest.
 """
 
 from __future__ import annotations
 
 import argparse
-import hashlib
 import os
 import re
 import subprocess
 import sys
 import time
 import xml.etree.ElementTree as ET
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
-from counts import read, report
+from counts import report
 from phases import CHECKOUT, Phase, Track, run
-from record import Outcome, Record
 
 RESULTS = CHECKOUT / ".build" / "results"
-RECORD = Record(Path(os.environ.get("MESHWORK_LAB_CACHE") or "/var/cache/meshwork-lab") / "runs")
-WITHOUT_EFFECT_ON_A_LAB = (
-    *("docs/", "changelogs/", "tests/unit/", "tests/browser/", "tests/faults/", "LICENSE", "CHANGELOG.rst"),
-    *("tests/integration/test_", "tests/integration/contract/"),
-)
-"""Files that do not change the result of a test on a lab, unless they are the test itself."""
-HELPER = re.compile(r"tests/integration/(?:stories/(?!machines|playing|__)(\w+)\.py|(adopt|firewall)/.*)")
-"""Files that only some parts use. These parts have the name in their command or in one of their files."""
 LAB_NAME = os.environ.get("LAB_NAME") or "test"
 STORIES = CHECKOUT / "tests" / "integration"
 REMOVES_THE_CLUSTER = re.compile(r'\b(bare: None|building: list)|"(bare|building)"')
@@ -41,7 +29,19 @@ REMOVES_THE_CLUSTER = re.compile(r'\b(bare: None|building: list)|"(bare|building
 STARTS_A_LAB = '"up",'
 """What the file of a story has if it starts a lab of its own."""
 SLOWEST = 10
-WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs")
+WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs", "galaxy-import")
+
+WITH_NEW_CLUSTERS = ("test_credentials.py", "test_takeover.py", "test_guard.py")
+"""The stories of a release that begin without a swarm."""
+ON_ONE_CLUSTER = (
+    "test_life.py",
+    "test_volume_backups.py",
+    "test_trace.py",
+    "test_network_replacement.py::test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
+    "test_ingress.py::test_the_ingress_network_is_replaced_while_services_publish_ports",
+    "test_firewalld.py",
+)
+"""Those that use the cluster of molecule/default."""
 
 # The longest files run early, so that all labs finish at about the same time.
 LONGEST_STORIES = (
@@ -79,7 +79,7 @@ def daily() -> list[list[Phase]]:
 
 def slow() -> list[list[Phase]]:
     """The phases of ``check``, in two lists that run at the same time."""
-    return [[make("unit-playbooks"), make("unit-newest")], [make("lint"), make("sanity"), make("docs")]]
+    return [[make("unit-playbooks"), make("unit-newest")], [make("lint"), make("sanity"), make("docs"), make("galaxy-import")]]
 
 
 def everything() -> list[Phase]:
@@ -106,55 +106,29 @@ def git(*words: str) -> str:
     return subprocess.run(["git", "-c", "safe.directory=*", *words], cwd=CHECKOUT, check=True, capture_output=True, text=True).stdout
 
 
-def version(command: Sequence[str]) -> str:
-    """A hash of all files that can change the result of a command: those in git, and new files that are not ignored."""
-    listed = git("ls-files", "-z", "--cached", "--others", "--exclude-standard")
-    names = {name for name in listed.split("\0") if (CHECKOUT / name).is_file()}
-    digest = hashlib.sha256()
-    if command[-1] not in WITHOUT_LAB:
-        digest.update(os.environ.get("LAB_ENGINE", "").encode())
-    for name in sorted(names if command[-1] in WITHOUT_LAB else with_effect_on_a_lab(command, names)):
-        digest.update(f"{name}\0{hashlib.sha256((CHECKOUT / name).read_bytes()).hexdigest()}\0".encode())
-    return digest.hexdigest()[:16]
+def release() -> list[list[Phase]]:
+    """The phases of ``test-release``, in one list for each lab."""
+    return [
+        [stories(name.partition(".")[0], f"tests/integration/{name}") for name in WITH_NEW_CLUSTERS],
+        [make("molecule"), *(stories(name.partition(".")[0], f"tests/integration/{name}") for name in ON_ONE_CLUSTER)],
+    ]
 
 
-def with_effect_on_a_lab(command: Sequence[str], names: set[str]) -> set[str]:
-    """Those of these files that can change the result of a command on a lab."""
-    helpers = {name: found[1] or found[2] for name in names if (found := HELPER.fullmatch(name))}
-    common = {name for name in names - helpers.keys() if not name.startswith(WITHOUT_EFFECT_ON_A_LAB) and not name.endswith(".md")}
-    # stories run the commands of these pages
-    common |= names & {"docs/get-started.md"} if "bare_hosts" in command[-1] else set()
-    common |= names & {"docs/emergencies.md"}
-    own = {name for name in names if name.startswith(tuple(word for word in command if word.startswith("tests/")))}
-    while True:
-        text = " ".join([*command, *((CHECKOUT / name).read_text(errors="replace") for name in own)])
-        used = {name for name, word in helpers.items() if word in text}
-        if used <= own:
-            return common | own
-        own |= used
+def clean_commit() -> str:
+    """The commit of the checkout. Ends the program if a file differs from it."""
+    if changes := git("status", "--porcelain"):
+        sys.exit(f"A release is tested on a clean commit. Commit or remove these changes:\n{changes}")
+    return git("rev-parse", "--short", "HEAD").strip()
 
 
-def without_passed(phases: Iterable[Phase], started: dict[str, Outcome]) -> Iterator[Phase]:
-    """The phases that have not passed with the current files. Notes their versions in ``started``, since files can change meanwhile."""
-    for phase in phases:
-        current = version(phase.command)
-        if RECORD.has_passed(phase.log.stem, current):
-            print(f"   passed  {phase.title}, in an earlier run with the same files")
-            continue
-        commit = git("describe", "--always", "--dirty", "--exclude=*").strip()
-        started[phase.title] = Outcome(current, failed=False, commit=commit)
-        phase.log.with_suffix(".xml").unlink(missing_ok=True)
-        yield phase
-
-
-def outcome_of(phase: Phase, started: Outcome) -> Outcome:
-    """The outcome of a phase that has ended. pytest also exits with 0 if it has skipped all tests."""
-    outcome = replace(started, failed=phase.failed, seconds=round(phase.seconds, 1))
-    junit = phase.log.with_suffix(".xml")
-    if not junit.exists():
-        return replace(outcome, skipped=phase.log.read_text(errors="replace").startswith("Skipped:"))
-    engines = {entry.get("value", "") for entry in ET.parse(junit).iterfind(".//property[@name='engine']")}
-    return replace(outcome, skipped=not read(junit).passed, engine=" ".join(sorted(engines)))
+def flaws(files: Iterable[Path]) -> list[str]:
+    """Why a run without a failure proves no release: a test was skipped, or a fixture has repeated something."""
+    found = []
+    for path in files:
+        tree = ET.parse(path)
+        found += [f"{path.stem}: {case.get('name')} was skipped" for case in tree.iterfind(".//testcase[skipped]")]
+        found += [f"{path.stem}: {repair.get('value')}" for repair in tree.iterfind(".//property[@name='repair']")]
+    return found
 
 
 def slowest(files: Iterable[Path]) -> list[str]:
@@ -164,30 +138,27 @@ def slowest(files: Iterable[Path]) -> list[str]:
     return [f"{float(case.get('time', 0)):7.1f} s  {case.get('name')}" for case in cases[:SLOWEST]]
 
 
-def run_lists(lists: list[list[Phase]]) -> bool:
-    """Run lists of phases at the same time. Returns whether all have passed."""
+def run_lists(lists: Sequence[Iterable[Phase]], own_labs: bool = False) -> bool:
+    """Run lists of phases at the same time, with ``own_labs`` each on its lab. Returns whether all have passed."""
     began = time.monotonic()
     for old in RESULTS.glob("*.xml"):
         old.unlink()
-    tracks = [Track(phases, {**os.environ, "LAB_NAME": LAB_NAME}) for phases in lists]
+    tracks = []
+    for number, phases in enumerate(lists, start=1):
+        tracks.append(Track(phases, {**os.environ, "LAB_NAME": f"{LAB_NAME}-{number}" if own_labs else LAB_NAME}))
     return summarize(list(run(sys.stdout, *tracks, keep_going=True)), began)
 
 
-def run_recorded(phases: list[Phase], labs: int) -> bool:
-    """Run the phases that have not passed yet, on labs that share one queue. Returns whether all have passed."""
-    began = time.monotonic()
-    started: dict[str, Outcome] = {}
-    queue = without_passed(phases, started)
-    tracks = [Track(queue, {**os.environ, "LAB_NAME": f"{LAB_NAME}-{number + 1}"}) for number in range(labs)]
-    ended = []
-    for phase in run(sys.stdout, *tracks, keep_going=True):
-        RECORD.add(phase.log.stem, outcome_of(phase, started[phase.title]), phase.log)
-        ended.append(phase)
-    parts = [phase.log.stem for phase in phases]
-    print("\nThe last run of each part", *map(RECORD.last_run, parts), sep="\n")
-    print("\nFailures in all recorded runs", *(RECORD.failures(parts) or ["none"]), sep="\n")
-    summarize(ended, began)
-    return all(RECORD.outcomes(part)[-1].result == "passed" for part in parts)
+def run_release() -> bool:
+    """Return whether all phases of a release have passed at their first attempt, on one commit."""
+    commit = clean_commit()
+    passed = run_lists(release(), own_labs=True)
+    reasons = flaws(sorted(RESULTS.glob("*.xml")))
+    if clean_commit() != commit:
+        reasons.append("The commit has changed during the run.")
+    passed = passed and not reasons
+    print(*reasons, f"Commit {commit} has {'passed' if passed else 'NOT passed'} the tests of a release.", sep="\n")
+    return passed
 
 
 def summarize(ended: list[Phase], began: float) -> bool:
@@ -206,7 +177,7 @@ def summarize(ended: list[Phase], began: float) -> bool:
 
 def main() -> bool:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("target", choices=("test", "check", "test-all"))
+    parser.add_argument("target", choices=("test", "check", "test-release", "test-all"))
     parser.add_argument("parts", nargs="*", help="parts of test-all, such as test_networks (default: all)")
     parser.add_argument("--labs", type=int, default=2)
     arguments = parser.parse_intermixed_args()
@@ -214,11 +185,14 @@ def main() -> bool:
         return run_lists(daily())
     if arguments.target == "check":
         return run_lists(slow())
+    if arguments.target == "test-release":
+        return run_release()
     phases = {phase.log.stem: phase for phase in everything()}
     for part in arguments.parts:
         if part not in phases:
             parser.error(f"there is no part {part}. Use {', '.join(phases)}.")
-    return run_recorded([phases[part] for part in arguments.parts or phases], arguments.labs)
+    queue = (phases[part] for part in arguments.parts or phases)
+    return run_lists([queue] * arguments.labs, own_labs=True)
 
 
 if __name__ == "__main__":

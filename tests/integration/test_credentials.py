@@ -99,16 +99,25 @@ def options(**values: Any) -> tuple[str, str]:
     return "-e", json.dumps(values)
 
 
+def assert_shop_answers(machines: Machines, node: str) -> None:
+    eventually(lambda: machines.curl(f"http://{machines.addresses[node]}:8101/"), bool, 120, f"story-shop answers on {node}")
+
+
 def restore_and_move_data(machines: Machines, story: Story, inventory: str) -> None:
     """Back up the volume of the database, restore it, and move it to a node that stays in the swarm."""
     (node,) = machines.tasks("story-db").values()
-    machines.shell(node, "echo row >/var/lib/docker/volumes/story-db/_data/rows; systemctl start meshwork-backup-story-db", timeout=240)
+    rows, backup = "/var/lib/docker/volumes/story-db/_data/rows", options(restore_volume_backup="story-db")
+    machines.shell(node, f"echo saved >{rows}")
+    story("backup_volume.yml", inventory)
+    story("exec.yml", inventory, *options(exec_service="story-db", exec_command=["sh", "-c", "echo live >/data/rows"]))
     story("list_snapshots.yml", inventory)
-    story("restore_volume.yml", inventory, *options(restore_volume_backup="story-db", restore_volume_test=True))
-    story("restore_volume.yml", inventory, *options(restore_volume_backup="story-db"))
+    for playbook, expected in (("drill.yml", "live"), ("restore_volume.yml", "saved"), ("undo_restore.yml", "live")):
+        story(playbook, inventory, *backup)
+        assert machines.shell(node, f"cat {rows}").split() == [expected], playbook
     other = next(each for each in machines.nodes if each not in (node, EDGE))
     story("move_volume.yml", inventory, *options(move_volume_service="story-db", move_volume_node=other))
     assert list(machines.tasks("story-db").values()) == [other]
+    assert machines.shell(other, f"cat {rows}").split() == ["live"]
 
 
 def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
@@ -158,9 +167,11 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     eventually(lambda: machines.shell(first, "docker node ls -q", check=False), "".__eq__, 90, "the swarm has no leader")
     confirmed = options(recover_host=first, recover_confirmation="force a new cluster", recover_leader_timeout=5)
     story("recover.yml", *moved, *confirmed, "--limit", first, managers=2)
+    assert_shop_answers(machines, first)
     machines.shell(second, "systemctl start docker.service", timeout=180)
     story("reset.yml", *options(reset_confirmation="remove the swarm"))
     story("restore.yml", *options(restore_host=first, restore_archive=str(archive)))
+    assert_shop_answers(machines, first)
 
 
 @pytest.fixture(scope="module")

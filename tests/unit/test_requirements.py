@@ -31,7 +31,7 @@ def locked(name: str) -> dict[str, str]:
     return dict(re.findall(r"^([a-z0-9-]+)==(\S+)", (FOLDER / f"{name}.txt").read_text(), re.MULTILINE))
 
 
-@pytest.mark.parametrize("name", ["uv", "controller", "development", "docs"])
+@pytest.mark.parametrize("name", ["uv", "controller", "development", "docs", "release"])
 def test_the_lock_file_has_a_version_that_fits_each_requirement(name: str) -> None:
     versions = locked(name)
     for requirement in requested(name):

@@ -18,7 +18,6 @@ import firewall_matrix
 import matrix
 import phases
 import pytest
-import record
 import sanity
 import suite
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import plan_site
@@ -137,72 +136,35 @@ def test_two_tracks_share_one_queue_and_can_continue_after_a_failure(tmp_path: P
     assert {(tmp_path / f"{number}.log").read_text().strip() for number in range(4)} == {"one", "two"}
 
 
-def test_a_second_run_continues_with_the_phases_that_have_not_passed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(suite, "RECORD", record.Record(tmp_path / "runs"))
-    checkout = tmp_path / "checkout"
-    (checkout / "docs").mkdir(parents=True)
-    subprocess.run(["git", "init", "--quiet", str(checkout)], check=True)
-    monkeypatch.setattr(suite, "CHECKOUT", checkout)
-    suite.git("-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "--allow-empty", "--message=first")
-    all_phases = [phases.Phase(name, ["make", name], tmp_path / f"{name}.log") for name in ("molecule", "lint", "new")]
-    for phase in all_phases:
-        phase.log.touch()
-        suite.RECORD.add(phase.title, record.Outcome(suite.version(phase.command), phase.title == "new"), phase.log)
-    assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["new"]
-    (checkout / "docs" / "page.md").touch()
-    assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["lint", "new"]
-    (checkout / "site.yml").touch()
-    assert [phase.title for phase in suite.without_passed(all_phases, {})] == ["molecule", "lint", "new"]
+@pytest.mark.parametrize(
+    ("case", "command", "commits", "passed"),
+    [
+        ("", "true", "aa", True),
+        ("", "false", "aa", False),
+        ("", "true", "ab", False),
+        ("<skipped/>", "true", "aa", False),
+        ('<property name="repair" value="reset ran again"/>', "true", "aa", False),
+    ],
+)
+def test_a_release_passes_only_on_one_commit_without_a_skip_or_a_retry(tmp_path, monkeypatch, case, command, commits, passed):
+    result = f'<testsuite tests="2"><testcase name="a">{case}</testcase></testsuite>'
+    phase = phases.Phase("story", ["sh", "-c", f"echo '{result}' >{tmp_path}/story.xml; {command}"], tmp_path / "story.log")
+    monkeypatch.setattr(suite, "RESULTS", tmp_path)
+    monkeypatch.setattr(suite, "release", lambda: [[phase]])
+    monkeypatch.setattr(suite, "clean_commit", iter(commits).__next__)
+    assert suite.run_release() is passed
 
 
-def test_a_part_that_has_passed_in_the_end_still_shows_its_failures(tmp_path: Path) -> None:
-    runs, log = record.Record(tmp_path / "runs"), tmp_path / "log"
-    for version, failed in (("old", True), ("old", False), ("new", False), ("new", True)):
-        assert runs.has_passed("reboot", version) == (version == "new" and failed)
-        log.write_text(f"lost requests in {version}")
-        runs.add("reboot", record.Outcome(version, failed), log)
-        runs.add("lint", record.Outcome(version, False), log)
-    assert not runs.has_passed("reboot", "new")
-    (line,) = runs.failures(["lint", "reboot", "never"])
-    assert line.split()[:8] == ["reboot", "2", "of", "4", "runs,", "last", "log:", str(tmp_path / "runs" / "reboot-4.log")]
-    assert (tmp_path / "runs" / "reboot-1.log").read_text() == "lost requests in old"
+def test_a_release_needs_a_clean_commit(monkeypatch):
+    monkeypatch.setattr(suite, "git", lambda *_words: " M README.md")
+    with pytest.raises(SystemExit, match="README"):
+        suite.run_release()
 
 
-@pytest.mark.parametrize(("skipped", "result"), [(2, "skipped"), (0, "passed")])
-def test_the_record_has_the_commit_and_the_engine_and_a_skipped_part_has_not_passed(tmp_path, skipped, result):
-    engine = '<properties><property name="engine" value="29.7.2"/></properties>'
-    (tmp_path / "story.xml").write_text(f'<testsuites><testsuite tests="2" skipped="{skipped}">{engine}</testsuite></testsuites>')
-    (phase,) = phases.run(io.StringIO(), phases.Track([phases.Phase("story", ["true"], tmp_path / "story.log")], PATH))
-    phase.seconds = 75
-    runs = record.Record(tmp_path / "runs")
-    runs.add("story", suite.outcome_of(phase, record.Outcome("files", False, commit="abc123")), phase.log)
-    assert runs.last_run("story").split() == ["story", result, "75", "s", "abc123", "29.7.2"]
-    assert runs.has_passed("story", "files") == (result == "passed")
-
-
-def test_a_changed_integration_test_is_the_only_one_that_runs_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(suite, "CHECKOUT", tmp_path)
-    subprocess.run(["git", "init", "--quiet", str(tmp_path)], check=True)
-    changed = "tests/integration/test_01_story.py"
-    commands = (["pytest", changed], ["pytest", "tests/integration/test_02_other.py"], ["make", "molecule"])
-    before = [*map(suite.version, commands)]
-    (tmp_path / changed).parent.mkdir(parents=True)
-    (tmp_path / changed).touch()
-    assert [old == new for old, new in zip(before, map(suite.version, commands), strict=True)] == [False, True, True]
-
-
-def test_a_changed_helper_repeats_the_parts_that_use_it(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(suite, "CHECKOUT", tmp_path)
-    subprocess.run(["git", "init", "--quiet", str(tmp_path)], check=True)
-    folder = tmp_path / "tests/integration"
-    (folder / "stories").mkdir(parents=True)
-    (folder / "test_one.py").write_text("from stories.outer import this")
-    (folder / "stories/outer.py").write_text("from .inner import that")
-    commands = (["pytest", "tests/integration/test_one.py"], ["pytest", "tests/integration/test_other.py"])
-    for helper, same in (("inner", [False, True]), ("machines", [False, False])):
-        before = [*map(suite.version, commands)]
-        (folder / f"stories/{helper}.py").touch()
-        assert [old == new for old, new in zip(before, map(suite.version, commands), strict=True)] == same
+def test_the_stories_of_a_release_exist():
+    for story in (*suite.WITH_NEW_CLUSTERS, *suite.ON_ONE_CLUSTER):
+        file, _colons, test = story.partition("::")
+        assert f"def {test or 'test_'}" in (suite.STORIES / file).read_text()
 
 
 def test_all_integration_tests_are_part_of_the_suite() -> None:
