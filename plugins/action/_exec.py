@@ -60,8 +60,6 @@ class ActionModule(ActionBase):
             return {"changed": False}
 
         typed = extra_variables()
-        if "_raw_params" in typed:
-            raise SwarmError(f"Ansible has split a value of -e at its spaces, so nothing was run. Write it as in {exec_command.EXAMPLE}.")
         # Braces on the command line are the user's own, as in an array of PostgreSQL.
         words = exec_command.command_words(typed["exec_command"] if "exec_command" in typed else own.template(variables["exec_command"]))
         seconds = exec_command.timeout(own)

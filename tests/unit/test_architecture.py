@@ -42,6 +42,7 @@ CONTROLLER_FLOORS = (
         "_startup",
         "__init__",
         "_ansible_internals",
+        "_output",
         "_text_table",
         "_files",
         "_results",
@@ -66,7 +67,7 @@ CONTROLLER_FLOORS = (
         "_verify",
         "_edge",
     ),
-    *("_report", "_adopt", "_decisions", "_task", "_planning"),
+    *("_report", "_adopt", "_before_install", "_command_line", "_outcomes", "_decisions", "_task", "_planning"),
 )
 """The same for the folders and files of plugin_utils."""
 IMPURE_FOLDERS = ("_engine", "_system", "_kernel")

@@ -56,6 +56,12 @@ def test_each_playbook_has_its_page():
     assert listed == {path.stem for path in CHECKOUT.glob("playbooks/*.yml")}
 
 
+def test_each_promise_of_the_readme_has_its_tests():
+    section = prose(CHECKOUT / "README.md").split("## What you can rely on")[1].partition("\n## ")[0]
+    tested = re.findall(r"^\| ([^|]+) \| .*tests/unit/.* \| .*tests/integration/", prose(CHECKOUT / "docs" / "testing.md"), re.MULTILINE)
+    assert re.findall(r"\*\*(.+?)\*\*", section) == tested != []
+
+
 def test_an_empty_line_ends_each_table():
     """Markdown takes any other line for one more row."""
     swallowed = [(page.name, line) for page in PAGES for line in re.findall(r"^\|.*\n([^|\n].*)", prose(page), re.MULTILINE)]
