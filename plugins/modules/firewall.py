@@ -174,7 +174,7 @@ options:
         inject packets into these networks (CVE-2026-92542).
     type: bool
     default: false
-  guard:
+  keep_rules:
     description:
       - Whether the host runs C(meshwork-swarm-guard.service). It keeps encrypted networks encrypted when another program reloads or flushes
         the firewall. With O(persistent), it also restores the rules of this module within seconds.
@@ -292,7 +292,7 @@ missing_docker_rules:
   description:
     - Rules of Docker that were missing before the change. These are ports of the routing mesh, V(isolation), V(encryption) and
       V(forwarding), the jumps to its chains.
-    - A reload of firewalld removes rules of Docker. Those of encryption return only with O(guard), or when Docker restarts.
+    - A reload of firewalld removes rules of Docker. Those of encryption return only with O(keep_rules), or when Docker restarts.
       Engines from 29.0.0 on restore the others within seconds, and older ones only some of them.
   type: list
   elements: str

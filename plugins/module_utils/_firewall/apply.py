@@ -70,7 +70,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._flushes = flush_warnings(host, self._active) if self._desired.present and options["role"] != "edge" else ()
         self._systemd = host.exists("/run/systemd/system")
         # None leaves the guard as it is
-        self._guard: bool | None = options.get("guard") if self._desired.present and self._systemd else False
+        self._guard: bool | None = options.get("keep_rules") if self._desired.present and self._systemd else False
 
     def read(self) -> Observed:
         """The current rules. If there is a problem already, nothing is read."""
@@ -110,7 +110,7 @@ class FirewallWork(Reconciliation[Observed]):
         return replace(planned, steps=steps, after=replace(planned.after, guard=after))
 
     def _warnings(self, found: Observed) -> tuple[str, ...]:
-        if self._options.get("guard") and self._desired.present and not self._systemd:
+        if self._options.get("keep_rules") and self._desired.present and not self._systemd:
             return (guard.NO_SYSTEMD_WARNING,)
         return (guard.NO_MARKS_WARNING,) if self._guard and self._options["encrypted"] and not found.guard.can_mark else ()
 

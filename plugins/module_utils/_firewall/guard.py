@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from .._core.commands import Action, Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from .._core.plan import Step
 
-OPTIONS = {"guard": {"type": "bool"}}
+OPTIONS = {"keep_rules": {"type": "bool"}}
 NAME = "meshwork-swarm-guard"
 UNIT = f"{NAME}.service"
 UNIT_FILE = f"/etc/systemd/system/{UNIT}"
@@ -35,7 +35,7 @@ NO_MARKS_WARNING = (
 )
 NO_SYSTEMD_WARNING = (
     f"This host does not run systemd, so it cannot run {NAME}. After a reload or flush of the firewall, run the role firewall. "
-    "To hide this warning, set firewall_guard: false."
+    "To hide this warning, set firewall_keep_rules: false."
 )
 
 

@@ -6,6 +6,6 @@
 firewall_state: present
 firewall_backend: auto
 firewall_persistent: true
-firewall_guard: true
+firewall_keep_rules: true
 firewall_confirm_within: 60
 firewall_restart_docker: true

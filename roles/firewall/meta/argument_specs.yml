@@ -80,7 +80,7 @@ argument_specs:
           - Whether to block programs on the host from sending to the data path port, because of CVE-2026-92542.
           - The default is true if a network is encrypted and the Docker Engine is affected.
         type: bool
-      firewall_guard:
+      firewall_keep_rules:
         description: Whether each host runs the guard, which keeps networks encrypted and ports closed after a reload or flush of the firewall.
         type: bool
         default: true

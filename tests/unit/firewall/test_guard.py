@@ -51,31 +51,31 @@ def repaired(host: Any) -> list[str]:
 
 @pytest.fixture
 def guarded(host: Any, options: dict[str, Any]) -> Any:
-    apply(host, options, guard=True)
+    apply(host, options, keep_rules=True)
     host.paths.add(guard.RUNNING)
     return host
 
 
 def test_an_upgrade_installs_the_guard_and_changes_no_rule(host: Any, options: dict[str, Any]) -> None:
     apply(host, options)
-    (step,) = planned(host, options, guard=True, confirm_within=60).steps
+    (step,) = planned(host, options, keep_rules=True, confirm_within=60).steps
     assert step.description.startswith("install meshwork-swarm-guard") and not step.impact
 
 
 def test_a_guard_stays_until_it_is_turned_off(guarded: Any, options: dict[str, Any]) -> None:
-    assert planned(guarded, options, guard=True).steps == planned(guarded, options).steps == ()
-    for change in ({"guard": False}, {"guard": True, "state": "absent"}):
+    assert planned(guarded, options, keep_rules=True).steps == planned(guarded, options).steps == ()
+    for change in ({"keep_rules": False}, {"keep_rules": True, "state": "absent"}):
         assert planned(guarded, options, **change).steps[0].description == "stop and remove meshwork-swarm-guard"
     guarded.paths.remove(guard.RUNNING)
-    assert planned(guarded, options, guard=True).steps[0].description.startswith("start ")
+    assert planned(guarded, options, keep_rules=True).steps[0].description.startswith("start ")
 
 
 def test_a_host_without_nf_tables_or_systemd_gets_a_warning(guarded: Any, new_host: Any, options: dict[str, Any]) -> None:
     guarded.paths.add(guard.NO_MARKS)
-    assert planned(guarded, options, guard=True).warnings == (guard.NO_MARKS_WARNING,)
+    assert planned(guarded, options, keep_rules=True).warnings == (guard.NO_MARKS_WARNING,)
     other = new_host()
     other.paths.remove("/run/systemd/system")
-    assert planned(other, options, guard=True, persistent=False).warnings == (guard.NO_SYSTEMD_WARNING,)
+    assert planned(other, options, keep_rules=True, persistent=False).warnings == (guard.NO_SYSTEMD_WARNING,)
 
 
 @pytest.mark.parametrize(("text", "warnings"), [("#!/usr/sbin/nft -f\n\nflush ruleset\n", 1), ("# flush ruleset\n", 0)])
