@@ -93,7 +93,7 @@ def firewall(run: Run) -> Json:
         "block_local_vxlan": encrypted and not any(first <= version < last for first, last in FIXED_ENGINES),
         "start_firewalld": _starts_firewalld(run),
         **({"vrrp": bool(hosts.floating["shared"])} if hosts.floating and not hosts.floating["problems"] else {}),
-        **own.options("firewall", *given, "guard"),
+        **own.options("firewall", *given, "keep_rules"),
     }
 
 
