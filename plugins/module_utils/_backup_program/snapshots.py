@@ -147,7 +147,7 @@ def read_snapshot(document: Mapping[str, Any]) -> Snapshot:
     )
 
 
-def choose(snapshots: Sequence[Snapshot], wanted: str, host: str, own: Own | float = STRANGER) -> Snapshot:
+def choose(snapshots: Sequence[Snapshot], wanted: str, host: str, own: Own = STRANGER) -> Snapshot:
     """Choose the snapshot with an ID, or the latest one. Raises Failed.
 
     `snapshots` begin with the oldest.
@@ -155,7 +155,7 @@ def choose(snapshots: Sequence[Snapshot], wanted: str, host: str, own: Own | flo
     if not snapshots:
         raise Failed("its repository has no snapshot of it. Check the name and the repository in swarm_backups")
     if wanted == LATEST:
-        snapshot = _latest(snapshots, host, own if isinstance(own, Own) else Own(restored=own))
+        snapshot = _latest(snapshots, host, own)
     else:
         matches = [snapshot for snapshot in snapshots if snapshot.id.startswith(wanted)]
         if len(matches) != 1 or not wanted:

@@ -69,7 +69,7 @@ def _findings(cluster: Cluster, state: BackupReport) -> Iterator[Finding]:
     finding = functools.partial(Finding, host=state.host or "swarm", subject=f"backup {state.name}", expected="", outside_docker=True)
     service = unit(state.name, "service")
     restore = f"restore_volume -e restore_volume_backup={state.name}"
-    drill = f"`{restore} -e restore_volume_test=true`"
+    drill = f"`drill -e restore_volume_backup={state.name}`"
     missed = _missed_backup(cluster, state)
     if missed:
         yield finding(

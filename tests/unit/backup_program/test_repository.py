@@ -14,7 +14,6 @@ from datetime import datetime, timedelta
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.model import Failed
-from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.read_repository import choose_for
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.retention import expired
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.snapshots import Lineage
 from ansible_collections.meshwork.swarm.plugins.module_utils._volume_backups import apply
@@ -63,8 +62,8 @@ def test_production_gets_its_own_rows_and_learns_of_staging(node):
     assert theirs in node.state().second_writer and theirs in site_warnings(node)
     _title, first, second = node.call(read_snapshots, backups=["db"])["lines"]
     assert "this swarm producti" in first and "other swarm staging0" in second
-    choice = choose_for(node.backup, node.backup.snapshots(), "latest")
-    assert (choice.snapshot.short_id, choice.newer) == (ours, "")
+    node.restore()
+    assert rows(node) == "3145 rows" and any(f"later snapshot {theirs}" in warning for warning in node.warnings)
 
 
 def test_an_entry_restores_another_backup_into_another_folder_and_saves_nothing(node):
