@@ -3,4 +3,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # restore_host is its earlier name
-__restore_node: "{{ restore_node | default(restore_host) | default('') }}"
+__restore_node: "{{ restore_host | default(restore_node) | default('') }}"
