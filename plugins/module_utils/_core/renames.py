@@ -31,6 +31,8 @@ VARIABLES: Names = {
     "restore_host": "restore_node",
     "services_wanted": "services_list",
 }
+OLD_NAME_WINS = ("backup_node", "recover_node", "restore_node")
+"""An inventory can have its own variables with these names, which must not send an old command to another host."""
 VARIABLE_KEYS: Mapping[str, Names] = {
     variable: {"replace_subnet": "parallel_subnet"}
     for variable in ("swarm_networks", "swarm_local_networks", "swarm_host_local_networks", "networks_list", "networks_local")

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Mapping
 
 from ...module_utils._core.table import Json
+from .._ansible_internals import extra_variables
 from .._hosts.rolling_restart import DRAINED
 from .._site.engine import engine_hosts, incompatible_versions
 from .._site.run import Run
@@ -86,7 +87,12 @@ def backup_manager(run: Run) -> Json:
         # --limit alone does not make the leader stop
         return host not in run.active or (run.limited and node in leaders), data[node], node in leaders
 
-    return {"host": run.own.value("backup_node") or min(run.view["managers"], key=cost)}
+    best = min(run.view["managers"], key=cost)
+    # an inventory can use this name for its backup server
+    is_other = run.own.source("backup_node") == "backup_node" and run.own.text("backup_node") not in ("", *run.site.groups.managers)
+    if is_other and "backup_node" not in extra_variables():
+        return {"host": best, "warnings": [f"backup_node is not a manager of the inventory, so the backup is made on {best}."]}
+    return {"host": run.own.value("backup_node") or best}
 
 
 def backup(run: Run) -> Json:

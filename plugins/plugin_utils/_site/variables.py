@@ -179,6 +179,8 @@ class Variables:
     def source(self, name: str) -> str:
         """The name under which a variable is set: its own, its old one, or that of the inventory. "" if it is not set."""
         names = (name, OLD_NAMES.get(name), OF_INVENTORY.get(name), common_default(name))
+        if name in renames.OLD_NAME_WINS and OLD_NAMES[name] in self.raw:
+            return OLD_NAMES[name]
         return next((each for each in names if each and each in self.raw), "")
 
     def value(self, name: str) -> Any:

@@ -26,7 +26,6 @@
   register: backup_swarm
   run_once: true
   delegate_to: "{{ live_manager_host }}"
-  when: not backup_node | default(backup_manager) | default('')
 
 - name: Choose the manager for the backup
   meshwork.swarm._decide:

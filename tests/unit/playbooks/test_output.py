@@ -72,3 +72,8 @@ def test_a_huge_approved_plan_is_refused_with_a_message(play, tmp_path):
         file.truncate(3 * 2**30)
     done = play("site", {"m1": Node("manager")}, site_approved_plan="plan.json")
     assert "The file is larger than 100 MiB" in done.text and done.changes == [], done.output
+
+
+def test_a_backup_server_in_the_inventory_is_not_the_manager_of_the_backup(play):
+    done = play("backup", {"m1": Node("manager", variables={"backup_node": "nas"})}, "--check", swarm_allow_interruption=True)
+    assert done.returncode == 0 and "so the backup is made on m1" in done.text, done.output

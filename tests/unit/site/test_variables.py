@@ -139,3 +139,7 @@ def test_the_defaults_of_all_roles_follow_the_common_ones():
 
 def test_a_timeout_of_the_user_is_no_misspelling_of_the_common_one():
     assert site({"m1": {"swarm_join_timeout": 5, "swarm_init_timeout": 5}}).unknown_variables(["m1"]) == []
+
+
+def test_the_released_name_of_a_node_wins_over_a_variable_of_the_user():
+    assert own(recover_host="m2", recover_node="m1").value("recover_node") == "m2"
