@@ -18,6 +18,7 @@ missed, if there was a false finding, or if the swarm did not recover.
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import signal
@@ -32,7 +33,7 @@ from typing import Any
 
 import yaml
 from phases import CHECKOUT
-from suite import version
+from suite import git
 
 FAULTS = CHECKOUT / "tests" / "faults"
 LAB = CHECKOUT / "tests" / "lab" / "lab"
@@ -296,6 +297,13 @@ def search(swarm: Swarm, fault: Fault, mend: bool, began: float) -> tuple[list[F
         time.sleep(PAUSE)
 
 
+def version() -> str:
+    """A hash of what decides the outcomes. An interrupted matrix continues only with the same code, faults and Engine."""
+    folders = ("--", "plugins", "roles", "playbooks", "tests/faults", "tests/lab")
+    state = git("ls-tree", "HEAD", *folders) + git("diff", "HEAD", *folders) + os.environ.get("LAB_ENGINE", "")
+    return hashlib.sha256(state.encode()).hexdigest()[:16]
+
+
 def attempt(swarm: Swarm, fault: Fault, mend: bool) -> Outcome:
     """Inject a fault, diagnose and repair it, and undo it."""
     swarm.injected.write_text(fault.name, encoding="utf-8")
@@ -372,7 +380,7 @@ def main(arguments: Sequence[str]) -> int:
         for fault in select(faults, [swarm.injected.read_text(encoding="utf-8")]):
             print(f"Undoing {fault.name} of an interrupted run: {undo(swarm, fault) or recover(swarm) or 'done'}", flush=True)
     selected = select(faults, words) if words else in_turns(select(faults, [*faults, *PAIRS]))
-    record = Record(RESULTS.parent / version([f"tests/faults/{path.name}" for path in FAULTS.iterdir()]))
+    record = Record(RESULTS.parent / version())
     outcomes = [] if words else record.outcomes()
     for outcome in outcomes:
         print(outcome)
