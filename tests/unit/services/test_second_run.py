@@ -11,6 +11,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.releases import forget_releases
 from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.unproved import Unproved, before_releases
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read_documents import read_documents
+from fakes import documents
 from fakes.releases import CheckedStack, http_server
 
 
@@ -98,6 +101,28 @@ def test_the_comparison_proves_no_update_in_progress(shop, tag, records):
     shop.cancel(tag)
     forget_releases(shop.engine, ["shop_web"])
     assert len(shop.configs()) == records
+
+
+def test_other_modules_neither_show_nor_remove_the_record(shop):
+    shop.cancel("bad")
+    (record,) = shop.engine.get("/configs")
+    configs = shop.run_module("configs", shop.engine, {"configs": [{"name": "conf", "content": "a"}], "exclusive": True})
+    unlisted = with_unlisted({}, [{"module": "services", "options": {"docker_host": "tcp://127.0.0.1:9"}}], ["configs"])
+    shop.engine.on_this_host = False
+    for shown in map(str, (configs, unlisted, read_documents(shop.engine))):
+        assert "'conf'" in shown and record["Spec"]["Name"] not in shown and record["Spec"]["Data"] not in shown
+    assert record in shop.engine.get("/configs")
+
+
+def test_a_later_deploy_removes_the_record_of_a_service_that_another_client_has_removed(shop, monkeypatch):
+    shop.cancel("bad")
+    shop.engine.do(Call("DELETE", f"/services/{shop.document()['ID']}"))
+    (record,) = shop.engine.managed().configs.values()
+    record["CreatedAt"] = "2029-12-31T23:00:00Z"
+    info = documents.info
+    monkeypatch.setattr(documents, "info", lambda engine: {**info(engine), "SystemTime": "2030-01-01T00:00:00Z"})
+    shop.services = {"api": {"image": "api:1"}}
+    assert not shop.deploy("1")["failed"] and shop.configs() == ()
 
 
 def test_the_record_ends_with_its_service(shop):
