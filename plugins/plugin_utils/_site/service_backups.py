@@ -33,7 +33,8 @@ def backups_option(variables: Variables, omits_restores: bool = False) -> Json:
         dumps_own_database = _DUMP.search(command) and not _OTHER_HOST.search(command)
         dump = bool(entry.get("database") or dumps_own_database)
         needs_site = omits_restores and bool(entry.get("restore_on_create"))
-        backups.append(asdict(Backup(entry.get("name", ""), entry["service"], entry.get("volumes") or [], dump, needs_site)))
+        restores = not omits_restores and bool(entry.get("restore_on_create"))
+        backups.append(asdict(Backup(entry.get("name", ""), entry["service"], entry.get("volumes") or [], dump, needs_site, restores)))
     return {"_backups": backups} if backups else {}
 
 

@@ -11,9 +11,10 @@ from collections.abc import Callable
 from ...module_utils._core.formats import write_json
 from ...module_utils._core.table import Json
 from ...module_utils._services.local_data import AWAITS_LABEL
+from .._compose.plan import PREFIX
 from .._stacks import load_stacks
 from . import services
-from .networks import present
+from .networks import absent, present
 from .run import Run
 
 
@@ -103,4 +104,13 @@ def awaiting_services(run: Run) -> Json | None:
             entries.append({**entry, "replicas": 0, "labels": labels})
     if not entries:
         return None
+    # the plan removes services before others take their ports
+    if any(entry.get("publish") for entry in entries):
+        entries += _removed_services(run)
     return {"services": entries, "image_references": plain.get("image_references", {}), **registries(run)}
+
+
+def _removed_services(run: Run) -> list[Json]:
+    """Return the entries of the services that the plan of site removes."""
+    plan = run.own.result("site_host_plan").get("plans", {}).get(f"{PREFIX}services", {})
+    return [*(absent(run.own.services_list) if run.selects("services") else ()), *plan.get("pruned", ())]
