@@ -31,7 +31,7 @@ from ..module_utils._core.reconcile import look_until
 
 MODULE = "meshwork.swarm._lock"
 RELEASED = "released"
-CALL_SECONDS = RENEWAL_SECONDS + 20
+CALL_SECONDS = 2 * RENEWAL_SECONDS
 """After so long, the connection of a call is dead, as after a power cut of the manager."""
 RETRY_SECONDS = 2.0
 DEPLOY_IDLE_SECONDS = 20.0
@@ -128,7 +128,7 @@ class Keeper:
         returned = threading.Event()
 
         def watch() -> None:
-            look_until(lambda: returned.is_set() or (step == "renew" and self._is_held() and self._is_over()), bool, CALL_SECONDS)
+            look_until(lambda: returned.is_set() or (step == "renew" and self._is_over()), bool, CALL_SECONDS)
             # the connection can try again
             while not returned.is_set():
                 os.killpg(0, signal.SIGHUP)
@@ -139,11 +139,12 @@ class Keeper:
         shell.tmpdir = None
         try:
             result = self._action._execute_module(MODULE, {"step": step, "_run": self._run}, task_vars=self._variables)
-            self._action._remove_tmp_path(shell.tmpdir)
         except (AnsibleError, OSError):
             return ""
         finally:
             returned.set()
+            with suppress(AnsibleError, OSError):
+                self._action._remove_tmp_path(shell.tmpdir)
         return str(result.get("lock", ""))
 
 

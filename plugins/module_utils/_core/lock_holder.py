@@ -19,8 +19,8 @@ RESERVED_SECONDS = 15.0
 """How long a lock stays reserved for a playbook after a module, so that no other run starts between two tasks."""
 STALE_SECONDS = 30.0
 """After so long without an update, the holder of the lock of a swarm has ended."""
-RENEWAL_SECONDS = 15.0
-"""How long a manager keeps the locks between two modules before the controller must ask again."""
+RENEWAL_SECONDS = 60.0
+"""How long a manager keeps the locks between two modules before the controller must ask again. A killed run ends it at once."""
 DEPLOYS = "deploys"
 """All deploys hold a lock under this name of a run. So they share it, and exclude all other runs."""
 HELD = "held"

@@ -38,15 +38,16 @@ def keep_lock(module: Any) -> Json:
     step = module.params["step"]
     if step == "renew":
         return {"lock": Renewal(partial(reading_engine, module.params), holder).run()}
+    ended = True
     # a run that repairs the swarm must not need its lock
     with suppress(EngineError, EngineUnreachable):
         lock = SwarmLock(reading_engine(module.params), holder)
         if step == "take":
             return {"lock": HELD if _take(lock, holder) else "", "since": holder.since}
         ended = look_until(lambda: despite_elections(partial(lock.end, step == "abandon")), bool, LAST_MODULE_SECONDS)
-        host = HostLock(holder)
-        if ended and host.take() is None:
-            host.release(reserve=False)
+    host = HostLock(holder)
+    if ended and step != "take" and host.take() is None:
+        host.release(reserve=False)
     return {"lock": ""}
 
 
@@ -86,7 +87,7 @@ class Renewal:
         try:
             # a closed connection does not end the run: it can restart this host, or change its firewall
             with Controller() as controller, suppress(Interrupted):
-                look_until(partial(self._look, controller), lambda _nothing: False, RENEWAL_SECONDS)
+                look_until(partial(self._look, controller), lambda _nothing: False, RENEWAL_SECONDS, pause=1)
             self._renew(last=True)
         except LockLost:
             state = LOST

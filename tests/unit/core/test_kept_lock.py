@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import apply_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.apply_lock import HostLock, this_process
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import EngineUnreachable, NoLeader
-from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import HELD, LOST, RENEWAL_SECONDS, STALE_SECONDS, LockLost
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.lock_holder import HELD, LOST, STALE_SECONDS, LockLost
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.kept_lock import Renewal
 from ansible_collections.meshwork.swarm.plugins.module_utils._engine.lock import SwarmLock
@@ -64,7 +64,7 @@ def elsewhere(engine, run):
 @pytest.mark.parametrize("run", [BOB, {**BOB, "deploy": {"claims": ["stack shop"]}}], ids=["site", "deploy"])
 def test_no_other_run_starts_while_the_operation_works_on_a_worker(lock, engine, run):
     other = elsewhere(second_manager(engine), run)
-    for _call in range(int(3 * STALE_SECONDS / RENEWAL_SECONDS)):
+    for _call in range(3):
         assert other.take().user == "alice@laptop"
         assert lock("renew")["lock"] == HELD
     lock("release")
