@@ -33,7 +33,7 @@ def plan_move(module: Any) -> Json:
     if not location.moves:
         # after an interruption, any host can have archives
         return {
-            "plan": asdict(MovePlan(switch)),
+            "plan": asdict(MovePlan(switch, staged=location.local)),
             "hosts": location.hosts,
             "lines": ["Nothing must be copied."],
             "result": [f"The data of service {service} is on {location.target.host}."],
@@ -172,7 +172,7 @@ def clean(module: Any) -> Json:
     # the step that has failed has reported the same error
     with suppress(Failed):
         switcher.settle()
-    for path in filter(None, map(switcher.storage.peek, plan.switch.sources)):
+    for path in filter(None, map(switcher.storage.peek, (*plan.switch.sources, *plan.staged))):
         Staging.of(path).discard()
     switcher.storage.release()
     return {}

@@ -186,7 +186,7 @@ def _put_in(data: str, path: str) -> None:
         return
     _move_entries(data, path)
     # it can still have the lost+found of another disk
-    with suppress(OSError):
+    if not os.listdir(data):
         os.rmdir(data)
 
 

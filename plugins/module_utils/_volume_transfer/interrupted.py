@@ -15,6 +15,7 @@ from .._core.item import Item
 from .._maintenance.move import replicas
 from .._maintenance.workload import Service
 from .._nodes.model import takes_tasks
+from .._service_data.pinning import node_label
 from .._services.local_data import STOPPED_LABEL
 from .model import MISSING, UNDO, Journal, Location, LocationRequest, Switch
 from .service import read_stopped
@@ -55,8 +56,8 @@ def find_interrupted(
             return _decided(switch, REVERT)
         if is_on_target and journal.is_complete:
             return _decided(switch, _after_start(request, journal, nodes, now) if service else KEEP)
-    if service and is_stopped and request.purpose == UNDO:
-        return _stop_without_switch(request, location, service)
+    if service and is_stopped:
+        return _stop_without_switch(request, location, nodes, service)
     return None
 
 
@@ -73,24 +74,32 @@ def _after_start(request: LocationRequest, journal: Journal, nodes: Sequence[Ite
         return KEEP
     is_repeated = request.purpose == switch.cause.purpose == RESTORE and request.backup == switch.cause.backup
     # this run replaces all that clients have written since, and its checks must compare with the old data
-    if is_repeated and age < REPEAT_SECONDS and switch.was_running and not (switch.moves or switch.is_partial):
+    if is_repeated and age < REPEAT_SECONDS and switch.cause.was_running and not switch.is_partial:
         return REVERT
     return PROVE
 
 
-def _stop_without_switch(request: LocationRequest, location: Location, service: Service) -> Interrupted | None:
-    """To undo a restore that has only stopped the service is to start it."""
+def _stop_without_switch(request: LocationRequest, location: Location, nodes: Sequence[Item], service: Service) -> Interrupted | None:
+    """Start a service that is stopped on its old data. That undoes the restore, and gives a repeated one its checks to compare with."""
     cause = read_stopped(service.spec).cause
-    if request.replaced or cause.purpose in ("", MISSING) or is_current(location.last_switch, location.source.id):
+    here = location.source if location.is_pinned else location.target
+    # `docker service rollback` brings the stopped spec of a moved service back, with the pin of its old node
+    has_moved = any(node_label(service.name) in node.values["labels"] for node in nodes if node.id != here.id)
+    # the journal of a share can be on a host that this run has not read
+    is_read = here.id in request.hosts and (location.is_pinned or cause.host in request.hosts.values())
+    if has_moved or not is_read or not here.is_ready or cause.purpose in ("", MISSING):
         return None
-    switch = Switch(service.name, service.name, location.target, location.source, stops=True, pins=location.is_pinned, cause=cause)
-    return _decided(switch, REVERT)
+    gives_up = request.purpose == UNDO and not request.replaced and not is_current(location.last_switch, location.source.id)
+    repeats = request.purpose == cause.purpose and cause.was_running
+    if not (gives_up or repeats):
+        return None
+    return _decided(Switch(service.name, service.name, here, here, stops=True, pins=location.is_pinned, cause=cause), REVERT)
 
 
 def _decided(switch: Switch, action: str) -> Interrupted:
     effects = {
         PROVE: "Keep its data if the service starts, and otherwise return to the earlier data",
-        REVERT: "First return to the earlier data, with the service stopped. What clients have written since is saved",
+        REVERT: "First start the service on its earlier data. The data of that run is saved",
         KEEP: "Keep its data",
     }
     return Interrupted(

@@ -49,6 +49,8 @@ class Cause:
     host: str = ""
     replaced: str = ""
     """An undo puts the folders `replaced-TIME` with this TIME in place."""
+    was_running: bool = False
+    """The service ran on its old data, so a return to this data is no outage."""
 
 
 @dataclass(frozen=True)
@@ -74,8 +76,6 @@ class Switch:
     pins: bool = False
     moves: bool = False
     is_shared: bool = False
-    was_running: bool = False
-    """The service ran on its old data, so a return to this data is no outage."""
     is_partial: bool = False
     """The new data has a copy of data that is not in the snapshot."""
     cause: Cause = Cause()
@@ -175,6 +175,8 @@ class MovePlan:
     switch: Switch
     cargo: tuple[Cargo, ...] = ()
     bind_sources: tuple[str, ...] = ()
+    staged: tuple[str, ...] = ()
+    """The sources beside which an interrupted move can have left a copy."""
 
 
 @dataclass(frozen=True)

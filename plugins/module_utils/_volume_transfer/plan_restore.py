@@ -135,7 +135,8 @@ def _with_method(job: Job, request: RestoreRequest, location: Location, target: 
 
 def plan_switch(job: Job, location: Location, target: Target, cause: Cause) -> Switch:
     """Plan how the sources of a job get their new data. Raises Failed."""
-    switch = replace(_switch(job, location, target), cause=cause)
+    switch = _switch(job, location, target)
+    switch = replace(switch, cause=replace(cause, was_running=location.is_running and switch.stops))
     is_all_shared = switch.is_shared and target.shared.issuperset(job.sources)
     if location.is_any_node and (switch.pins or not is_all_shared):
         raise Failed(NO_SINGLE_NODE)
@@ -163,7 +164,6 @@ def _switch(job: Job, location: Location, target: Target) -> Switch:
         pins=pins,
         moves=location.moves and pins,
         is_shared=bool(shared),
-        was_running=location.is_running and can_stop,
         is_partial=job.method == INTO_COPY,
     )
 

@@ -40,7 +40,7 @@
       rescue:
         - name: Return to the old data if the service ran on it
           run_once: true
-          when: restore_volume_proved.switch.was_running | default(false)
+          when: restore_volume_proved.switch.cause.was_running | default(false)
           block:
             - name: Return to the old data
               ansible.builtin.import_role:

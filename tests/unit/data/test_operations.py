@@ -115,10 +115,12 @@ def test_a_move_that_has_started_keeps_what_clients_have_written(swarm):
 
 
 @pytest.mark.parametrize("snapshot", ["crashes", "wrong"])
-def test_a_restore_that_is_canceled_on_bad_data(swarm, snapshot):
+@pytest.mark.parametrize("node", ["node2", "node3"])
+@pytest.mark.parametrize(("before", "count"), [("replace", 1), ("stopped", 2), ("old", 1)])
+def test_a_restore_of_bad_data_that_is_canceled(swarm, snapshot, node, before, count):
     swarm.add_backup("db", snapshot, 2000)
-    swarm.kill("stopped", "restore_volume", count=2)
-    assert not swarm.play("restore_volume") and swarm.served() == LIVE
+    swarm.kill(before, "restore_volume", count, restore_volume_node=node)
+    assert not swarm.play("restore_volume", restore_volume_node=node) and swarm.served() == LIVE
 
 
 def test_a_crash_after_days_does_not_bring_old_data_back(swarm, monkeypatch):

@@ -35,7 +35,7 @@ class Command:
 
 
 @pytest.fixture
-def swept(tmp_path, complete):
+def assert_swept(tmp_path, complete):
     def run(prepare, **options):
         def start(writes):
             swarm = DataSwarm(Path(tempfile.mkdtemp(dir=tmp_path)), writes.monkeypatch, **options)
@@ -44,7 +44,8 @@ def swept(tmp_path, complete):
             writes.watch_files(swarm.folder)
             return command
 
-        return sweep(start, complete)
+        broken = sweep(start, complete)
+        assert not broken, "\n".join(broken)
 
     return run
 
@@ -58,19 +59,19 @@ PLACES = pytest.mark.parametrize(
 @extents
 @PLACES
 @pytest.mark.parametrize("snapshot", ["saved", "crashes", pytest.param("wrong", marks=pytest.mark.slow)])
-def test_a_restore(swept, snapshot, node, is_mounted):
+def test_a_restore(assert_swept, snapshot, node, is_mounted):
     def prepare(swarm):
         swarm.add_backup("db", snapshot)
         results = (Served(node, "saved"),) if snapshot == "saved" else (NEVER, LIVE)
         return lambda: swarm.play("restore_volume", restore_volume_node=node), *results
 
-    assert swept(prepare, is_mounted=is_mounted) == []
+    assert_swept(prepare, is_mounted=is_mounted)
 
 
 @extents
 @PLACES
 @pytest.mark.parametrize("starts", [True, pytest.param(False, marks=pytest.mark.slow)])
-def test_an_undo(swept, starts, node, is_mounted):
+def test_an_undo(assert_swept, starts, node, is_mounted):
     def prepare(swarm):
         swarm.add_backup("db", "saved")
         if not starts:
@@ -79,25 +80,25 @@ def test_an_undo(swept, starts, node, is_mounted):
         assert swarm.play("restore_volume", restore_volume_node=node), swarm.output
         return lambda: swarm.play("undo_restore"), *((LIVE,) if starts else (NEVER, Served(node, "saved")))
 
-    assert swept(prepare, is_mounted=is_mounted) == []
+    assert_swept(prepare, is_mounted=is_mounted)
 
 
 @extents
 @pytest.mark.parametrize("starts", [True, False])
-def test_a_move(swept, starts):
+def test_a_move(assert_swept, starts):
     def prepare(swarm):
         swarm.broken_hosts = [] if starts else ["node3"]
         return lambda: swarm.play("move_volume", move_volume_node="node3"), *((Served("node3", LIVE.data),) if starts else (NEVER, LIVE))
 
-    assert swept(prepare) == []
+    assert_swept(prepare)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("complete", [True])
-def test_a_first_start_with_two_dumps(swept):
+def test_a_first_start_with_two_dumps(assert_swept):
     def prepare(swarm):
         swarm.add_backup("sales", "orders", dumps="sales")
         swarm.add_backup("crm", "customers", dumps="crm")
         return lambda: swarm.first_start("sales", "crm"), Served("node2", "customers orders")
 
-    assert swept(prepare, replicas=0, labels={AWAITS_LABEL: '{"replicas": 1}'}) == []
+    assert_swept(prepare, replicas=0, labels={AWAITS_LABEL: '{"replicas": 1}'})
