@@ -79,7 +79,9 @@ class ActionModule(ActionBase):
         common = {name: arguments[name] for name in COMMON}
 
         def run_module(name: str, module_options: dict[str, Any]) -> dict[str, Any]:
-            return self._run_module(name, {**module_options, **common}, task_vars)
+            # the playbook has printed the warnings for all waves together
+            warned = {"_warned": True} if name == "services" and plans is arguments["_plans"] else {}
+            return self._run_module(name, {**module_options, **common, **warned}, task_vars)
 
         result = apply_stacks(request, plans, not arguments["_only_changed"], run_module)
         shown = ("changed", "steps", "diff", "failed", "unreachable", "msg", "_release")

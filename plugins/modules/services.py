@@ -86,6 +86,11 @@ options:
     elements: dict
     default: []
     version_added: 1.4.0
+  _warned:
+    description: Private. The playbook has already printed the warnings of the plan.
+    type: bool
+    default: false
+    version_added: 1.5.0
   _pins:
     description: Private. The constraints that the plan of all waves has chosen for new pinned services.
     type: dict

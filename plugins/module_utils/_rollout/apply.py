@@ -156,6 +156,8 @@ class ServicesWork(ManagerWork[Services]):
 
     def plan(self, found: Services) -> Plan[Services]:
         plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
+        if self._module.params["_warned"]:
+            plan = replace(plan, warnings=())
         plan = with_taken_ports(plan, self.requested.items, self._listeners)
         if self._tests_images and not plan.problems and not self.assumed:
             plan = self._with_tested_images(plan)

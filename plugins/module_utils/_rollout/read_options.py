@@ -77,6 +77,7 @@ def options() -> dict[str, Any]:
         "_backups": {"type": "list", "elements": "dict", "default": []},
         "_progress": {"type": "dict"},
         "_only_changed": {"type": "bool", "default": False},
+        "_warned": {"type": "bool", "default": False},
         "_pins": {"type": "dict", "default": {}},
         "_compare_tags": {"type": "bool", "default": False},
         "_roll_back": dict(names),
