@@ -140,7 +140,7 @@ class Judge:
         machines, logs = self._machines, [self._folder / f"ping{number}" for number in range(len(pings))]
         with captured(machines, self._folder / "wire.pcap") as capture, knocking(machines, self._folder) as accepted, ExitStack() as stack:
             for ping, log in zip(pings, logs, strict=True):
-                stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.05", log))
+                stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.1", log))
             eventually(lambda: all("icmp_seq" in log.read_text() for log in logs), bool, 30, "the first replies")
             machines.everywhere(event)
             ended = time.monotonic()

@@ -25,7 +25,7 @@ from .apply_iptables import read_tables
 from .read_lost_rules import StoredRules
 
 TICK_SECONDS = 0.5
-SETTLE_SECONDS = 2.0
+SETTLE_SECONDS = 1.0
 """How long a check waits for the rules to stop changing. A repair between `iptables -F` and `iptables -X` would make a script fail."""
 RETRY_SECONDS = 2.0
 FULL_CHECK_SECONDS = 60.0

@@ -67,6 +67,7 @@ Restart=always
 RestartSec=2
 KillMode=mixed
 TimeoutStopSec=20
+Nice=-15
 OOMScoreAdjust=-500
 
 [Install]

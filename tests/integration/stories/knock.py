@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A client that tries each ADDRESS:PORT ten times a second, and prints the time of each accepted connection. It ends with its input."""
+"""A client that tries each ADDRESS:PORT four times a second, and prints the time of each accepted connection. It ends with its input."""
 
 import select
 import socket
@@ -17,7 +17,7 @@ while not select.select([sys.stdin], [], [], 0)[0]:
         attempts[target] = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET)
         attempts[target].setblocking(False)
         attempts[target].connect_ex((address, int(port)))
-    time.sleep(0.1)
+    time.sleep(0.25)
     for target, attempt in attempts.items():
         with suppress(OSError):
             attempt.getpeername()
