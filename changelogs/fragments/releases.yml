@@ -7,3 +7,4 @@ bugfixes:
   - services, stacks - the retry of a failed or canceled release succeeded without a check. It now checks the release and applies ``on_failure``.
   - services, stacks - a changed release replaces an update that makes no progress, and a rollback returns to the last working version.
   - services, stacks - a release that leaves a global service without a node fails, and can be rolled back.
+  - services, stacks - a rollback that fails no longer prevents the rollbacks of other failed services.

@@ -111,6 +111,10 @@ def test_global_service_with_a_mistyped_constraint_is_rolled_back(pipeline: Pipe
 
 def test_periodic_job_is_deployed_and_updated(pipeline: Pipeline) -> None:
     deploy = {"restart_policy": {"condition": "any", "delay": "1h"}}
-    for version in ("one", "two", "two"):
-        run = pipeline.deploy(hourly={"image": "meshwork-lab:1", "command": ["echo", version], "deploy": deploy}).succeeded()
-    assert run.shows("Nothing to do") and sorted(pipeline.docker("service logs --raw retry_hourly").split()) == ["one", "two"]
+    for version in ("one", "two"):
+        hourly = {"image": "meshwork-lab:1", "command": ["echo", version], "deploy": deploy}
+        if pipeline.deploy(hourly=hourly).succeeded().shows("has canceled its task"):
+            assert "context canceled" in pipeline.docker("service ps --no-trunc retry_hourly")
+        else:
+            assert version in pipeline.docker("service logs --raw retry_hourly").split()
+    assert pipeline.deploy(hourly=hourly).succeeded().shows("Nothing to do")

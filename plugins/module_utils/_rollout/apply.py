@@ -45,12 +45,11 @@ from .impact import tasks_text
 from .old_objects import ContentRemoval
 from .on_failure import (
     ROLLBACKS,
-    ROLLED_BACK,
-    RUNS,
+    awaited_rollbacks,
     found_paused,
+    open_rollbacks,
     plan_rollback,
     requested_rollbacks,
-    rollback_ended,
     with_on_failure,
 )
 from .plan import RequestedServices, Services, plan_services, updating
@@ -278,16 +277,19 @@ class ServicesWork(ManagerWork[Services]):
         return VirtualIP(self.engine, step, self.listed.mesh).renewed() if renews and self.listed.mesh else step
 
     def settled(self, awaited: str, found: Services) -> bool:
-        name = awaited.partition(":")[2]
-        if awaited.startswith(ROLLED_BACK):
-            has_returned = rollback_ended(awaited, found.items)
-        elif awaited.startswith(RUNS):
-            has_returned = all(progress.done for progress in self._progress([name]))
-        else:
+        names = awaited_rollbacks(awaited)
+        if not names:
+            name = awaited.removeprefix("updated:")
             return name in found.stuck or not any(updating(item) for item in found.items if item.name == name)
-        if has_returned:
-            self._proofs.forget([name])
-        return has_returned
+        remaining = open_rollbacks(awaited, self._progress(names))
+        self._proofs.forget(set(names).difference(service.name for service in remaining))
+        if remaining and all(service.updating == "rollback_paused" for service in remaining):
+            raise NotReady(f"Docker has paused the rollback of service {', '.join(service.name for service in remaining)}, too")
+        return not remaining
+
+    def wait_status(self, awaited: str, found: Services) -> str:
+        remaining = open_rollbacks(awaited, self._progress(awaited_rollbacks(awaited)))
+        return "; ".join(f"the rollback of {service}" for service in remaining)
 
     def pending(self, found: Services) -> Sequence[str]:
         running = tasks_held(self.engine, self.removed) if self.removed and self.waits else 0

@@ -102,6 +102,8 @@ class Progress:
     repeats: int = 0
     failure_timeout: int = 0
     periodic: bool = False
+    skipped: bool = False
+    """Whether Docker has canceled the last run of a periodic job before its start."""
     closed: str = ""
     fails_check: bool = False
     """Whether `closed` is about a check of the user."""
@@ -235,6 +237,7 @@ def progress(
         ended=len(running) < requested and (stuck or given_up),
         stuck=stuck,
         completed=len(completed),
+        skipped=any(map(has_failed, completed)),
         periodic=is_periodic(service["Spec"]),
         moved=len(moved_tasks(service, tasks)),
         old=sum(1 for task in tasks if is_running(task) and task not in up),

@@ -71,6 +71,11 @@ def restart_warnings(found: Sequence[Progress], history: Mapping[str, Any]) -> l
     """Return warnings for the services that run now, but whose tasks have failed during the wait."""
     warnings = []
     for service in found:
+        if service.skipped:
+            warnings.append(
+                f"service {service.name}: Docker has canceled its task, so its command runs only after restart_policy.delay. "
+                f"To run it now: docker service update --force --detach {service.name}"
+            )
         seen = history.get("services", {}).get(service.name)
         if not seen or not service.done or service.job or service.updating.startswith("rollback"):
             continue

@@ -10,7 +10,7 @@ from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .._core.errors import InvalidOption, NotReady
+from .._core.errors import InvalidOption
 from .._core.item import Item
 from .._core.plan import Call, Step
 from .._core.table import Document, dig
@@ -85,7 +85,15 @@ def plan_rollback(
             explanations.append(f"Service {each.name} is new, so there is no previous version for a rollback")
         elif policy == "pause" and each.name in updated and each.updating != "paused":
             explanations.append(f"Docker pauses the update of service {each.name} only when a task fails")
-    return steps, explanations
+    return _together(steps), explanations
+
+
+def _together(rollbacks: Sequence[Step]) -> list[Step]:
+    """Return rollbacks of which only the last one waits, for all of them. So one that fails does not leave the other services down."""
+    if not rollbacks:
+        return []
+    last = replace(rollbacks[-1], awaits=" ".join(step.awaits for step in rollbacks))
+    return [*(replace(step, awaits="") for step in rollbacks[:-1]), last]
 
 
 def found_paused(items: Sequence[Item], found: Sequence[Progress], ways_back: WaysBack) -> list[Step]:
@@ -93,7 +101,7 @@ def found_paused(items: Sequence[Item], found: Sequence[Progress], ways_back: Wa
     by_name = {item.name: item for item in items}
     paused = [each for each in found if each.stopped and each.updating == "paused" and _can_return(by_name[each.name], ways_back)]
     impact = "its update has failed, and the run fails afterwards"
-    return [replace(_roll_back(by_name[each.name], each, ways_back), impact=impact) for each in paused]
+    return _together([replace(_roll_back(by_name[each.name], each, ways_back), impact=impact) for each in paused])
 
 
 def requested_rollbacks(items: Sequence[Item], found: Sequence[Progress], names: Sequence[str], ways_back: WaysBack) -> list[Step]:
@@ -154,9 +162,19 @@ def _starts_first(spec: Mapping[str, Any]) -> bool:
     return dig(spec, ("UpdateConfig", "Order")) == "start-first" and not spec.get("RollbackConfig")
 
 
-def rollback_ended(awaited: str, items: Sequence[Item]) -> bool:
-    """Whether the rollback of a step has ended. Raises NotReady if Docker has paused it."""
-    service = next((item for item in items if awaited == f"{ROLLED_BACK}{item.name}"), None)
-    if service is not None and _update_state(service) == "rollback_paused":
-        raise NotReady(f"Docker has paused the rollback of service {service.name}, too")
-    return service is None or _update_state(service) != "rollback_started"
+def awaited_rollbacks(awaited: str) -> list[str]:
+    """Return the services for whose rollbacks a step waits."""
+    return [condition.partition(":")[2] for condition in awaited.split() if condition.startswith((ROLLED_BACK, RUNS))]
+
+
+def open_rollbacks(awaited: str, found: Sequence[Progress]) -> list[Progress]:
+    """Return the services whose rollback is not complete. Docker pauses that of a periodic job when its task ends with 0, too."""
+    remaining = []
+    for service in found:
+        if f"{RUNS}{service.name}" in awaited.split() or service.periodic:
+            is_open = not service.done
+        else:
+            is_open = service.updating in ("rollback_started", "rollback_paused")
+        if is_open:
+            remaining.append(service)
+    return remaining

@@ -34,7 +34,14 @@ def completed_tasks(service: Document, tasks: Sequence[Document]) -> list[Docume
         return []
     last = [last_created(task for task in tasks if slot(service, task) == each) for each in sorted(slots(service, tasks))]
     ended = [task for task in of_template(service, last) if task["Status"]["State"] == "complete" and task["DesiredState"] != "remove"]
+    if is_periodic(service["Spec"]):
+        ended += filter(_was_skipped, of_template(service, last))
     return [task for task in ended if (instant(str(task["Status"].get("Timestamp") or "")) or 0) - created(task) < seconds]
+
+
+def _was_skipped(task: Document) -> bool:
+    """Engine 29 can reject the new task of an update while it creates its container, if the old task needs no time to stop."""
+    return bool(task["Status"]["State"] == "rejected" and "context canceled" in str(task["Status"].get("Err")))
 
 
 def is_periodic(spec: Document) -> bool:

@@ -196,3 +196,10 @@ def test_an_update_is_stuck_if_no_task_starts_after_its_own_pauses(seconds, dela
 
 def test_a_report_does_not_offer_logs_that_are_shown():
     assert "swarm_task_logs" not in str(failure_report(given_up()[1], "", None, shows_logs=True))
+
+
+def test_a_periodic_job_whose_start_docker_has_canceled_is_deployed_with_a_warning():
+    app = service(UpdateStatus={"State": "paused"})
+    app["Spec"]["TaskTemplate"]["RestartPolicy"]["Delay"] = 3600 * 10**9
+    found = progress(app, [task(app, 1, "rejected", Err="Canceled: context canceled"), task(app, 2, "ready")], NODES)
+    assert found.done and "only after restart_policy.delay" in restart_warnings([found], {})[0]

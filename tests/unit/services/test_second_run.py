@@ -125,6 +125,15 @@ def test_a_later_deploy_removes_the_record_of_a_service_that_another_client_has_
     assert not shop.deploy("1")["failed"] and shop.configs() == ()
 
 
+def test_a_rollback_that_fails_does_not_prevent_that_of_another_service(new_shop, monkeypatch):
+    new_shop.services["api"] = {"image": "api:${TAG}"}
+    assert not new_shop.deploy("1")["failed"]
+    new_shop.engine.managed().failing["api:crash"] = 1
+    monkeypatch.setattr(documents, "end_update", lambda service: service["UpdateStatus"].update(State="rollback_paused"))
+    assert "Docker has paused the rollback" in new_shop.deploy("crash")["msg"]
+    assert new_shop.running() == {"api": "1", "web": "1"}
+
+
 def test_the_record_ends_with_its_service(shop):
     shop.cancel("bad")
     shop.run_module("services", shop.engine, {"services": [{"name": "shop_web", "state": "absent", "stack": "shop"}]})

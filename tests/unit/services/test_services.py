@@ -84,7 +84,7 @@ def test_rollback_is_repeated_if_the_leader_is_lost(run_module: Runner, applied:
     engine.interfere = lose_leader
     result = run_module("services", engine, ROLLBACK)
     assert result["msg"].endswith(
-        "(node1: task: non-zero exit (3)). The run then applied this step: roll back service web to its previous version."
+        "(node1: task: non-zero exit (3)). wait_timeout sets this time. The run then applied this step: roll back service web to its previous version."
     )
     assert lost and image(engine) == "nginx:1.27"
     assert [step["action"] for step in result["steps"]] == ["update", "rollback"]
@@ -126,12 +126,14 @@ def test_rollback_that_does_not_end_is_reported_with_the_failure(run_module: Run
     engine = running(run_module, WEB)
     engine.managed().delays.update = 10**6
     first, second = run_module("services", engine, ROLLBACK)["msg"].split(". Timed out after 5 s: ")
-    assert "non-zero exit (3)" in first and second.startswith("roll back service web to its previous version")
+    assert "non-zero exit (3)" in first and second.startswith("the rollback of service web: ")
 
 
 def test_new_service_has_no_previous_version_for_a_rollback(run_module: Runner) -> None:
     message = run_module("services", new_swarm(), ROLLBACK)["msg"]
-    assert message.endswith("non-zero exit (3)). Service web is new, so there is no previous version for a rollback.")
+    assert message.endswith(
+        "non-zero exit (3)). wait_timeout sets this time. Service web is new, so there is no previous version for a rollback."
+    )
 
 
 def test_on_failure_pause_sets_the_failure_action(run_module: Runner) -> None:
