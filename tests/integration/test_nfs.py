@@ -27,7 +27,7 @@ def site(machines: Machines, **service: object) -> tuple[str, ...]:
 @pytest.fixture(scope="module")
 def swarm(cluster: Machines) -> Iterator[Machines]:
     run([str(LAB), "--name", cluster.name, "nfs"], timeout=3600)
-    offer(cluster, "nfs-kernel-server")
+    offer(cluster, "nfs-kernel-server", "restic")
     # a new server refuses to open files for 90 s, in which its former clients could reclaim theirs
     install = f"""
         mkdir -p {EXPORT} /etc/nfs.conf.d /etc/exports.d
@@ -60,3 +60,22 @@ def test_a_task_finds_its_files_on_another_node(swarm: Machines, ansible: Ansibl
     on_server = swarm.shell(swarm.manager, f"cat {EXPORT}/tasks")
     assert on_server.split() == [container, successor]
     assert swarm.shell(second, f"docker exec {successor} cat /uploads/tasks") == on_server
+
+
+def test_a_share_is_restored_and_the_restore_is_undone(swarm: Machines, ansible: Ansible) -> None:
+    backup = {"name": "uploads", "service": "uploads", "volumes": ["uploads"], "repository": "/var/tmp/uploads", "password": "example"}
+    installed = ("-e", json.dumps({"swarm_backups": [backup]}))
+    words = (*installed, "-e", "restore_volume_backup=uploads")
+    node, _container = swarm.container("uploads")
+    try:
+        ansible.playbook("site.yml", "--tags", "volume_backups", *installed, timeout=900).succeeded()
+        swarm.shell(swarm.manager, f"echo saved >{EXPORT}/rows")
+        swarm.shell(node, "systemctl start meshwork-backup-uploads", timeout=240)
+        swarm.shell(swarm.manager, f"echo later >{EXPORT}/rows")
+        for playbook, rows in (("drill", "later"), ("restore_volume", "saved"), ("undo_restore", "later")):
+            ansible.playbook(f"{playbook}.yml", *words, timeout=900).succeeded()
+            assert swarm.shell(swarm.manager, f"cat {EXPORT}/rows").strip() == rows
+    finally:
+        absent = {"swarm_backups": [{"name": "uploads", "state": "absent"}]}
+        ansible.playbook("site.yml", "--tags", "volume_backups", "-e", json.dumps(absent), timeout=900)
+        swarm.everywhere("rm -rf /var/tmp/uploads /var/lib/meshwork-swarm/backups/uploads")
