@@ -200,7 +200,11 @@ def test_a_timeout_shows_the_tasks_of_a_service(run_module: Runner) -> None:
     engine = furnished()
     engine.delays.task_start = 10**6
     result = run_module("services", engine, {"services": [{"name": "web", "image": "nginx:1.28"}], "wait_timeout": 5})
-    assert result["msg"] == "Timed out after 5 s: service web: 0 of 2 tasks running, task 1 preparing on node1, task 2 preparing on node1."
+    assert (
+        result["msg"]
+        == "Timed out after 5 s: service web: 0 of 2 tasks running, task 1 preparing on node1, task 2 preparing on node1."
+        + " wait_timeout sets this time."
+    )
 
 
 def test_a_run_does_not_wait_for_an_update_that_was_rolled_back(run_module: Runner) -> None:
@@ -305,7 +309,7 @@ def _many(kind: str, count: int) -> dict[str, Any]:
     return {"nodes": [{"id": f"n{number}", "labels": {"zone": "a"}} for number in range(count)]}
 
 
-@pytest.mark.parametrize(("kind", "calls"), [("networks", 6), ("services", 6), ("nodes", 3)])
+@pytest.mark.parametrize(("kind", "calls"), [("networks", 6), ("services", 7), ("nodes", 3)])
 def test_the_number_of_calls_does_not_depend_on_the_number_of_objects(kind: str, calls: int, run_module: Runner) -> None:
     counted = {}
     for count in (1, 10, 100):
@@ -332,7 +336,7 @@ def test_services_reads_only_the_lists_that_it_needs(run_module: Runner) -> None
     get = engine.get
     engine.get = lambda path, query=None: (paths.append(path), get(path, query))[1]  # type: ignore[method-assign, func-returns-value]
     assert not run_module("services", engine, alone)["changed"]
-    assert paths == ["/info", "/services", "/networks", "/tasks", "/nodes"], "the tasks of the service, and the names of their nodes"
+    assert paths == ["/info", "/services", "/networks", "/configs", "/tasks", "/nodes"], "unproved releases, the tasks, and their nodes"
     paths.clear()
     assert not run_module("services", engine, {**alone, "wait": False})["changed"]
     assert paths == ["/info", "/services", "/networks", "/tasks"], "a task can have missed a change of the ports"

@@ -50,7 +50,10 @@ def image(engine: FakeEngine, name: str = "web") -> str:
 def test_failed_service_is_not_changed_by_default(run_module: Runner) -> None:
     engine = running(run_module, WEB)
     result = run_module("services", engine, {"services": [{"name": "web", "image": BROKEN}], "wait_timeout": 5})
-    assert result["msg"] == "Timed out after 5 s: service web: 0 of 2 tasks running (node1: task: non-zero exit (3))."
+    assert (
+        result["msg"]
+        == "Timed out after 5 s: service web: 0 of 2 tasks running (node1: task: non-zero exit (3)). wait_timeout sets this time."
+    )
     assert image(engine) == BROKEN
 
 
@@ -84,7 +87,8 @@ def test_rollback_is_repeated_if_the_leader_is_lost(run_module: Runner, applied:
     engine.interfere = lose_leader
     result = run_module("services", engine, ROLLBACK)
     assert result["msg"].endswith(
-        "(node1: task: non-zero exit (3)). wait_timeout sets this time. The run then applied this step: roll back service web to its previous version."
+        "(node1: task: non-zero exit (3)). wait_timeout sets this time. "
+        "The run then applied this step: roll back service web to its previous version."
     )
     assert lost and image(engine) == "nginx:1.27"
     assert [step["action"] for step in result["steps"]] == ["update", "rollback"]
