@@ -80,7 +80,7 @@ def test_a_stack_cannot_take_ssh(swarm: Machines, ansible: Ansible, tmp_path: Pa
         done = ansible.playbook(*deploy(tmp_path, "git", ports=["22:8080", "2377:8081", "8099:8082"]))
     finally:
         swarm.shell(worker, "systemctl stop other-server")
-    assert "22/tcp is the SSH port of" in done.refused() and "the swarm itself uses 2377/tcp" in done.refused()
+    assert done.returncode and done.shows("22/tcp is the SSH port of") and done.shows("the swarm itself uses 2377/tcp"), done.output
     assert done.shows(f"listens on 8099/tcp on {worker}"), done.output
     assert "git" not in swarm.shell(swarm.manager, "docker service ls --format '{{.Name}}'")
 

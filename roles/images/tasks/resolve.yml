@@ -18,8 +18,8 @@
   check_mode: false
   when: images_from.copies
   run_once: true
-  delegate_to: "{{ images_from.host }}"
-  become: "{{ images_from.become }}"
+  delegate_to: "{{ images_from.host | default('localhost') }}"
+  become: "{{ images_from.become | default(false) }}"
 
 - name: Resolve the images
   meshwork.swarm.image_references:
