@@ -39,8 +39,9 @@ can_be_pulled() {
         "HTTP/1."?" 40"[13]" "* | *"no basic auth credentials"*) ;;
         *) return 1 ;;
     esac
-    # nodes do not store the logins of the swarm, but new Engines record where an image came from
-    ask_engine "/images/$id/json" | grep -o '"Pull":\[[^]]*' | grep -qF -e "\"${1%@*}\"" -e "\"docker.io/${1%@*}\"" && return 0
+    # nodes do not store the logins of the swarm, but new Engines record where an image came from, without the port
+    repository=${1%@*}
+    ask_engine "/images/$id/json" | grep -o '"Pull":\[[^]]*' | grep -qF "/${repository#*/}\"" && return 0
     reason="its registry needs a login, and Docker has no record of a pull. If the registry has it, run docker login as root"
     return 1
 }
