@@ -104,7 +104,9 @@ def _hosts(run: Run, live: str) -> Hosts:
     ports = (int(run.info_of(name).get("membership", {}).get("data_path_port") or 0) for name in (*managers, *run.names))
     addresses, unclear = run.chosen_addresses
     problems = [*(problem for name in run.names for problem in run.site[name].problems_of(*ADDRESSES)), *unclear]
-    added = new_ports(acting, run.info_of(manager or run.host))
+    # for an earlier role of a user's play, the templates of the services can still be undefined
+    deploys = run.in_site or set(run.roles) <= {"live_manager", "services", "stacks"}
+    added = new_ports(acting, run.info_of(manager or run.host)) if deploys else []
     hosts = Hosts(
         manager=manager or next(iter(managers), ""),
         addresses=addresses,
