@@ -286,6 +286,9 @@ def second_writer(snapshots: Sequence[Snapshot], own: Own, now: float) -> str:
         return ""
     for name, made in swarms.items():
         last = made[-1]
+        if own.swarm not in swarms and last.generation == own.restored:
+            # this host has made it in its earlier swarm
+            continue
         is_copy = own.in_use is not None and last.generation > own.in_use.generation and last.origin == own.in_use.origin
         is_foreign = name != own.swarm and (bool(name) or is_copy)
         if is_foreign and last.time > max(began, now - COPY_ENDED_SECONDS):

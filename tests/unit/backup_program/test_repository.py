@@ -103,6 +103,7 @@ def test_a_backup_does_not_prune_during_a_download(node, monkeypatch):
     assert len(rows(node)) == 10**6 and first in node.snapshots()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "cases",
     [

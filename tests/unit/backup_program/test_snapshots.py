@@ -88,6 +88,7 @@ def test_a_restore_in_doubt_asks_for_an_id(snapshots, own, reason):
         ([STAGING[0], WITHOUT_SWARMS[2]], Own("production", in_use=Lineage("a")), 1, "00000201"),
         (STAGING, Own("production"), 8, ""),
         (REPLACED, Own("second", 150), 1, ""),
+        (REPLACED, Own("third on the same hosts", 150), 1, ""),
         ([made(100), made(200, "own")], Own("own", in_use=Lineage("a")), 1, ""),
     ],
 )

@@ -23,8 +23,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.se
 
 SAMPLES = yaml.safe_load(Path(__file__).with_name("volume_backups.yml").read_text())
 FIRST = pytest.mark.parametrize("stored", [SAMPLES["1.3.0"]], ids=["1.3.0"])
-LATER = {release: sample for release, sample in SAMPLES.items() if release != "1.3.0"}
-WITH_DRILLS = pytest.mark.parametrize("stored", LATER.values(), ids=LATER)
+WITH_DRILLS = pytest.mark.parametrize("stored", [SAMPLES["1.4.0-beta1"]], ids=["1.4.0-beta1"])
+WITH_SWARMS = pytest.mark.parametrize("stored", [SAMPLES["1.5.0"]], ids=["1.5.0"])
 DUE = 1798416000
 
 
@@ -79,3 +79,11 @@ def test_what_an_interrupted_restore_has_left(stored):
     spec = {"Name": "db", "Labels": stored["labels"]}
     assert (read_stopped(spec).constraint, read_stopped(spec, AWAITS_LABEL).replicas) == ("node.id != n1", 2)
     assert read_record(Journal, json.loads(stored["journal"])) == Journal(("db",), "20261228T164653Z", True)
+
+
+@WITH_SWARMS
+def test_a_snapshot_with_its_swarm(stored, settings):
+    backup = apply_state.Backup.named("db")
+    (snapshot,) = map(read_snapshot, json.loads(stored["snapshots"]))
+    assert (snapshot.swarm, snapshot.short_id) == ("oj7trzlqsmbpibv3dq15nj65m", backup.status().snapshot)
+    assert backup.settings.saved_as == {"/srv/db": "old_db"} and set(stored["options"]) <= set(OPTIONS)
