@@ -13,7 +13,7 @@ options:
       - A very long plan is cut to fit into a comment, and says so.
     type: str
   site_fail_on_changes:
-    description: Fail if the plan has changes. The run then changes nothing, also without C(--check).
+    description: Fail if the plan has changes. The run then changes nothing, also without C(--check). New registry credentials alone do not count.
     type: bool
     default: false
   site_approved_plan:

@@ -6,11 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable, Iterator, Sequence
 
 from ...module_utils._checks.answers import Answer
-from ...module_utils._evidence.cluster import Cluster, read_cluster
+from ...module_utils._evidence.cluster import Cluster
 from . import (
     checks_backups,
     checks_balancers,
@@ -35,7 +34,6 @@ from . import (
 from .cases import Case, fold
 from .checks_applications import check_answers, working_services
 from .losses import losses
-from .model import Finding
 from .observations import Group, faults, grouped, with_observations
 from .task_reach import observe_reach
 from .task_waits import observe_waits
@@ -101,11 +99,6 @@ CONSEQUENCES: tuple[Check, ...] = (
 )
 BETWEEN_HOSTS: tuple[Check, ...] = (checks_paths.check_connections, checks_paths.check_gossip, checks_paths.check_esp)
 BETWEEN_CONTAINERS: tuple[Check, ...] = (checks_paths.check_pings,)
-
-
-def diagnose(evidence: Mapping[str, Mapping[str, Any]]) -> tuple[Finding, ...]:
-    """The findings, with the most important ones first. `evidence` has the evidence of each host by its name in the inventory."""
-    return tuple(case.finding for case in find_causes(read_cluster(evidence)))
 
 
 def observe_tasks(cluster: Cluster, answers: Sequence[Answer]) -> list[Group]:

@@ -20,11 +20,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_fire
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.send_packets import run_requests
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.send_requests import NameserverQuery, request_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
 from fakes.evidence import RECORDED, Hosts, container, recorded
+
+from .findings import diagnose
 
 ADDRESSES = {"node1": "10.97.0.11", "node2": "10.97.0.12", "node3": "10.97.0.13"}
 

@@ -11,10 +11,11 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.names import shared_names
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from fakes.evidence import Hosts, balancer, container, recorded
+
+from .findings import diagnose
 
 
 @pytest.fixture

@@ -17,9 +17,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.module_utils._membership.leftovers import held
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
+
+from .findings import diagnose
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 ALL_NODES = ("node1", "node2", "node3")

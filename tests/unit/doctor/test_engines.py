@@ -17,9 +17,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._evidence import re
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_firewall import read_firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import parse_rules
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._trace.trace import trace
 from fakes.evidence import RECORDED, Hosts, recorded
+
+from .findings import diagnose
 
 pytestmark = pytest.mark.parametrize("engine", sorted(path.name for path in RECORDED.glob("engine-*")))
 

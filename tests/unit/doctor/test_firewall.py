@@ -10,11 +10,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_firewall import check_firewall, firewall_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from fakes.evidence import recorded
 from fakes.site import site
+
+from .findings import diagnose
 
 LIMIT = {"port": 8080, "sources": ["198.51.100.0/25", "198.51.100.128/25", "peers"]}
 HEALTHY = {"backends": ["nftables"], "published": [LIMIT], "blocks_others": True, "lost": False, "fallback": False}

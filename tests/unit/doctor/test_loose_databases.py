@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._service_data.read_containers import read_loose_database
 from ansible_collections.meshwork.swarm.plugins.module_utils._service_data.risks import LooseDatabase
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.volumes import loose_databases
 from fakes.evidence import recorded
 from fakes.site import report, run_of
 
+from .findings import diagnose
 from .test_data import containers, service
 
 HOME = "/var/lib/postgresql"

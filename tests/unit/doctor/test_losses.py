@@ -12,10 +12,12 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.counted import Counts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose, find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.mend import plan_repairs
 from fakes.evidence import Hosts, recorded
+
+from .findings import diagnose
 
 SYN, SYN_ACK, ACK = 0x02, 0x12, 0x10
 

@@ -11,13 +11,15 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import BLOCKED, FAILED, PASSED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.cluster import read_cluster
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose, find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import checks_to_repeat
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
 from fakes.evidence import Hosts, recorded
+
+from .findings import diagnose
 
 
 @pytest.fixture

@@ -9,9 +9,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.read_tasks import ending
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import diagnose
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding, same_problem
 from fakes.evidence import Hosts, recorded
+
+from .findings import diagnose
 
 CAUSES = {
     "hungry": ("F110", "node2", "the kernel kills it for lack of memory (OOMKilled). Its memory limit is 16 MiB"),
