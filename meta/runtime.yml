@@ -6,6 +6,7 @@ action_groups:
     - _answers
     - _drain_impact
     - _engine_documents
+    - _exec
     - _first_start
     - _ingress_bypass
     - _lock

@@ -217,6 +217,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_drain_impact",
         "_answers",
         "_engine_documents",
+        "_exec",
         "_ingress_bypass",
         "_maintenance_host",
         "_maintenance_swarm",
