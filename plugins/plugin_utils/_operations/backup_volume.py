@@ -13,12 +13,12 @@ from ...module_utils._volume_backups.report import Attempt
 from .._site.networks import present
 from .._site.run import Run
 
-VARIABLE = "backup_volume_backup"
+CHOSEN_BACKUP = "backup_volume_backup"
 
 
 def choose_backups(run: Run) -> Json:
     """Return the names of the backups of each host, and the service of each backup. Raises SwarmError."""
-    wanted = run.own.text(VARIABLE)
+    wanted = run.own.text(CHOSEN_BACKUP)
     known = set()
     backups: dict[str, list[str]] = {host: [] for host in run.active}
     services = {}
@@ -31,7 +31,9 @@ def choose_backups(run: Run) -> Json:
     if not known:
         raise SwarmError("swarm_backups: no host of this run has a backup. Add one, and run the playbook site.")
     if wanted and wanted not in known:
-        raise SwarmError(f"{VARIABLE}: {wanted!r} is not the name of a backup in swarm_backups. Use one of {', '.join(sorted(known))}.")
+        raise SwarmError(
+            f"{CHOSEN_BACKUP}: {wanted!r} is not the name of a backup in swarm_backups. Use one of {', '.join(sorted(known))}."
+        )
     if not services:
         subject = f"backup {wanted}" if wanted else "each backup"
         raise SwarmError(f"swarm_backups: {subject} has `restore_only: true`, so nothing is saved. Add an entry with another name.")
