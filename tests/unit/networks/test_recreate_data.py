@@ -14,7 +14,7 @@ from fakes.module import Runner
 
 from .test_recreate_plan import REQUESTED, running, updates, with_services
 
-VOLUME = {"Type": "volume", "Source": "db", "Target": "/data"}
+VOLUME = {"Type": "volume", "Source": "db", "Target": "/var/lib/postgresql/data"}
 NFS = {**VOLUME, "VolumeOptions": {"DriverConfig": {"Name": "local", "Options": {"type": "nfs", "o": "addr=192.0.2.9"}}}}
 
 
@@ -32,7 +32,7 @@ def replaced(run_module: Runner, mount: dict[str, Any], image: str = "postgres:1
     return {(body.get("UpdateConfig") or {}).get("Order", "stop-first") for body in updates(engine, "db")[:4]}, "\n".join(warnings)
 
 
-@pytest.mark.parametrize("mount", [VOLUME, NFS, {"Type": "bind", "Source": "/srv/db", "Target": "/data"}])
+@pytest.mark.parametrize("mount", [VOLUME, NFS, {"Type": "bind", "Source": "/srv/db", "Target": "/var/lib/postgresql/data"}])
 def test_two_tasks_never_write_to_the_same_data(run_module: Runner, mount: dict[str, Any]) -> None:
     orders, result = replaced(run_module, mount)
     assert orders == {"stop-first"} and "service db: it writes to" in result
@@ -43,7 +43,7 @@ def test_two_tasks_never_write_to_the_same_data(run_module: Runner, mount: dict[
     [
         ({**VOLUME, "ReadOnly": True}, {}),
         (VOLUME, {"Labels": {"meshwork.swarm.disposable": "db"}}),
-        (VOLUME, {"image": "uploads:1", "UpdateConfig": {"Order": "start-first"}}),
+        ({**VOLUME, "Target": "/data"}, {"image": "uploads:1", "UpdateConfig": {"Order": "start-first"}}),
         (VOLUME, {"Labels": {"meshwork.swarm.concurrent": "db"}, "UpdateConfig": {"Order": "start-first"}}),
     ],
 )

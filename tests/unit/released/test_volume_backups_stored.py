@@ -24,7 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer.se
 SAMPLES = yaml.safe_load(Path(__file__).with_name("volume_backups.yml").read_text())
 FIRST = pytest.mark.parametrize("stored", [SAMPLES["1.3.0"]], ids=["1.3.0"])
 WITH_DRILLS = pytest.mark.parametrize("stored", [SAMPLES["1.4.0-beta1"]], ids=["1.4.0-beta1"])
-WITH_SWARMS = pytest.mark.parametrize("stored", [SAMPLES["1.5.0"]], ids=["1.5.0"])
+WITH_SWARMS = pytest.mark.parametrize("stored", [SAMPLES["1.5.0-beta1"]], ids=["1.5.0-beta1"])
 DUE = 1798416000
 
 
@@ -87,3 +87,12 @@ def test_a_snapshot_with_its_swarm(stored, settings):
     (snapshot,) = map(read_snapshot, json.loads(stored["snapshots"]))
     assert (snapshot.swarm, snapshot.short_id) == ("oj7trzlqsmbpibv3dq15nj65m", backup.status().snapshot)
     assert backup.settings.saved_as == {"/srv/db": "old_db"} and set(stored["options"]) <= set(OPTIONS)
+
+
+@WITH_SWARMS
+def test_what_a_restore_keeps_for_its_undo(stored):
+    spec = {"Name": "db", "Labels": stored["labels"]}
+    assert read_stopped(spec).cause.purpose == "restore" and read_stopped(spec, AWAITS_LABEL).is_held
+    journal = read_record(Journal, json.loads(stored["journal"]))
+    assert (journal.stamp, journal.saved, journal.is_complete) == ("20261229T220943Z", ("db",), True)
+    assert (journal.switch.source.id, journal.switch.target.id, journal.switch.moves) == ("n1", "n2", True)
