@@ -118,7 +118,7 @@ def test_node_with_the_data_is_never_guessed(swarm, running, reason):
 
 def test_new_services_are_spread_over_the_workers_first():
     swarm = Swarm()
-    swarm.deploy(*({**PINNED, "name": name} for name in "abc"))
+    swarm.deploy(*({**PINNED, "name": name, "mounts": [{**DB["mounts"][0], "source": name}]} for name in "abc"))
     assert [swarm.constraints(name) for name in "abc"] == [[f"node.hostname == node{number}"] for number in (2, 3, 1)]
 
 
