@@ -43,6 +43,8 @@ STOPPED_UPDATES = frozenset({"paused", "rollback_paused"})
 SECOND = 10**9
 STARTS_WITHIN = 5.0
 """Seconds within which Docker starts an update that replaces tasks."""
+LONG_DELAY = 300 * SECOND
+"""A run does not wait for the next attempt of a periodic job with such a delay."""
 SHOWN_TASKS = 10
 ATTEMPTS = 3
 """How often, and on how many nodes if there are that many, a task must be refused before the wait ends."""
@@ -223,7 +225,7 @@ def progress(
     updating = str((service.get("UpdateStatus") or {}).get("State") or "")
     ends = _ends(service, tasks if updating.startswith("rollback") else newest, completed)
     stuck = _has_stuck_task(newest, clock)
-    given_up = updating not in IN_PROGRESS and _given_up(service, newest, running, clock)
+    given_up = updating not in IN_PROGRESS and (_given_up(service, newest, running, clock) or _retries_late(service, newest))
     return Progress(
         name=str(service["Spec"]["Name"]),
         running=len(running),
@@ -304,6 +306,14 @@ def _given_up(service: Document, tasks: Sequence[Document], running: Sequence[Do
         return False
     others = [task for task in tasks if slot(service, task) not in slots(service, running)]
     return bool(others) and all(task.get("DesiredState") == "shutdown" and task["Status"]["State"] in ENDED_STATES for task in others)
+
+
+def _retries_late(service: Document, tasks: Sequence[Document]) -> bool:
+    """Whether a periodic job has failed, and all its next tasks wait for a long delay."""
+    spec = service["Spec"]
+    if not is_periodic(spec) or spec["TaskTemplate"]["RestartPolicy"]["Delay"] < LONG_DELAY:
+        return False
+    return any(map(has_failed, tasks)) and not any(task["DesiredState"] == "running" for task in tasks)
 
 
 def _newest(service: Document, tasks: Sequence[Document], mesh: str | None) -> list[Document]:

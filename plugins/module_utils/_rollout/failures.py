@@ -115,6 +115,8 @@ def failure_report(
     else:
         rows.append(("Job", f"It has stopped. To run it again: docker service update --force --detach {found.name}"))
     rows += [("Next", each) for each in _next_steps(found, bool(health), rolled_back, shows_logs)]
+    if found.periodic and found.failed and not rolled_back:
+        rows.append(("Next", f"docker service update --force --detach {found.name}   (runs it before restart_policy.delay has passed)"))
     if offers_rollback and not rolled_back:
         rows.append(("Next", f"docker service rollback {found.name}"))
     if after_rollback is not None:

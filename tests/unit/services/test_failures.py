@@ -203,3 +203,11 @@ def test_a_periodic_job_whose_start_docker_has_canceled_is_deployed_with_a_warni
     app["Spec"]["TaskTemplate"]["RestartPolicy"]["Delay"] = 3600 * 10**9
     found = progress(app, [task(app, 1, "rejected", Err="Canceled: context canceled"), task(app, 2, "ready")], NODES)
     assert found.done and "only after restart_policy.delay" in restart_warnings([found], {})[0]
+
+
+@pytest.mark.parametrize(("delay", "stopped"), [(3600, True), (30, False)])
+def test_a_run_does_not_wait_an_hour_for_the_next_attempt_of_a_periodic_job(delay, stopped):
+    app = service()
+    app["Spec"]["TaskTemplate"]["RestartPolicy"]["Delay"] = delay * 10**9
+    found = progress(app, [task(app, 1, "failed", **EXIT_3), task(app, 2, "ready")], NODES)
+    assert found.stopped == stopped and "update --force" in failure_report(found, "", None)[-1]

@@ -1,0 +1,32 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The record of an unproved release, as 1.5.0-beta1 stores it. Never change the sample."""
+
+from __future__ import annotations
+
+import base64
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
+from fakes.releases import CheckedStack, http_server
+
+CONFIG = {"Name": "meshwork.swarm.release.687307ed0c66004f.1", "Labels": {"io.meshwork.swarm.unproved": "shop_web"}}
+CONTENT = (
+    '{"before": {"check shop_web:80/": true}, "format_version": 1, "previous": {"Labels": {}, "Mode": '
+    '{"Replicated": {"Replicas": 1}}, "Name": "shop_web", "TaskTemplate": {"ContainerSpec": {"Image": '
+    '"web:stored"}}}, "service_id": "SERVICE_ID"}'
+)
+
+
+@pytest.mark.parametrize(("passed_before", "served"), [("true", "stored"), ("false", "bad")])
+def test_a_run_judges_the_release_by_the_stored_answers_and_returns_to_the_stored_spec(run_module, tmp_path, passed_before, served):
+    with http_server() as server:
+        shop = CheckedStack(run_module, server, tmp_path)
+        shop.deploy("bad")
+        shop.engine.managed().configs.clear()
+        content = CONTENT.replace("SERVICE_ID", shop.document()["ID"]).replace("true", passed_before)
+        shop.engine.do(Call("POST", "/configs/create", body={**CONFIG, "Data": base64.b64encode(content.encode()).decode()}))
+        shop.deploy("bad")
+    assert (shop.running(), shop.configs()) == ({"web": served}, ())
