@@ -217,7 +217,8 @@ def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ..
     for index, entry in enumerate(entries):
         ports, protocol = port_range(entry["port"]), entry.get("protocol") or "tcp"
         where = f"published[{index}].port"
-        if not ports:
+        # "80:8080" is the syntax of `publish`, and would close all ports between the two
+        if not ports or ":" in str(entry["port"]):
             raise InvalidOption(where, "a port from 1 to 65535, or a range such as 8000-8009", entry["port"])
         for other in found.values():
             shared = range(max(ports.start, other.ports.start), min(ports.stop, other.ports.stop))

@@ -154,6 +154,8 @@ def test_change_of_one_option_keeps_all_others(equipped: Subject, run_module: Ru
     # Seven lists before and after, the tasks, and two calls for the data. Each of the two images is asked for at its registry. If that
     # does not answer, as on the lab, they are looked up on the node and in the tasks.
     reads = 2 * 7 + 1 + 2 + 2 + 3
+    # the rule about data inspects both images, and a local Engine is asked for the ports of the swarm
+    reads += 2 + equipped.engine.on_this_host
     assert equipped.engine.calls - calls <= len(names) + reads, "one call for each change"
     after = _found(equipped)
     for option, name in names.items():

@@ -43,6 +43,7 @@ SADDR = {"payload": {"protocol": "ip", "field": "saddr"}}
         (match({"meta": {"key": "secpath"}}, True), "meta secpath exists"),
         (match(SADDR, "@peers4"), "ip saddr @peers4"),
         (match(SADDR, {"prefix": {"addr": "10.0.0.0", "len": 8}}), "ip saddr 10.0.0.0/8"),
+        (match(DPORT, {"range": [1, 65535]}), "tcp dport 1-65535"),
         (match(SADDR, {"set": [{"range": ["10.0.0.1", "10.0.0.2"]}, "10.0.0.3"]}), "ip saddr 10.0.0.1-10.0.0.3"),
         (match({"fib": {"result": "type", "flags": "daddr"}}, "local"), "fib daddr type local"),
         (match({"ct": {"key": "direction"}}, "original"), "ct direction original"),
@@ -58,7 +59,7 @@ def test_a_statement_has_the_same_text_for_all_versions_of_nft(statement: Any, t
 @pytest.mark.parametrize(
     "statement",
     [
-        match(DPORT, {"range": [1, 65535]}),
+        match(DPORT, {"set": [22, {"range": [80, 90]}]}),
         match(DPORT, 2377, "<"),
         match({"meta": {"key": "secpath"}}, False),
         match({"&": [{"meta": {"key": "mark"}}, 1]}, 1),

@@ -22,7 +22,7 @@ def test_each_port_of_a_range_is_limited() -> None:
     assert limited_ports(entries) == [20, 21, 22, 23]
 
 
-@pytest.mark.parametrize("ports", [["9-1"], ["0-5"], ["1-65536"], ["80-"], ["http"], ["10-20", 15], ["10-20", "20-30"]])
+@pytest.mark.parametrize("ports", [["9-1"], ["0-5"], ["1-65536"], ["80-"], ["80:8080"], ["http"], ["10-20", 15], ["10-20", "20-30"]])
 def test_ranges_are_valid_and_do_not_overlap(ports: list[object]) -> None:
     with pytest.raises(SwarmError, match=rf"published\[{len(ports) - 1}\].port"):
         parse_published([{"port": port, "sources": []} for port in ports])

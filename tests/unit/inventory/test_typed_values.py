@@ -72,8 +72,10 @@ def test_amounts_and_settings_of_the_daemon_stay_numbers() -> None:
 
 def test_a_whole_number_is_neither_octal_nor_sexagesimal() -> None:
     assert clean(service("replicas: 010"))[0]["replicas"] == 10
-    (problem,) = parse("swarm_published: [{port: 22:22, sources: []}]", "swarm_published").problems
-    assert problem == "all.yml:1: swarm_published[0].port: '22:22' is not valid. Use a whole number."
+    (problem,) = service("replicas: 22:22").problems
+    assert problem.endswith("replicas: '22:22' is not valid. Use a whole number.")
+    limits = clean(parse("swarm_published: [{port: 22:22, sources: []}, {port: 022, sources: []}]", "swarm_published"))
+    assert [limit["port"] for limit in limits] == ["22:22", "022"]
 
 
 def test_anchors_and_merge_keys() -> None:
