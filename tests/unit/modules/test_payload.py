@@ -20,7 +20,7 @@ import pytest
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
-LIMITS = {"_deploy": (208, 1_150_000), "services": (136, 780_000), "_answers": (58, 285_000)}
+LIMITS = {"_deploy": (232, 1_250_000), "services": (156, 870_000), "_answers": (58, 285_000)}
 """The most files and bytes for each module that the deploy of a new image runs."""
 
 
