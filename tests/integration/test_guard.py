@@ -18,6 +18,7 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -32,6 +33,7 @@ NAME = os.environ.get("GUARD_LAB_NAME") or f"{LAB_NAME}-guard"
 RELEASE = "dfd751b9"
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
+FULL_SIZE = "-M do -s 1396"
 OPEN, LIMITED = 8081, (8080, 9100)
 PORTS = ["8080:8080", f"{OPEN}:8080", {"target_port": 8080, "published_port": 9100, "mode": "host"}]
 VARIABLES = {
@@ -115,7 +117,7 @@ def ping_commands(machines: Machines, service: str) -> list[str]:
 def knocking(machines: Machines, folder: Path) -> Iterator[dict[str, list[float]]]:
     """Try the closed ports from outside. After the block, the result has the times at which each one was open."""
     targets = [f"{address}:{port}" for address in machines.addresses.values() for port in (2377, 7946, *LIMITED)]
-    targets += [f"fd97::{address.rpartition('.')[2]}:7946" for address in machines.addresses.values()]
+    targets += [f"fd97::{address.rpartition('.')[2]}:9100" for address in machines.addresses.values()]
     command = ["ip", "netns", "exec", machines.netns, sys.executable, "-I", str(Path(__file__).parent / "stories/knock.py"), *targets]
     accepted: dict[str, list[float]] = {}
     with (folder / "knocks").open("w") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output) as client:
@@ -123,6 +125,16 @@ def knocking(machines: Machines, folder: Path) -> Iterator[dict[str, list[float]
     assert client.returncode == 0
     for target, moment in map(str.split, (folder / "knocks").read_text().splitlines()):
         accepted.setdefault(target, []).append(float(moment))
+
+
+def longest_opening(times: list[float]) -> float:
+    """A restart flushes twice, so a port can open twice."""
+    longest, opened = 0.0, times[0]
+    for previous, moment in pairwise(times):
+        if moment - previous > 1:
+            opened = moment
+        longest = max(longest, moment - opened)
+    return longest
 
 
 class Judge:
@@ -140,14 +152,14 @@ class Judge:
         machines, logs = self._machines, [self._folder / f"ping{number}" for number in range(len(pings))]
         with captured(machines, self._folder / "wire.pcap") as capture, knocking(machines, self._folder) as accepted, ExitStack() as stack:
             for ping, log in zip(pings, logs, strict=True):
-                stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.1", log))
+                stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.1 {FULL_SIZE}", log))
             eventually(lambda: all("icmp_seq" in log.read_text() for log in logs), bool, 30, "the first replies")
             machines.everywhere(event)
             ended = time.monotonic()
             time.sleep(WINDOW + 2)
         replies = [{int(number) for number in re.findall(r"icmp_seq=(\d+) ttl", log.read_text())} for log in logs]
         lost = sum(max(numbers) - len(numbers) for numbers in replies)
-        window = max((times[-1] - times[0] for times in accepted.values()), default=0)
+        window = max(map(longest_opening, accepted.values()), default=0)
         esp, clear = capture.count(ESP), capture.count(VXLAN)
         self._figures.append(f"{name}: {esp} ESP, {clear} cleartext, {lost} pings lost, ports open for {window:.1f} s")
         assert (esp > 0, clear) == (True, 0), name

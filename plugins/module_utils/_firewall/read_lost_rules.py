@@ -4,7 +4,7 @@
 
 """Compares the rules in the kernel with those that the last run has stored for the boot, for the guard and for the doctor.
 
-Only a missing rule counts. A rule or a peer that an administrator has added stays until the next run.
+A rule or a peer that an administrator has added is no difference.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ class StoredRules:
         for family, stored in found.permanent.items():
             current, chains = found.runtime[family], found.reading.saved[family].values()
             detached = any(chain.entries and len(chain.jumps) != 1 for chain in chains)
-            if stored.entries is None or stored.peers is None or not (detached or _lacks(current, stored)):
+            if stored.entries is None or stored.peers is None or not (detached or _differs(current, stored)):
                 continue
             peers = in_order(list({*stored.peers, *(current.peers or ())}))
             requested = replace(found, runtime={family: replace(stored, peers=peers, attached=True)})
@@ -71,7 +71,7 @@ class StoredRules:
             return
         ruleset = read_ruleset(self._host.output(Command(("nft", "-j", "list", "ruleset"))))
         current, _attached = nftables_table.read_table(ruleset, tuple(stored))
-        if any(_lacks(current[family], layer) for family, layer in stored.items()):
+        if any(_differs(current[family], layer) for family, layer in stored.items()):
             yield _step(f"restored table {nftables_table.TABLE}", Command(("nft", "-f", apply_nftables_boot.RULES_FILE)))
         script = self._host.read(apply_nftables_boot.OTHER_TABLES_FILE) or ""
         others, jumps = nftables_table.read_other_tables(ruleset)
@@ -106,9 +106,13 @@ class StoredRules:
             yield _step(f"{change} chain {FALLBACK.name} ({NAME[family]})", command)
 
 
-def _lacks(current: Layer, stored: Layer) -> bool:
-    parts = ("peers", "entries", "published", "output")
-    return any(set(getattr(stored, part) or ()) - set(getattr(current, part) or ()) for part in parts)
+def _differs(current: Layer, stored: Layer) -> bool:
+    """An additional rule of ours counts, too: a tool that has saved all rules loads those of an earlier run."""
+    return _own_entries(current) != _own_entries(stored) or not set(stored.peers or ()) <= set(current.peers or ())
+
+
+def _own_entries(layer: Layer) -> set[Entry]:
+    return {entry for part in (layer.entries, layer.published, layer.output) for entry in part or () if entry.verb}
 
 
 def _fallback_entries(stored: Mapping[int, Layer], family: int) -> tuple[Entry, ...] | None:

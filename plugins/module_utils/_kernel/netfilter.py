@@ -37,19 +37,37 @@ class RulesWatch:
     """Reads a value that changes with the rules of this host, in a few system calls."""
 
     def __init__(self) -> None:
-        # Each close of such a socket takes the lock of nf_tables, so it stays open.
         self._netlink = _open(NETFILTER)
+        self._legacy: dict[str, tuple[socket.socket, int]] = {}
 
     def fingerprint(self) -> bytes:
         """Return the generation of nftables, and the sizes of the tables of iptables-legacy, which has no such counter."""
         self._netlink.send(_message(GET_GENERATION, REQUEST, bytes(4)))
-        found = self._netlink.recv(BUFFER)
+        found = self._netlink.recv(256)
         for path, family, level in LEGACY_TABLES:
-            with suppress(OSError), open(path, "rb", buffering=0) as names, socket.socket(family, socket.SOCK_DGRAM) as asking:
-                for name in names.read().split():
-                    info = ctypes.create_string_buffer(name, INFO_SIZE)
-                    LIBC.getsockopt(asking.fileno(), level, GET_INFO, info, ctypes.byref(ctypes.c_int(INFO_SIZE)))
-                    found += info.raw
+            # The file appears when the kernel loads its module.
+            if path not in self._legacy and os.path.exists(path):
+                with suppress(OSError):
+                    self._legacy[path] = (socket.socket(family, socket.SOCK_DGRAM), os.open(path, os.O_RDONLY))
+            if path in self._legacy:
+                found += self._sizes(path, level)
+        return found
+
+    def _sizes(self, path: str, level: int) -> bytes:
+        asking, names = self._legacy[path]
+        try:
+            tables = os.pread(names, 256, 0).split()
+        except OSError:
+            # The module was unloaded, as a stop of iptables.service can do.
+            del self._legacy[path]
+            asking.close()
+            os.close(names)
+            return b""
+        found = b""
+        for table in tables:
+            info = ctypes.create_string_buffer(table, INFO_SIZE)
+            LIBC.getsockopt(asking.fileno(), level, GET_INFO, info, ctypes.byref(ctypes.c_int(INFO_SIZE)))
+            found += info.raw
         return found
 
 

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import copy
 import subprocess
 import sys
 from contextlib import nullcontext
@@ -110,6 +111,13 @@ def test_what_an_administrator_has_added_stays(guarded: Any) -> None:
     assert repaired(guarded) == []
     flush(guarded)
     assert repaired(guarded) and "10.9.0.99" in guarded.sets["meshwork-swarm-4"][1]
+
+
+def test_saved_rules_of_an_earlier_run_do_not_admit_a_removed_client(guarded: Any, options: dict[str, Any]) -> None:
+    saved = copy.deepcopy(guarded.tables)
+    apply(guarded, options, published=[{**PUBLISHED[0], "sources": ["peers"]}])
+    guarded.tables = saved
+    assert repaired(guarded) and "198.51.100" not in guarded.tables[4].save()
 
 
 def test_removed_rules_do_not_return(host: Any, options: dict[str, Any]) -> None:
