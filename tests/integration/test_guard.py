@@ -117,7 +117,7 @@ def ping_commands(machines: Machines, service: str) -> list[str]:
 def knocking(machines: Machines, folder: Path) -> Iterator[dict[str, list[float]]]:
     """Try the closed ports from outside. After the block, the result has the times at which each one was open."""
     targets = [f"{address}:{port}" for address in machines.addresses.values() for port in (2377, 7946, *LIMITED)]
-    targets += [f"fd97::{address.rpartition('.')[2]}:9100" for address in machines.addresses.values()]
+    targets += [f"fd97::{int(address.rpartition('.')[2]):x}:7946" for address in machines.addresses.values()]
     command = ["ip", "netns", "exec", machines.netns, sys.executable, "-I", str(Path(__file__).parent / "stories/knock.py"), *targets]
     accepted: dict[str, list[float]] = {}
     with (folder / "knocks").open("w") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output) as client:
