@@ -17,6 +17,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from itertools import pairwise
 from pathlib import Path
@@ -44,6 +45,8 @@ VARIABLES = {
 }
 EXTRA = ("-e", json.dumps(VARIABLES))
 FLUSH = "for p in iptables ip6tables; do for t in raw nat mangle filter; do $p -w -t $t -F; $p -w -t $t -X; done; done"
+LOADED = "until firewall-cmd --state; do sleep 1; done"
+"""On a busy lab, firewalld loads its rules for longer than firewall-cmd waits."""
 RULES_V4 = "*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -p tcp --dport 3306 -j DROP\nCOMMIT\n"
 CLOSED_HOST = """flush ruleset
 table inet filter {
@@ -86,10 +89,15 @@ def ansible(machines: Machines) -> Ansible:
     return Ansible(machines.name, LOGS / "guard")
 
 
+def on_all_nodes(machines: Machines, line: str) -> None:
+    """Run a slow command on all nodes at once."""
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda node: machines.shell(node, line, timeout=600), machines.nodes))
+
+
 def install_tools(machines: Machines) -> None:
     install = "DEBIAN_FRONTEND=noninteractive apt-get install -qy nftables iptables-persistent"
-    for node in machines.nodes:
-        machines.shell(node, f"{install} && rm -f /etc/iptables/* && cat >/etc/iptables/rules.v4", stdin=RULES_V4, timeout=400)
+    on_all_nodes(machines, f"{install} && rm -f /etc/iptables/* && echo '{RULES_V4}' >/etc/iptables/rules.v4")
     if not machines.shell(machines.manager, "nft --check add table inet test && echo yes", check=False):
         pytest.skip("the nodes need the kernel of `make lab-kernel`")
     switch = "for p in iptables ip6tables; do $p -P FORWARD ACCEPT; update-alternatives --set $p /usr/sbin/$p-nft; done"
@@ -109,8 +117,12 @@ def ping_commands(machines: Machines, service: str) -> list[str]:
         tasks.append(machines.inspect("container", found[0], node)["NetworkSettings"])
     commands = [f"nsenter --net={tasks[0]['SandboxKey']} ping -n {each['IPAddress']}" for each in tasks[1]["Networks"].values()]
     for command in commands:
-        machines.shell(machines.manager, f"for i in $(seq 120); do {command} -c 1 -W 1 && exit; sleep 1; done; false", timeout=300)
+        await_reply(machines, command)
     return commands
+
+
+def await_reply(machines: Machines, ping: str) -> None:
+    machines.shell(machines.manager, f"for i in $(seq 60); do {ping} -c 1 -W 1 && exit; sleep 1; done; false", timeout=300)
 
 
 @contextmanager
@@ -154,7 +166,7 @@ class Judge:
             for ping, log in zip(pings, logs, strict=True):
                 stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.1 {FULL_SIZE}", log))
             eventually(lambda: all("icmp_seq" in log.read_text() for log in logs), bool, 30, "the first replies")
-            machines.everywhere(event)
+            on_all_nodes(machines, event)
             ended = time.monotonic()
             time.sleep(WINDOW + 2)
         replies = [{int(number) for number in re.findall(r"icmp_seq=(\d+) ttl", log.read_text())} for log in logs]
@@ -166,7 +178,9 @@ class Judge:
         assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == [], name
         assert lost == 0 or not lossless, name
         peer = machines.addresses[machines.workers[0]]
-        machines.shell(machines.manager, " && ".join([f"nc -z -w 5 {peer} 7946", *(f"{ping} -c 1 -W 5" for ping in pings)]))
+        machines.shell(machines.manager, f"nc -z -w 5 {peer} 7946")
+        for ping in pings:
+            await_reply(machines, ping)
         for node, rules in machines.everywhere("iptables -w -S INPUT").items():
             assert rules.count("--pol none") >= len(pings), f"{name}: {node} accepts cleartext"
 
@@ -233,6 +247,8 @@ def test_a_script_flushes_at_boot(machines: Machines, judge: Judge) -> None:
 
 
 def test_events_with_nftables(machines: Machines, ansible: Ansible, judge: Judge) -> None:
+    # From here on, the firewalls block the peers while they load. On the lab, this lasts so long that a node would count as down.
+    machines.shell(machines.manager, "docker swarm update --dispatcher-heartbeat 1m")
     for node in machines.nodes:
         machines.shell(node, "cat >/etc/nftables.conf && systemctl restart nftables", stdin=CLOSED_HOST)
     use_backend(machines, ansible, "nftables")
@@ -266,11 +282,12 @@ def test_events_with_firewalld(machines: Machines, ansible: Ansible, judge: Judg
     machines.shell(machines.manager, "sed -i 's/^FirewallBackend=.*/FirewallBackend=nftables/' /etc/firewalld/firewalld.conf")
     machines.everywhere(firewalld.WITHOUT_POLKIT)
     use_backend(machines, ansible, "firewalld")
+    on_all_nodes(machines, "systemctl restart docker")
     # firewalld itself drops packets while it loads its rules
-    events = ("firewall-cmd --reload", f"nft flush ruleset; {FLUSH}", "systemctl restart firewalld && firewall-cmd --state")
+    events = (f"firewall-cmd --reload || {LOADED}", f"systemctl restart firewalld && {LOADED}")
     judge.survives("firewalld", *events, lossless=False)
     assert "MESHWORK-GUARD" not in str(machines.everywhere("iptables-save"))
-    judge.survives("firewalld", "systemctl disable --now firewalld", lossless=False)
+    judge.survives("firewalld", f"nft flush ruleset; {FLUSH}", "systemctl disable --now firewalld", lossless=False)
 
 
 def test_the_guard_undoes_neither_a_rollback_nor_a_removal(machines: Machines, ansible: Ansible) -> None:
