@@ -199,7 +199,7 @@ def parse_firewall(options: Mapping[str, Any]) -> Desired:
         raise InvalidOption("role", "manager or worker", role)
     node_rules = () if role == "edge" else swarm_rules(role == "manager", port, bool(options["encrypted"]))
     restricted = (("tcp", MANAGEMENT_PORT), ("tcp", GOSSIP_PORT), ("udp", port), ("udp", GOSSIP_PORT))
-    return Desired(
+    desired = Desired(
         present=True,
         peers=parse_peers(options.get("peers") or ()),
         rules=(*node_rules, *([VRRP] if options.get("vrrp") else [])),
@@ -209,6 +209,24 @@ def parse_firewall(options: Mapping[str, Any]) -> Desired:
         confirm_within=options.get("confirm_within") or 0,
         kernel_only_port=port if options.get("block_local_vxlan") else 0,
     )
+    _check_swarm_ports(desired)
+    return desired
+
+
+def _check_swarm_ports(desired: Desired) -> None:
+    """Raise InvalidOption if a limit closes a port of the swarm for its nodes. Limits apply before the rules that allow the peers."""
+    peers = [ipaddress.ip_address(peer) for addresses in desired.peers.values() for peer in addresses]
+    for limit in desired.published:
+        covered = [
+            rule.subject for rule in desired.rules if rule.protocol == limit.protocol and rule.port in limit.ports and not rule.ipsec
+        ]
+        if limit.peers or not covered or len(peers) < 2:
+            continue
+        allowed = [any(peer in ipaddress.ip_network(source) for source in limit.sources[peer.version]) for peer in peers]
+        # an entry for this very port can name only the network that carries it
+        if not (any(allowed) if limit.count == 1 else all(allowed)):
+            expected = f"ports other than {' and '.join(covered)}, on which the nodes must reach each other"
+            raise InvalidOption("published", expected, limit.subject, f'Or add "{PEERS}" to the sources of this entry')
 
 
 def parse_published(entries: Sequence[Mapping[str, Any]]) -> tuple[Published, ...]:

@@ -106,7 +106,7 @@ def reviewed_plan(run: Run) -> SitePlan:
     unplanned = () if run.selection else tuple(host for host in run.targeted if host not in run.active)
     plan = replace(whole_plan(run), unplanned=unplanned, subject=str(run.selection.get("subject", "")))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
-    gaps = update_warnings(run, (part for result in host_results(run).values() for part in result["plans"].values()))
+    gaps = update_warnings(run, (part for result in host_results(run).values() for part in result.get("plans", {}).values()))
     plan = _without_renewals(run, replace(plan, warnings=(*plan.warnings, *gaps)))
     found = () if plan.problems else sorted({each for host in run.active for each in _unlisted(run, host)})
     return replace(plan, unlisted=tuple({"kind": kind, "name": name, **({"host": host} if host else {})} for kind, name, host in found))

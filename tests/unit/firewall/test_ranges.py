@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.model import Desired, parse_published
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.model import OPTIONS, Desired, parse_firewall, parse_published
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import open_to_all
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ssh_guard import Connection, ssh_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import limited_ports
@@ -32,3 +32,18 @@ def test_a_compose_file_publishes_a_range_in_host_mode() -> None:
     text = "services: {turn: {image: turn, ports: [{target: 40000-40009, published: 50000-50009, protocol: udp, mode: host}]}}"
     ports = load_files({"compose.yml": text}).services["turn"]["ports"]
     assert ports == [{"target": 40000 + step, "published": str(50000 + step), "protocol": "udp", "mode": "host"} for step in range(10)]
+
+
+@pytest.mark.parametrize(
+    ("port", "protocol", "covered"),
+    [("1024-65535", "udp", "7946/udp and 4789/udp"), ("2000-3000", "tcp", "2377/tcp"), (7946, "tcp", "7946/tcp")],
+)
+def test_a_limit_does_not_separate_the_nodes(port: object, protocol: str, covered: str) -> None:
+    def parsed(source: str) -> Desired:
+        defaults = {name: option.get("default") for name, option in OPTIONS.items()}
+        published = [{"port": port, "protocol": protocol, "sources": [source]}]
+        return parse_firewall({**defaults, "role": "manager", "peers": ["10.0.0.1", "10.0.0.2"], "published": published})
+
+    with pytest.raises(SwarmError, match=f"other than {covered}"):
+        parsed("192.0.2.0/24")
+    assert parsed("peers").published and parsed("10.0.0.0/24").published
