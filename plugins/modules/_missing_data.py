@@ -20,10 +20,13 @@ extends_documentation_fragment:
   - meshwork.swarm.engine.changing
 options:
   step:
-    description: Note the volumes before the restore, or hold the services after it.
+    description: Note the volumes before the restore, hold the services after it, or admit clients again.
     type: str
     required: true
-    choices: [note, hold]
+    choices: [note, hold, admit]
+  noted_at:
+    description: The time of the step V(note).
+    type: float
   volumes:
     description: The result of the step V(note).
     type: dict

@@ -45,6 +45,11 @@ options:
     description:
       - The unlock key of the swarm. Required if autolock was on at the time of the backup.
     type: str
+  _isolated_port:
+    description:
+      - Internal, for the role P(meshwork.swarm.restore#role). With this data path port, the containers start isolated.
+    type: int
+    version_added: 1.5.0
 seealso:
   - module: meshwork.swarm.backup
   - module: meshwork.swarm.cluster
@@ -123,6 +128,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.app
     checksum,
     read_archive,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.apply_isolation import isolate
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.model import show_manifest
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives.plan import RequestedState, Target, plan_restore
 
@@ -134,6 +140,7 @@ class RestoreWork(Reconciliation[Target]):
 
     def __init__(self, module: Any) -> None:
         self._params: Mapping[str, Any] = module.params
+        self._warn = module.warn
         params = self._params
         self.requested = RequestedState(params["path"], params["replace"], params["unlock_key"] or "")
         self.engine = client.connect(params)
@@ -160,8 +167,17 @@ class RestoreWork(Reconciliation[Target]):
         elif step.action == "restore":
             self._restore()
         elif step.action == "start":
+            self._isolate()
             apply_service.control(apply_service.START, self.deadline)
             self.engine = client.connect(self._params)
+
+    def _isolate(self) -> None:
+        if not self._params["_isolated_port"]:
+            return
+        try:
+            isolate(self._params["_isolated_port"])
+        except SwarmError as error:
+            self._warn(f"{error}. For some seconds, clients can reach services that lack their data.")
 
     def _restore(self) -> None:
         """Extract the archive. If that fails, start the Engine. The host is not in a swarm then."""
@@ -194,6 +210,7 @@ def main() -> None:
         "checksum": {"type": "str", "required": True},
         "replace": {"type": "bool", "default": False},
         "unlock_key": {"type": "str", "no_log": True},
+        "_isolated_port": {"type": "int"},
     }
     run(AnsibleModule(argument_spec=spec, supports_check_mode=True), RestoreWork)
 

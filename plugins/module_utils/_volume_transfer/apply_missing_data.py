@@ -7,12 +7,14 @@
 from __future__ import annotations
 
 import os
+import stat
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from .._backup_program import apply_files as files
+from .._backup_program.apply_programs import SERVICE_LABEL
 from .._core.errors import NotReady
 from .._core.item import Item
 from .._core.plan import Plan, Step
@@ -24,9 +26,12 @@ from .._maintenance.read_storage import read_storage
 from .._maintenance.workload import Service, read_services
 from .._membership.apply_manager import ManagerWork
 from .._nodes.read import list_nodes
+from .._service_data.database_mounts import database_mounts
 from .._services.local_data import AWAITS_LABEL, Storage
+from .._swarm_archives.apply_isolation import end_isolation
 from .._volume_backups.apply import reported
 from .apply_journal import forget_switches
+from .apply_switch import set_aside
 from .first_start import awaits_restore
 from .missing_data import hold_steps, lacks_data, pin_steps
 from .model import MISSING
@@ -45,7 +50,19 @@ def _volume_folders(engine: client.Engine) -> dict[str, str]:
 def note_volumes(module: Any) -> Json:
     """Note whether each volume can have data, before a task of the restored swarm creates and fills one."""
     folders = _volume_folders(client.connect(module.params))
-    return {"volumes": {name: not folder or files.has_content(folder) for name, folder in folders.items()}}
+    return {"volumes": {name: not folder or files.has_content(folder) for name, folder in folders.items()}, "time": time.time()}
+
+
+def _is_newer(folder: str, moment: float) -> bool:
+    """Whether all files of a folder are newer. No note has the folders, and each database has files that it never changes."""
+    return all(status.st_mtime >= moment for _path, status in files.walk(os.path.realpath(folder)) if stat.S_ISREG(status.st_mode))
+
+
+def admit_clients(module: Any) -> Json:
+    """End the isolation of the containers. It takes no lock, so that it also works after any failure."""
+    if not module.check_mode:
+        end_isolation()
+    return {}
 
 
 @dataclass(frozen=True)
@@ -69,6 +86,7 @@ class HoldWork(ManagerWork[Restored]):
     def __init__(self, module: Any) -> None:
         super().__init__(module, "restore")
         self._volumes: Mapping[str, bool] = module.params["volumes"]
+        self._noted_at = module.params["noted_at"] or time.time()
         self._is_new = bool(module.params["is_new"])
         self._managers = {node["id"] for node in module.params["nodes"] if node["role"] == "manager"}
         self._warn = module.warn
@@ -88,15 +106,18 @@ class HoldWork(ManagerWork[Restored]):
         # a repeated restore leaves alone what the user has started since
         if service.tasks and not self._is_new:
             return False
-        absent = []
+        absent = [data.source for data in service.data if not self._contents(data.source)]
+        return lacks_data(service, absent, self._empty_sources(service))
+
+    def _empty_sources(self, service: Service) -> tuple[str, ...]:
+        """List the sources that had no data before the restore."""
+        databases = database_mounts(service.spec)
         empty = []
         for data in service.data:
-            contents = self._contents(data.source)
-            if not contents:
-                absent.append(data.source)
-            if not any(contents):
+            is_new_database = self._is_new and data.kind == "folder" and data in databases and _is_newer(data.source, self._noted_at)
+            if is_new_database or not any(self._contents(data.source)):
                 empty.append(data.source)
-        return lacks_data(service, absent, empty)
+        return tuple(empty)
 
     def _contents(self, source: str) -> list[bool]:
         """Say for each existing volume or folder of a source whether it has data. Of a template, only the beginning is known."""
@@ -115,7 +136,7 @@ class HoldWork(ManagerWork[Restored]):
             holds = list(hold_steps(service, found.nodes, here))
             steps += holds
             if holds:
-                sources = tuple(data.source for data in service.data)
+                sources = self._empty_sources(service)
                 clearing.append(Step("clear", service.name, f"set aside what service {service.name} has written to new volumes", sources))
             elif not _is_held(service) and self.here in {*service.placed, *service.held}:
                 warnings.append(f"service {service.name}: its task on this node starts without the data of its {service.data_names}.")
@@ -130,28 +151,21 @@ class HoldWork(ManagerWork[Restored]):
             return
         with reported(f"service {step.item}"):
             forget_switches(step.item)
+            self._await_stop(step.item)
             self._clear(step.call)
+
+    def _await_stop(self, service: str) -> None:
+        query = {"filters": {"label": [f"{SERVICE_LABEL}={service}"]}}
+        if look_until(lambda: self.engine.get("/containers/json", query), lambda running: not running, self.deadline):
+            raise NotReady(f"Timed out after {self.deadline:g} s: service {service} still has a task on this host. Run this again.")
 
     def _clear(self, sources: Sequence[str]) -> None:
         """A node that was not drained for the backup starts its tasks at once. site would take their files for the data."""
-        for name, folder in _volume_folders(self.engine).items():
-            if name in sources and folder and not self._volumes.get(name):
-                self._await_unused(name)
-                self._set_aside(name, folder)
-
-    def _await_unused(self, volume: str) -> None:
-        query = {"filters": {"volume": [volume]}}
-        if look_until(lambda: self.engine.get("/containers/json", query), lambda running: not running, self.deadline):
-            raise NotReady(
-                f"Timed out after {self.deadline:g} s: a container still uses the new volume {volume}. Remove both, and run this again."
-            )
-
-    def _set_aside(self, volume: str, folder: str) -> None:
-        if files.has_content(folder):
-            saved = time.strftime(f"{folder}.failed-%Y%m%dT%H%M%SZ", time.gmtime())
-            os.rename(folder, saved)
-            os.mkdir(folder, 0o755)
-            self._warn(f"volume {volume}: Docker has filled it for a new task before the service stopped. These files are in {saved}.")
+        folders = _volume_folders(self.engine)
+        for source in sources:
+            folder = os.path.realpath(source) if source.startswith("/") else folders.get(source, "")
+            if os.path.isdir(folder) and files.has_content(folder):
+                self._warn(f"{source}: a task has filled it before its service stopped. These files are in {set_aside(folder)}.")
 
     def show(self, state: Restored) -> Document:
         return {}
@@ -168,6 +182,8 @@ def run_module(module: Any) -> None:
     """Run the requested step."""
     if module.params["step"] == "note":
         run_reading(module, note_volumes)
+    elif module.params["step"] == "admit":
+        run_reading(module, admit_clients)
     else:
         run(module, HoldWork)
 
@@ -177,7 +193,8 @@ def options() -> Json:
     return {
         **client.argument_spec(),
         **client.wait_option(),
-        "step": {"type": "str", "required": True, "choices": ["note", "hold"]},
+        "step": {"type": "str", "required": True, "choices": ["note", "hold", "admit"]},
+        "noted_at": {"type": "float"},
         "volumes": {"type": "dict", "default": {}},
         "nodes": {"type": "list", "elements": "dict", "default": []},
         "is_new": {"type": "bool", "default": False},

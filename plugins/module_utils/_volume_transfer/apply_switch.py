@@ -145,6 +145,14 @@ class Switcher:
         return journal.stamp
 
 
+def set_aside(path: str) -> str:
+    """Empty a folder, and return where its files are."""
+    aside = beside(path, f"failed-{_unused_stamp([path], '')}")
+    os.makedirs(aside, 0o700)
+    _move_entries(path, aside)
+    return aside
+
+
 def _unused_stamp(paths: Sequence[str], undone: str) -> str:
     """Format the time for the names of saved data. A name that exists would be taken for a step that is done."""
     for seconds in range(60):

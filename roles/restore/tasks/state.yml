@@ -33,46 +33,43 @@
       meshwork.swarm.restore:
         path: "{{ restore_host_path }}"
         checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source ~ '.sha256').lstrip('\uFEFF').split() | first }}"
+        _isolated_port: "{{ (cluster_settings | default(swarm_settings)).data_path_port | default(4789, true) }}"
         replace: "{{ restore_replace == __restore_node }}"
         unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
         wait_timeout: "{{ restore_wait_timeout }}"
       register: restore_result
 
-    # a manager that was not drained for the backup starts its tasks within seconds. The task below repeats this, and reports an error
-    - name: Stop the services without data at once
-      meshwork.swarm._missing_data: &hold
+    - name: Make the host the only manager, at its own address
+      meshwork.swarm.cluster:
+        force_new_cluster: true
+        advertise_addr: "{{ restore_advertise_addr }}"
+        listen_addr: "{{ restore_listen_addr | default(omit, true) }}"
+        data_path_addr: "{{ restore_data_path_addr | default(omit, true) }}"
+        unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
+        wait_timeout: "{{ restore_wait_timeout }}"
+      # in check mode, the state is not restored yet
+      when: not ansible_check_mode or restore_result is not changed
+
+    - name: Stop the services whose data this host lacks
+      meshwork.swarm._missing_data:
         step: hold
         volumes: "{{ restore_noted.volumes | default({}) }}"
+        noted_at: "{{ restore_noted.time | default(omit) }}"
         nodes: "{{ restore_result.manifest.nodes | default([]) }}"
         is_new: "{{ restore_result is changed }}"
         wait_timeout: "{{ restore_wait_timeout }}"
-      failed_when: false
-      when:
-        - not ansible_check_mode
-        - restore_result.manifest.availability | length == 0
-        - restore_result.membership.live_manager | default(false)
+      register: restore_held
+      when: not ansible_check_mode
   always:
+    - name: Let clients reach the containers
+      meshwork.swarm._missing_data:
+        step: admit
+
     - name: Delete the archive on the host
       ansible.builtin.file:
         path: "{{ restore_host_path }}"
         state: absent
       check_mode: false
-
-- name: Make the host the only manager, at its own address
-  meshwork.swarm.cluster:
-    force_new_cluster: true
-    advertise_addr: "{{ restore_advertise_addr }}"
-    listen_addr: "{{ restore_listen_addr | default(omit, true) }}"
-    data_path_addr: "{{ restore_data_path_addr | default(omit, true) }}"
-    unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
-    wait_timeout: "{{ restore_wait_timeout }}"
-  # in check mode, the state is not restored yet
-  when: not ansible_check_mode or restore_result is not changed
-
-- name: Stop the services whose data this host lacks
-  meshwork.swarm._missing_data: *hold
-  register: restore_held
-  when: not ansible_check_mode
 
 - name: Turn autolock on again, since a forced new cluster turns it off
   meshwork.swarm.cluster:
