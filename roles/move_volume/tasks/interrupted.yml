@@ -21,8 +21,13 @@
         wait_timeout: "{{ __move_volume_wait }}"
       register: move_volume_resumed
       delegate_to: "{{ live_manager_host }}"
-      failed_when: move_volume_resumed.msg is defined and not move_volume_resumed.has_waited | default(false)
+      failed_when: false
       when: move_volume_found.interrupted.action == 'prove'
+
+    - name: End the run after an error that says nothing about the data
+      ansible.builtin.fail:
+        msg: "{{ move_volume_resumed.msg }}"
+      when: move_volume_resumed.msg is defined and not move_volume_resumed.has_waited | default(false)
 
     - name: Keep the new data
       meshwork.swarm._switch_data:
