@@ -25,7 +25,7 @@
       when: move_volume_found.interrupted.action == 'prove'
 
     - name: End the run after an error that says nothing about the data
-      ansible.builtin.fail:
+      meshwork.swarm._fail:
         msg: "{{ move_volume_resumed.msg }}"
       when: move_volume_resumed.msg is defined and not move_volume_resumed.has_waited | default(false)
 

@@ -30,8 +30,9 @@
 - name: Apply the plan
   when: not ansible_check_mode
   block:
+    # a skipped import would overwrite the first note
     - name: Note what answers on the earlier data
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: meshwork.swarm.checks
         tasks_from: note
       when: move_volume_returned is defined

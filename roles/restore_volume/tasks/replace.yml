@@ -36,8 +36,9 @@
     <<: *shared
     __restore_volume_compares: "{{ move_volume_request.restore.purpose != 'drill' }}"
   block:
+    # a skipped import would overwrite the first note
     - name: Note what answers on the earlier data
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: meshwork.swarm.checks
         tasks_from: note
       when: move_volume_returned is defined
