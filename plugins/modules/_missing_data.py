@@ -24,22 +24,14 @@ options:
     type: str
     required: true
     choices: [note, hold, admit]
-  noted_at:
-    description: The time of the step V(note).
-    type: float
-  volumes:
+  note:
     description: The result of the step V(note).
     type: dict
-    default: {}
   nodes:
     description: The nodes in the manifest of the archive.
     type: list
     elements: dict
     default: []
-  is_new:
-    description: Whether this run has restored the state, so that the tasks in it do not run.
-    type: bool
-    default: false
 """
 
 EXAMPLES = r"""

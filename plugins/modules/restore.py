@@ -45,10 +45,10 @@ options:
     description:
       - The unlock key of the swarm. Required if autolock was on at the time of the backup.
     type: str
-  _isolated_port:
+  _isolation:
     description:
-      - Internal, for the role P(meshwork.swarm.restore#role). With this data path port, the containers start isolated.
-    type: int
+      - Internal, for the role P(meshwork.swarm.restore#role). With it, the containers start isolated.
+    type: dict
     version_added: 1.5.0
 seealso:
   - module: meshwork.swarm.backup
@@ -172,10 +172,11 @@ class RestoreWork(Reconciliation[Target]):
             self.engine = client.connect(self._params)
 
     def _isolate(self) -> None:
-        if not self._params["_isolated_port"]:
+        isolation = self._params["_isolation"]
+        if not isolation:
             return
         try:
-            isolate(self._params["_isolated_port"])
+            isolate(int(isolation["data_path_port"]), isolation["note"])
         except SwarmError as error:
             self._warn(f"{error}. For some seconds, clients can reach services that lack their data.")
 
@@ -210,7 +211,7 @@ def main() -> None:
         "checksum": {"type": "str", "required": True},
         "replace": {"type": "bool", "default": False},
         "unlock_key": {"type": "str", "no_log": True},
-        "_isolated_port": {"type": "int"},
+        "_isolation": {"type": "dict"},
     }
     run(AnsibleModule(argument_spec=spec, supports_check_mode=True), RestoreWork)
 

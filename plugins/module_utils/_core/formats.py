@@ -31,6 +31,7 @@ VERSIONS: Mapping[str, int] = {
     "registry-auth": 1,
     "release": 1,
     "report": 1,
+    "restore": 1,
     "stopped": 1,
     "successor": 1,
     "suspended-ports": 1,

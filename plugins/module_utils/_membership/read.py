@@ -23,6 +23,8 @@ from .problems import can_elect, leaderless, restarts
 
 DETACHED = "docker-state.json.before"
 """The name of docker-state.json after a recovery has restarted the Engine outside of its swarm. It stays until the host leaves a swarm."""
+RESTORE_NOTE = "/run/meshwork-swarm-restore.json"
+"""Exists from the start of a restored manager until its services without data are stopped."""
 
 
 def own_membership(engine: Engine, settled: bool = True) -> Membership:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable
@@ -17,7 +18,7 @@ from .._membership.addresses import host_part
 from .._membership.certificate import show_certificate
 from .._membership.ingress_sandbox import INGRESS_SANDBOX
 from .._membership.model import Membership, show_membership
-from .._membership.read import own_membership, read_held
+from .._membership.read import RESTORE_NOTE, own_membership, read_held
 from .._nodes.model import platform
 from .._nodes.read import list_nodes, show_node
 
@@ -64,6 +65,7 @@ def _host(engine: Engine, membership: Membership, reference_clock: float | None)
         "certificate": show_certificate(membership.certificate) if membership.certificate else None,
         "routing_mesh": routing_mesh(engine, membership),
         "_held": read_held(engine, membership),
+        "_is_restoring": engine.on_this_host and os.path.exists(RESTORE_NOTE),
     }
 
 

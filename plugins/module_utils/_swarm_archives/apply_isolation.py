@@ -13,8 +13,12 @@ import shlex
 import shutil
 import subprocess
 from contextlib import suppress
+from pathlib import Path
 
 from .._core.errors import CommandFailed
+from .._core.formats import read_json, write_json
+from .._core.table import Document, Json
+from .._membership.read import RESTORE_NOTE
 
 COMMENT = "meshwork-swarm-restore"
 BRIDGES = ("docker_gwbridge", "docker0")
@@ -42,13 +46,26 @@ def _listings() -> dict[str, str]:
     return listings
 
 
-def isolate(data_path_port: int) -> None:
+def interrupted_note() -> Json:
+    """Return what an incomplete restore has noted, if any. Since then, its tasks can have filled new volumes."""
+    try:
+        return read_json("restore", Path(RESTORE_NOTE).read_text(encoding="utf-8"), RESTORE_NOTE)
+    except (FileNotFoundError, ValueError):
+        return {}
+
+
+def isolate(data_path_port: int, note: Document) -> None:
     """Drop what containers send through the host, and the overlay traffic of other nodes. Raises CommandFailed."""
+    Path(RESTORE_NOTE).write_text(write_json("restore", note), encoding="utf-8")
     matches = [["-i", bridge] for bridge in BRIDGES]
     matches.append(["-p", "udp", "--dport", str(data_path_port)])
     for program in dict.fromkeys(["iptables", *_listings()]):
         for match in matches:
             _raw_table(program, "--insert", "PREROUTING", *match, "-m", "comment", "--comment", COMMENT, "-j", "DROP")
+
+
+def is_isolated() -> bool:
+    return Path(RESTORE_NOTE).exists()
 
 
 def end_isolation() -> None:
@@ -57,3 +74,4 @@ def end_isolation() -> None:
         for words in map(shlex.split, listing.splitlines()):
             if COMMENT in words:
                 _raw_table(program, "--delete", *words[1:])
+    Path(RESTORE_NOTE).unlink()

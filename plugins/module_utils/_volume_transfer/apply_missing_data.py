@@ -28,7 +28,7 @@ from .._membership.apply_manager import ManagerWork
 from .._nodes.read import list_nodes
 from .._service_data.database_mounts import database_mounts
 from .._services.local_data import AWAITS_LABEL, Storage
-from .._swarm_archives.apply_isolation import end_isolation
+from .._swarm_archives.apply_isolation import end_isolation, interrupted_note, is_isolated
 from .._volume_backups.apply import reported
 from .apply_journal import forget_switches
 from .apply_switch import set_aside
@@ -50,7 +50,8 @@ def _volume_folders(engine: client.Engine) -> dict[str, str]:
 def note_volumes(module: Any) -> Json:
     """Note whether each volume can have data, before a task of the restored swarm creates and fills one."""
     folders = _volume_folders(client.connect(module.params))
-    return {"volumes": {name: not folder or files.has_content(folder) for name, folder in folders.items()}, "time": time.time()}
+    volumes = {name: not folder or files.has_content(folder) for name, folder in folders.items()}
+    return {"note": interrupted_note() or {"volumes": volumes, "time": time.time()}}
 
 
 def _is_newer(folder: str, moment: float) -> bool:
@@ -59,8 +60,8 @@ def _is_newer(folder: str, moment: float) -> bool:
 
 
 def admit_clients(module: Any) -> Json:
-    """End the isolation of the containers. It takes no lock, so that it also works after any failure."""
-    if not module.check_mode:
+    """End the isolation of the containers."""
+    if is_isolated() and not module.check_mode:
         end_isolation()
     return {}
 
@@ -85,9 +86,9 @@ class HoldWork(ManagerWork[Restored]):
 
     def __init__(self, module: Any) -> None:
         super().__init__(module, "restore")
-        self._volumes: Mapping[str, bool] = module.params["volumes"]
-        self._noted_at = module.params["noted_at"] or time.time()
-        self._is_new = bool(module.params["is_new"])
+        self._volumes: Mapping[str, bool] = module.params["note"]["volumes"]
+        self._noted_at = float(module.params["note"]["time"])
+        self._is_new = is_isolated()
         self._managers = {node["id"] for node in module.params["nodes"] if node["role"] == "manager"}
         self._warn = module.warn
 
@@ -135,8 +136,8 @@ class HoldWork(ManagerWork[Restored]):
         for service in found.lacking:
             holds = list(hold_steps(service, found.nodes, here))
             steps += holds
-            if holds:
-                sources = self._empty_sources(service)
+            sources = self._empty_sources(service)
+            if holds or (self._is_new and _is_held(service) and self._filled(sources)):
                 clearing.append(Step("clear", service.name, f"set aside what service {service.name} has written to new volumes", sources))
             elif not _is_held(service) and self.here in {*service.placed, *service.held}:
                 warnings.append(f"service {service.name}: its task on this node starts without the data of its {service.data_names}.")
@@ -159,13 +160,16 @@ class HoldWork(ManagerWork[Restored]):
         if look_until(lambda: self.engine.get("/containers/json", query), lambda running: not running, self.deadline):
             raise NotReady(f"Timed out after {self.deadline:g} s: service {service} still has a task on this host. Run this again.")
 
+    def _filled(self, sources: Sequence[str]) -> dict[str, str]:
+        """Return the folder of each source that has files now."""
+        volumes = _volume_folders(self.engine)
+        folders = {source: os.path.realpath(source) if source.startswith("/") else volumes.get(source, "") for source in sources}
+        return {source: folder for source, folder in folders.items() if os.path.isdir(folder) and files.has_content(folder)}
+
     def _clear(self, sources: Sequence[str]) -> None:
         """A node that was not drained for the backup starts its tasks at once. site would take their files for the data."""
-        folders = _volume_folders(self.engine)
-        for source in sources:
-            folder = os.path.realpath(source) if source.startswith("/") else folders.get(source, "")
-            if os.path.isdir(folder) and files.has_content(folder):
-                self._warn(f"{source}: a task has filled it before its service stopped. These files are in {set_aside(folder)}.")
+        for source, folder in self._filled(sources).items():
+            self._warn(f"{source}: a task has filled it before its service stopped. These files are in {set_aside(folder)}.")
 
     def show(self, state: Restored) -> Document:
         return {}
@@ -194,8 +198,6 @@ def options() -> Json:
         **client.argument_spec(),
         **client.wait_option(),
         "step": {"type": "str", "required": True, "choices": ["note", "hold", "admit"]},
-        "noted_at": {"type": "float"},
-        "volumes": {"type": "dict", "default": {}},
+        "note": {"type": "dict"},
         "nodes": {"type": "list", "elements": "dict", "default": []},
-        "is_new": {"type": "bool", "default": False},
     }

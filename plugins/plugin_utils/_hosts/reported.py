@@ -38,6 +38,7 @@ class ReportedHost:
     interfaces: Interfaces = field(default_factory=dict)
     requested: Addresses = field(default_factory=Addresses)
     manager: bool = False
+    is_restoring: bool = False
 
     @property
     def member(self) -> bool:
@@ -139,4 +140,5 @@ def read_host(document: Mapping[str, Any]) -> ReportedHost:
         interfaces=read_interfaces(info.get("interfaces")),
         requested=read_addresses(document),
         manager=bool(document["manager"]),
+        is_restoring=bool(facts.get("_is_restoring")),
     )

@@ -61,6 +61,7 @@ def findings(cluster: Cluster, ignored: Sequence[str] = ()) -> tuple[Finding, ..
         *_manager_of_other_swarm(cluster),
         *(finding for finding in own if finding.host not in gone or finding.state not in _WITHOUT_ADDRESS),
         *_members_of_other_swarms(cluster),
+        *_incomplete_restores(cluster),
         *_cloned_hosts(cluster),
         *_wrong_clocks(cluster),
         *addresses,
@@ -89,6 +90,13 @@ def _manager_of_other_swarm(cluster: Cluster) -> Iterator[Finding]:
         reason = f"this host manages a swarm, but no host of the managers' group is in this swarm (node {live.membership.node_id})"
         fix = f"If this is your swarm, add {live.name} to the managers' group. Otherwise {LEAVE}, then run again"
         yield Finding(IN_ANOTHER_SWARM, live.name, reason, fix)
+
+
+def _incomplete_restores(cluster: Cluster) -> Iterator[Finding]:
+    for host in cluster.hosts:
+        if host.is_restoring:
+            reason = "the restore of the swarm is incomplete. No client reaches the containers of this host, which can lack their data"
+            yield Finding(FAILED, host.name, reason, "Run the playbook restore again, or remove the swarm with the playbook reset")
 
 
 def _leaderless_hosts(cluster: Cluster) -> list[ReportedHost]:

@@ -54,6 +54,11 @@
   throttle: 1
   when: live_manager_info.membership.role == 'manager'
 
+- name: End the isolation of an incomplete restore
+  meshwork.swarm._missing_data:
+    step: admit
+  when: live_manager_info.host['_is_restoring'] | default(false)
+
 - name: Remove the firewall rules
   meshwork.swarm.firewall:
     state: absent

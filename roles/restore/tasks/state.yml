@@ -33,7 +33,9 @@
       meshwork.swarm.restore:
         path: "{{ restore_host_path }}"
         checksum: "{{ restore_checksum or lookup('ansible.builtin.file', __restore_source ~ '.sha256').lstrip('\uFEFF').split() | first }}"
-        _isolated_port: "{{ (cluster_settings | default(swarm_settings)).data_path_port | default(4789, true) }}"
+        _isolation:
+          note: "{{ restore_noted.note | default({}) }}"
+          data_path_port: "{{ (cluster_settings | default(swarm_settings)).data_path_port | default(4789, true) }}"
         replace: "{{ restore_replace == __restore_node }}"
         unlock_key: "{{ restore_unlock_key | default(omit, true) }}"
         wait_timeout: "{{ restore_wait_timeout }}"
@@ -53,18 +55,16 @@
     - name: Stop the services whose data this host lacks
       meshwork.swarm._missing_data:
         step: hold
-        volumes: "{{ restore_noted.volumes | default({}) }}"
-        noted_at: "{{ restore_noted.time | default(omit) }}"
+        note: "{{ restore_noted.note | default({}) }}"
         nodes: "{{ restore_result.manifest.nodes | default([]) }}"
-        is_new: "{{ restore_result is changed }}"
         wait_timeout: "{{ restore_wait_timeout }}"
       register: restore_held
       when: not ansible_check_mode
-  always:
+
     - name: Let clients reach the containers
       meshwork.swarm._missing_data:
         step: admit
-
+  always:
     - name: Delete the archive on the host
       ansible.builtin.file:
         path: "{{ restore_host_path }}"

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import AWAITS_LABEL
+from ansible_collections.meshwork.swarm.plugins.module_utils._swarm_archives import apply_isolation
 from fakes.data_swarm import DataSwarm
 
 
@@ -57,10 +58,41 @@ def restored(tmp_path, monkeypatch):
     return DataSwarm(tmp_path, monkeypatch, placement={"constraints": ["node.role == manager"]})
 
 
-def hold(swarm, **options):
-    result = swarm.call("_missing_data", {"step": "hold", "is_new": True, **options}, "node1")
+@pytest.fixture(autouse=True)
+def rules(tmp_path, monkeypatch):
+    """The rules in the table raw."""
+    found = []
+
+    def iptables(program, command, *words):
+        line = f"-A {' '.join(words)}"
+        if command == "--insert":
+            found.append((program, line))
+        elif command == "--delete":
+            found.remove((program, line))
+        return "\n".join(rule for owner, rule in found if owner == program)
+
+    monkeypatch.setattr(apply_isolation, "_raw_table", iptables)
+    monkeypatch.setattr(apply_isolation, "RESTORE_NOTE", str(tmp_path / "note"))
+    return found
+
+
+def hold(swarm, is_new=True, volumes=None, **options):
+    """Run the steps of the role restore. Only with `is_new` does this run start the Engine."""
+    if is_new:
+        apply_isolation.isolate(4789, {"volumes": volumes or {}, "time": 0})
+    note = swarm.call("_missing_data", {"step": "note"}, "node1")["note"]
+    result = swarm.call("_missing_data", {"step": "hold", "note": note, **options}, "node1")
     assert not result["failed"], result["msg"]
+    swarm.call("_missing_data", {"step": "admit"}, "node1")
     return result["held"]
+
+
+def test_clients_stay_away_until_the_services_are_held(restored, rules):
+    rules.append(("iptables", "-A PREROUTING -j NOTRACK"))
+    apply_isolation.isolate(4789, {"volumes": {}, "time": 0})
+    assert {program for program, rule in rules if "docker_gwbridge" in rule and "DROP" in rule} == {"iptables", "ip6tables"}
+    assert hold(restored, is_new=False) == {"db": 1}
+    assert rules == [("iptables", "-A PREROUTING -j NOTRACK")] and not apply_isolation.is_isolated()
 
 
 def test_a_service_without_its_data_is_held_until_all_its_backups_are_restored(restored):
@@ -71,11 +103,17 @@ def test_a_service_without_its_data_is_held_until_all_its_backups_are_restored(r
     assert restored.play("restore_volume", restore_volume_backup="crm") and restored.served().data == "customers orders"
 
 
-def test_what_an_early_task_has_written_does_not_count_as_the_data(restored):
+@pytest.mark.parametrize("interrupted", ["never", "before the stop", "after the stop"])
+def test_what_an_early_task_has_written_does_not_count_as_the_data(restored, tmp_path, interrupted):
     restored.add_backup("db", "saved")
+    if interrupted == "after the stop":
+        hold(restored)
+    if interrupted != "never":
+        # as 1.5.0-beta1 stores it
+        (tmp_path / "note").write_text('{"format_version": 1, "time": 1798590000.5, "volumes": {"other": true}}')
     restored.write("node1", rows="initialized")
     restored.engine.volumes["db"] = {"Name": "db", "Driver": "local", "Mountpoint": str(restored.volume("node1"))}
-    hold(restored)
+    hold(restored, is_new=interrupted == "never")
     assert restored.first_start("db") and restored.served().data == "saved" and "initialized" in restored.read().copies
 
 
