@@ -31,8 +31,8 @@ STARTS_A_LAB = '"up",'
 SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs", "galaxy-import")
 
-WITH_NEW_CLUSTERS = ("test_credentials.py", "test_takeover.py", "test_guard.py")
-"""The stories of a release that begin without a swarm."""
+WITH_NEW_CLUSTERS = ("test_guard.py", "test_credentials.py", "test_takeover.py")
+"""The stories of a release that begin without a swarm. The first one removes its own lab before the others start theirs."""
 ON_ONE_CLUSTER = (
     "test_life.py",
     "test_volume_backups.py",

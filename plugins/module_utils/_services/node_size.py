@@ -31,6 +31,8 @@ def check_sizes(
     warnings = []
     for item in changed:
         values = after[item.name].values
+        if not any(values.get(option) for option in _RESOURCES):
+            continue
         nodes = candidates.active(values)
         small = [node for node in nodes if not fits(values, node)]
         if not small or not task_count(values, len(nodes)):
