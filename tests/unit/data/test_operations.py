@@ -148,6 +148,17 @@ def test_no_data_is_replaced_under_a_container_that_has_just_started(swarm):
     assert not swarm.play("restore_volume") and swarm.shows("container psql uses db") and swarm.served() == LIVE
 
 
+def test_no_data_is_put_back_under_a_container_that_has_just_started(swarm):
+    def start(_module, options):
+        if options.get("step") == "revert":
+            swarm.containers = [container("psql", swarm.volume(), {})]
+
+    swarm.add_backup("db", "crashes", 2000)
+    swarm.before_task = start
+    assert not swarm.play("restore_volume") and swarm.shows("container psql uses db")
+    assert (swarm.volume() / "rows").read_text() == "crashes"
+
+
 def test_a_move_does_not_copy_a_folder_that_is_empty_after_the_stop(swarm):
     def unmount(_module, options):
         if options.get("step") == "pack":
