@@ -44,7 +44,8 @@ def prove(module: Any) -> Json:
     for warning in _unchanged_warnings(job, switch):
         module.warn(warning)
     builder.storage.check_unused(sources, stopping=switch.service)
-    if plan.carries_settings and _carry_settings(builder, sources):
+    # after an upgrade, the current settings are those of a new, empty server
+    if plan.carries_settings and _carry_settings(builder, sources) and _is_of_current_data(builder, job):
         lines.append("PostgreSQL keeps its settings and its pg_hba.conf.")
     elif plan.carries_settings and job.snapshot.database == "postgres":
         module.warn(DEFAULT_SETTINGS)
@@ -130,6 +131,11 @@ def _carry_settings(builder: Builder, sources: Sequence[str]) -> bool:
     for source in sources:
         carried |= carry_settings(builder.backup.programs, builder.storage.reach(source), builder.staging(source).ready)
     return carried
+
+
+def _is_of_current_data(builder: Builder, job: Job) -> bool:
+    folders = [builder.storage.reach(source) for source in job.sources]
+    return lineage_of(builder.backup, folders).origin == job.snapshot.origin
 
 
 def _changed_sources(builder: Builder, job: Job, prepared: Prepared) -> list[str]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import errno
 import os
 import shutil
+import subprocess
 import time
 import tracemalloc
 from dataclasses import asdict
@@ -317,6 +318,18 @@ def test_postgresql_keeps_its_access_rules(node, version, empty, rules):
     node.stop()
     node.restore(empty=empty)
     assert (node.data / "pg/pg_hba.conf").read_text() == rules
+
+
+@pytest.mark.parametrize("is_upgrade", [False, True])
+def test_the_settings_of_a_new_server_do_not_count_as_kept(node, is_upgrade):
+    initdb = "mkdir -p pg; printf 18 >pg/PG_VERSION; date +%N >pg/postgresql.auto.conf"
+    node.install(**DUMP | {"restore_command": ["sh", "-c", initdb]})
+    node.save("rows")
+    if is_upgrade:
+        node.renew()
+    subprocess.run(["sh", "-c", initdb], cwd=node.data, check=True)
+    node.stop()
+    assert ("PostgreSQL keeps its settings and its pg_hba.conf." in node.restore()) != is_upgrade
 
 
 def test_after_half_a_switch_the_next_restore_still_keeps_the_other_data(node):
