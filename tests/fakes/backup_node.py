@@ -187,6 +187,7 @@ class BackupNode:
             if params["plan"]["needs_task"]:
                 self.start("temporary", params["prepared"]["replacements"][0]["path"])
             params |= self.call(apply_restore.prove, **params)
+            self.proof_lines = params.get("lines", [])
             if "switch" in params:
                 self.stop()
                 params |= self.call(apply_switch.replace_data, **params)

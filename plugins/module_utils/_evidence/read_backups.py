@@ -53,6 +53,7 @@ def _report(settings: Settings, status: Status, health: Health, clock: float, se
         unrestored=health.unrestored,
         obstacle=health.obstacle,
         second_writer=health.second_writer,
+        is_unread=health.is_unread,
         restore_only=settings.restore_only,
         last_proof=status.last_proof,
         proof_age=max(clock - status.last_proof, 0) if status.last_proof else None,

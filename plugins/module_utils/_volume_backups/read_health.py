@@ -37,6 +37,8 @@ class Health:
     unrestored: str = ""
     second_writer: str = ""
     repository_error: str = ""
+    is_unread: bool = False
+    """Whether the repository has not listed its snapshots, so that a new second writer is not known."""
 
 
 def read_health(backups: Sequence[Settings]) -> dict[str, Health]:
@@ -67,6 +69,7 @@ def _examine(backup: Backup, result: Health, turns: threading.Semaphore) -> None
     has_data = bool(tasks) if backup.settings.service else bool(status.last_success)
     if not has_data:
         return
+    result.is_unread = True
     result.warning = status.warning
     result.second_writer = status.second_writer
     if tasks:
@@ -86,6 +89,7 @@ def _examine(backup: Backup, result: Health, turns: threading.Semaphore) -> None
     # the usual repository needs no further question to Docker
     has_one_writer = len({(snapshot.swarm, snapshot.lineage) for snapshot in snapshots}) <= 1 and not status.restored
     result.second_writer = "" if has_one_writer else second_writer(snapshots, read_own(backup, snapshots), time.time())
+    result.is_unread = False
 
 
 def _obstacle(backup: Backup, task: Container) -> str:

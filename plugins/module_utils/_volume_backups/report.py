@@ -41,6 +41,7 @@ class BackupReport:
     """The last snapshot of earlier data, if the service runs on new data."""
     obstacle: str = ""
     second_writer: str = ""
+    is_unread: bool = False
     restore_only: bool = False
     last_proof: float = 0
     proof_age: Seconds = None

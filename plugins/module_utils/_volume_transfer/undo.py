@@ -63,7 +63,7 @@ def choose_copy(request: RestoreRequest, location: Location, copies: Mapping[str
     elif returns or stamp in copies:
         return stamp
     else:
-        reason = f"no folder replaced-{stamp} has data"
+        reason = f"there is no earlier data, because the folder replaced-{stamp} is empty or gone"
     fix = "Use restore_volume with another snapshot"
     if copies:
         fix = f"To return to a saved copy, set restore_volume_replaced to one of {', '.join(sorted(copies))}"

@@ -140,3 +140,6 @@ def backup_notes(cluster: Cluster) -> Iterator[Note]:
             yield Note(NOT_CHECKED, "swarm", subject, "no host of this run has its data")
         elif not _missed_backup(cluster, state) and not state.unrestored:
             yield Note(HINT, state.host or "swarm", subject, f"{_last_snapshot(state)}, and {_last_proof(state)}")
+        if state.is_unread:
+            reason = "whether another swarm saves it, because its repository has not answered in time. Run the playbook list_snapshots"
+            yield Note(NOT_CHECKED, state.host, subject, reason)

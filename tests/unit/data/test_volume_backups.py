@@ -197,6 +197,7 @@ def test_the_snapshot_of_an_abandoned_copy_is_not_that_of_the_service():
         ({"obstacle": "no mariadb-dump"}, ["F134"], "no mariadb-dump"),
         ({"restore_only": True}, [], "saves nothing"),
         ({"warning": "does not mount"}, ["F183"], "does not mount"),
+        ({"is_unread": True}, [], "its repository has not answered"),
     ],
 )
 def test_what_doctor_says(values, ids, text):

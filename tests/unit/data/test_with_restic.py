@@ -329,7 +329,8 @@ def test_the_settings_of_a_new_server_do_not_count_as_kept(node, is_upgrade):
         node.renew()
     subprocess.run(["sh", "-c", initdb], cwd=node.data, check=True)
     node.stop()
-    assert ("PostgreSQL keeps its settings and its pg_hba.conf." in node.restore()) != is_upgrade
+    node.restore()
+    assert ("PostgreSQL keeps its settings and its pg_hba.conf." in node.proof_lines) != is_upgrade
 
 
 def test_after_half_a_switch_the_next_restore_still_keeps_the_other_data(node):
