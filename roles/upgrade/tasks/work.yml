@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Upgrade the packages, and find out whether the host must reboot
+- name: Prepare the reboot, after the upgrade of packages if there is one
   meshwork.swarm._upgrade:
     scope: "{{ __upgrade_work.scope }}"
     reboot: "{{ __upgrade_work.reboot }}"
