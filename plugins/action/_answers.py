@@ -25,6 +25,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers imp
     describe,
     read_answers,
     show_answers,
+    without_answer,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import secrets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.send import Sender, await_answers
@@ -203,13 +204,13 @@ class ActionModule(ActionBase):
             relevant = {target.answer.name for target in url_targets(urls, request, now)}
             failed = [answer for answer in failed if answer.name in relevant or answer.name not in urls]
         if failed:
-            return self._fail(request, failed, now)
+            return self._fail(request, failed, replace(now, answers=answers))
         if not proved and self._proves():
             self._ask_services(Request(ports=False, only_services=[], proves=self._proves()))
         return {}
 
     def _fail(self, request: Request, failed: list[Answer], now: Survey) -> Json:
-        """Return the failure of the task, after the rollback of the services whose checks this release has broken."""
+        """Return the failure of the task, after the rollback of the services whose checks or ports this release has broken."""
         _show_logs(now)
         note = self._note()
         message = rules.failure_message(failed, note, request.seconds)
@@ -220,6 +221,7 @@ class ActionModule(ActionBase):
         if any(answer.name in urls and not urls[answer.name].owner for answer in worse):
             message += " " + rules.unowned_url_advice(request.changed_by_others(now))
         failing = {answer.service for answer in with_owners(worse, urls, rules.defined_stacks(self._run))}
+        failing |= without_answer(worse, now.answers)
         ended = end_with_failed_checks(self._run, message, failing, self._run_services)
         return {**refusal(self, [ended["msg"]]), "changed": bool(ended.get("changed"))}
 

@@ -81,7 +81,8 @@ def test_retry_of_a_canceled_good_release_keeps_the_previous_spec(pipeline: Pipe
 
 
 def test_stuck_release_is_replaced_and_no_rollback_returns_to_it(pipeline: Pipeline) -> None:
-    pipeline.deploy(web=web("good-stuck", placement=NO_NODE), cancel_at="good-stuck")
+    assert "no new task would replace" in pipeline.deploy(web=web("good-stuck", placement=NO_NODE)).refused()
+    pipeline.docker("service update --detach --constraint-add node.labels.egde==true retry_web")
     assert "last working version" in pipeline.deploy(web=web("broken")).refused()
     pipeline.serves("good-2")
 
@@ -93,13 +94,21 @@ def test_fix_replaces_a_release_that_never_becomes_healthy(pipeline: Pipeline) -
     pipeline.serves("good-3")
 
 
-def test_retry_after_a_dead_port_fails_until_the_fix(pipeline: Pipeline) -> None:
+def test_retry_after_a_dead_port_rolls_it_back(pipeline: Pipeline) -> None:
+    silent = {**web("none", labels={}), "environment": {"PORT": "81"}}
+    for on_failure in ("fail", "rollback"):
+        assert f"port {PORT}" in pipeline.deploy(on_failure, web=silent).refused()
+    pipeline.serves("good-3")
+    assert not pipeline.is_unproved()
+
+
+def test_a_port_that_another_service_takes_over_must_still_answer(pipeline: Pipeline) -> None:
+    retired = {"image": "meshwork-lab:1"}
     silent = {**web("none", labels={}), "environment": {"PORT": "81"}}
     for _attempt in range(2):
-        assert f"port {PORT}" in pipeline.deploy("fail", web=silent).refused()
-    pipeline.deploy("fail", web=web("good-4")).succeeded()
+        assert f"port {PORT}" in pipeline.deploy("fail", web=retired, api=silent).refused()
+    pipeline.deploy("fail", web=retired, api=web("good-4")).succeeded()
     pipeline.serves("good-4")
-    assert not pipeline.is_unproved()
 
 
 def test_global_service_with_a_mistyped_constraint_is_rolled_back(pipeline: Pipeline) -> None:

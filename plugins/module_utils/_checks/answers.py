@@ -42,6 +42,16 @@ class Answer:
     sender: str = ""
     """The ID of the node that has sent the request."""
     is_check: bool = True
+    published_port: int = 0
+    target_port: int = 0
+    """Only the test of a port has these two."""
+
+
+def port_subject(service: str, port: Document) -> Answer:
+    """Return the answer of a port that is not tested yet."""
+    published, target = port.get("PublishedPort") or 0, port["TargetPort"]
+    name = f"port {published or target}/tcp of service {service}"
+    return Answer(name, service, is_check=False, published_port=published, target_port=target)
 
 
 def read_answers(documents: Iterable[Document]) -> list[Answer]:
@@ -62,9 +72,14 @@ class Baseline:
         self._states: dict[str, set[str]] = {}
         self.answered: set[str] = set()
         """The services of which a port or a check has passed."""
+        self._published: set[tuple[int, str]] = set()
+        self._targets: set[tuple[int, str]] = set()
         for answer in answers:
             if answer.state == PASSED:
                 self.answered.add(answer.service)
+            if answer.state == PASSED and answer.published_port:
+                self._published.update({(answer.published_port, answer.node), (answer.published_port, "")})
+                self._targets.add((answer.target_port, answer.service))
             self._states.setdefault(answer.name, set()).add(answer.state)
             for place in ((answer.name, answer.node_id), (answer.name, answer.node)):
                 # of several tasks on a node, one that fails counts
@@ -75,12 +90,18 @@ class Baseline:
         """Return the earlier answer on the same node. One that has joined again has only kept its name."""
         return self._on_node.get((answer.name, answer.node_id)) or self._on_node.get((answer.name, answer.node))
 
+    def takes_over(self, answer: Answer) -> bool:
+        """Whether a new port continues one that has passed: with another service behind it, or under another number."""
+        if answer.name in self._states:
+            return False
+        return (answer.published_port, answer.node) in self._published or (answer.target_port, answer.service) in self._targets
+
     def must_pass(self, answer: Answer) -> bool:
         """Whether the port or check of an answer must pass on its node after the change."""
         states = self._states.get(answer.name, set())
         if states <= {STOPPED}:
             # a new check says what the user expects, but a program need not listen on a new port
-            return answer.is_check
+            return answer.is_check or self.takes_over(answer)
         earlier = self._earlier(answer)
         if earlier is None:
             # a task has moved, or a node has joined
@@ -105,6 +126,12 @@ class Baseline:
             # only an answer to another node shows that no firewall has blocked it all along
             return earlier is not None and earlier.sender != earlier.node_id
         return answer.state == FAILED
+
+
+def without_answer(failed: Iterable[Answer], answers: Iterable[Answer]) -> set[str]:
+    """Return the services with a failed port that passes on no node. One that passes elsewhere points to a node, and not to a release."""
+    passing = {answer.name for answer in answers if answer.state == PASSED}
+    return {answer.service for answer in failed if not answer.is_check and answer.state == FAILED and answer.name not in passing}
 
 
 def describe(answers: Iterable[Answer]) -> list[str]:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from .._core.table import Document, dig
 from .._probe.untested_ports import tcp_endpoints, tested_ports
-from .answers import DOWN, FAILED, STOPPED, UNSENT, Answer
+from .answers import DOWN, FAILED, STOPPED, UNSENT, Answer, port_subject
 from .model import Check
 
 MAX_PORTS = 10
@@ -75,8 +75,7 @@ def port_targets(swarm: Swarm, deployed: Collection[str] | None = None) -> list[
         for port in tested_ports(service)[:MAX_PORTS]:
             if deployed is not None and name not in deployed and port["TargetPort"] in DATABASE_PORTS:
                 continue
-            number = port.get("PublishedPort") or port["TargetPort"]
-            subject = Answer(f"port {number}/tcp of service {name}", name, is_check=False)
+            subject = port_subject(name, port)
             targets += _without_tasks(swarm, service, subject) or _published(swarm, service, port, subject)
     return targets
 

@@ -91,6 +91,7 @@ class ServicesWork(ManagerWork[Services]):
             supersede=module.params["supersede_updates"],
             force=self.counts,
             pins=module.params["_pins"],
+            only_possible=self.only_possible,
             wait_timeout=float(module.params["wait_timeout"]) if self.waits else None,
             logins=Logins(self._credentials, {host(each["server"]) for each in module.params["registries"] if each["resend"]}),
             **planned_objects(module.params["planned"] if module.check_mode else {}),

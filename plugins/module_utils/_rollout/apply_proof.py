@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
-from .._checks.answers import Answer, read_answers
+from .._checks.answers import Answer, Baseline, read_answers
 from .._checks.model import check_labels
 from .._core.item import Item
 from .._core.plan import Step
@@ -24,7 +24,7 @@ from .._services.tasks import is_global
 from .convergence import Progress
 from .on_failure import ROLLBACK_ALL, ROLLBACKS
 from .read import ServiceList
-from .unproved import Unproved, check_step, next_record, same_release
+from .unproved import Unproved, check_step, next_record, same_release, taken_over
 
 ORPHAN_SECONDS = 600
 """A younger record without a service can belong to another deploy, which is about to create the service."""
@@ -42,6 +42,7 @@ class Proofs:
         removed = [item.name for item in items if item.state == "absent"]
         self._relevant = {*self._judged, *removed, *params["_roll_back"], *params["_proved"]}
         self._noted = read_answers(params["_noted"] or ())
+        self._baseline = Baseline(self._noted)
         self.is_compared = params["_noted"] is not None
         """Whether the comparison at the end of the playbook follows."""
         self._is_deferred = self.is_compared or params["_keep_unproved"]
@@ -89,6 +90,7 @@ class Proofs:
             return
         service = self._services[name] if step.action == "update" else None
         own = [answer for answer in (*self._noted, *answers) if answer.service in (name, "")]
+        own += taken_over(step.call.body, self._baseline)
         record = next_record(service, self.records.get(name), own, runs)
         if not self._needs_record(step, record, runs):
             return

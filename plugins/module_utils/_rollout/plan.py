@@ -26,7 +26,7 @@ from .._services.model import SERVICE, forced_updates, has_completed, is_job, wi
 from .._services.node_size import check_sizes
 from .._services.ports import Port, ports_text
 from .._services.references import with_ids, with_names
-from .._services.scheduling import Candidates, check_placement, depends_on_nodes, task_count
+from .._services.scheduling import Candidates, check_new_constraints, check_placement, depends_on_nodes, task_count
 from .._services.spec import (
     all_options,
     exact_spec,
@@ -118,6 +118,7 @@ class RequestedServices:
     planned: Mapping[str, frozenset[str]] = field(default_factory=dict)
     newest: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     force: Mapping[str, int] = field(default_factory=dict)
+    only_possible: bool = False
     wait_timeout: float | None = None
     logins: Logins = field(default_factory=Logins)
     former: Mapping[str, Item] = field(default_factory=dict)
@@ -231,6 +232,8 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     problems, warnings = check_sizes(changed, by_name, draft.after, Candidates(found.nodes), requested.wait_timeout is not None)
     draft.problems += problems
     draft.warnings += warnings
+    if requested.wait_timeout is not None and not requested.only_possible:
+        draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
 

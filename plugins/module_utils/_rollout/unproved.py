@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
-from .._checks.answers import FAILED, PASSED, Answer
+from .._checks.answers import FAILED, PASSED, Answer, Baseline, port_subject
 from .._core.item import of_users
 from .._core.plan import Step, Wait
 from .._core.table import Document, Json, dig
@@ -55,8 +55,15 @@ def summarize(answers: Iterable[Answer]) -> list[Answer]:
     by_name: dict[str, Answer] = {}
     for answer in answers:
         if answer.state == FAILED or (answer.state == PASSED and answer.name not in by_name):
-            by_name[answer.name] = Answer(answer.name, answer.service, state=answer.state, is_check=answer.is_check)
+            by_name[answer.name] = replace(answer, node="", node_id="", sender="", detail="", seconds=0.0)
     return list(by_name.values())
+
+
+def taken_over(spec: Document, before: Baseline) -> list[Answer]:
+    """Return the new ports of a release that continue a working one, as if they had passed themselves."""
+    ports = [port for port in dig(spec, ("EndpointSpec", "Ports")) or () if port.get("Protocol", "tcp") == "tcp"]
+    subjects = [port_subject(spec["Name"], port) for port in ports]
+    return [replace(subject, state=PASSED) for subject in subjects if before.takes_over(subject)]
 
 
 def next_record(service: Document | None, earlier: Unproved | None, answers: Iterable[Answer], runs: bool) -> Unproved:

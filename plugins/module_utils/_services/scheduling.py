@@ -64,6 +64,21 @@ def check_placement(
     return problems, warnings
 
 
+def check_new_constraints(
+    changed: Sequence[Item], before: Mapping[str, Item], after: Mapping[str, Item], candidates: Candidates
+) -> list[Problem]:
+    """Return the problems of updates that would stop the tasks of a service, and leave their successors without a node."""
+    problems = []
+    for item in changed:
+        old, new = before.get(item.name), after[item.name].values
+        if old is None or new["mode"] != "replicated" or new.get("update_config.order") == "start-first" or candidates.suitable(new):
+            continue
+        if new.get("replicas") and old.values.get("replicas") and candidates.active(old.values):
+            reason = f"{_why_no_node(new, candidates.nodes)}, so no new task would replace the one that the update stops"
+            problems.append(Problem(item.where, reason, "correct the placement, or prepare such a node first"))
+    return problems
+
+
 def _nodes_with_other_platform(values: Mapping[str, Any], candidates: Candidates) -> list[str]:
     """The nodes on which tasks of a global service wait forever: Docker checks only the constraints before it creates them."""
     constraints, platforms = values.get("placement.constraints") or (), values.get("placement.platforms") or ()
@@ -118,18 +133,19 @@ def _constraint_warning(item: Item, after: Item, candidates: Candidates) -> str:
     """A warning if no node can run the tasks of a service; otherwise empty."""
     if candidates.suitable(after.values):
         return ""
-    nodes = candidates.nodes
-    constraints = after.values.get("placement.constraints") or ()
+    return f"{item.where}: {_why_no_node(after.values, candidates.nodes)}. The tasks wait for such a node."
+
+
+def _why_no_node(values: Mapping[str, Any], nodes: Sequence[Item]) -> str:
+    constraints = values.get("placement.constraints") or ()
     unmet = [each for each in constraints if not any(meets(each, node) for node in nodes)]
     if unmet:
-        reason = "no node meets the constraint " + " or ".join(repr(each) for each in unmet)
-    elif constraints and any(all(meets(each, node) for each in constraints) for node in nodes):
-        reason = "no node that meets the constraints has one of the platforms"
-    elif constraints:
-        reason = "no node meets all constraints: " + ", ".join(constraints)
-    else:
-        reason = "no node has one of the platforms"
-    return f"{item.where}: {reason}. The tasks wait for such a node."
+        return "no node meets the constraint " + " or ".join(repr(each) for each in unmet)
+    if constraints and any(all(meets(each, node) for each in constraints) for node in nodes):
+        return "no node that meets the constraints has one of the platforms"
+    if constraints:
+        return "no node meets all constraints: " + ", ".join(constraints)
+    return "no node has one of the platforms"
 
 
 def _start_first_warning(item: Item, after: Item, candidates: Candidates) -> str:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ...module_utils._checks.answers import read_answers
+from ...module_utils._checks.answers import read_answers, show_answers
 from ...module_utils._core.table import Json
 from ...module_utils._rollout.unproved import summarize
 from .answers import compares
@@ -21,8 +21,5 @@ def release_options(run: Run, role: str) -> Json:
     options["_timeout_name"] = f"{role}_wait_timeout"
     note = run.result("__checks_notes").get("notes", {}).get("run")
     if note and run.in_site and compares(run):
-        options["_noted"] = [
-            {"name": answer.name, "service": answer.service, "state": answer.state, "is_check": answer.is_check}
-            for answer in summarize(read_answers(note["answers"]))
-        ]
+        options["_noted"] = show_answers(summarize(read_answers(note["answers"])))
     return options

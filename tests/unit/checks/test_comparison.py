@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import (
     BLOCKED,
@@ -15,6 +17,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers imp
     UNSENT,
     Answer,
     Baseline,
+    port_subject,
+    without_answer,
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.model import collect_checks
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.survey import Request, Survey, fingerprint, list_services
@@ -175,3 +179,30 @@ def test_a_global_service_that_has_lost_all_tasks_is_worse(before, planned, wors
     swarm = Swarm("m", NODES, [proxy], {}, pending_is_planned=planned, answered=note.answered)
     (target,) = check_targets(swarm, collect_checks([{"service": "web", "port": 80}], {}).by_name)
     assert note.is_worse(target.answer) == worse
+
+
+def port_answer(name, published, target, state, node="m"):
+    return replace(port_subject(name, {"PublishedPort": published, "TargetPort": target}), state=state, node=node, node_id=node)
+
+
+@pytest.mark.parametrize(
+    ("now", "before", "is_worse"),
+    [
+        (("api", 8080, 90, FAILED), PASSED, True),
+        (("api", 8080, 90, FAILED, ""), PASSED, True),
+        (("web", 8081, 80, FAILED), PASSED, True),
+        (("web", 8081, 80, BLOCKED), PASSED, False),
+        (("api", 8080, 90, FAILED), FAILED, False),
+        (("api", 8080, 80, FAILED, "w"), PASSED, False),
+        (("api", 8081, 80, FAILED), PASSED, False),
+        (("web", 8081, 81, FAILED), PASSED, False),
+    ],
+)
+def test_a_port_is_compared_also_with_another_service_or_number(now, before, is_worse):
+    assert Baseline([port_answer("web", 8080, 80, before)]).is_worse(port_answer(*now)) == is_worse
+
+
+@pytest.mark.parametrize(("states", "blamed"), [((FAILED, FAILED), {"web"}), ((FAILED, PASSED), set()), ((DOWN, BLOCKED), set())])
+def test_only_a_port_that_passes_nowhere_blames_the_release(states, blamed):
+    answers = [port_answer("web", 8080, 80, state, node) for state, node in zip(states, "mw", strict=True)]
+    assert without_answer([answer for answer in answers if answer.state != PASSED], answers) == blamed

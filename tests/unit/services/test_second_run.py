@@ -193,3 +193,19 @@ def test_the_plan_names_start_first_without_a_health_check(shop, options, warns)
     shop.web.update(options, deploy={"update_config": {"order": "start-first"}})
     shop.deploy("2")
     assert any("no health check" in warning for warning in shop.plans["stack_services"]["warnings"]) == warns
+
+
+def test_the_retry_knows_that_a_port_has_worked_with_another_service(new_shop):
+    number = int(new_shop.web["ports"][0].partition(":")[0])
+    new_shop.options = {"_noted": [{"name": "port of old", "service": "old", "state": PASSED, "is_check": False, "published_port": number}]}
+    for _run in range(2):
+        new_shop.deploy("1")
+    assert new_shop.plans["stack_services"]["unproved"]["shop_web"][f"port {number}/tcp of service shop_web"] is True
+
+
+@pytest.mark.parametrize(("options", "is_refused"), [({}, True), ({"wait": False}, False), ({"only_possible": True}, False)])
+def test_a_mistyped_constraint_stops_no_task_of_a_run_that_would_fail(shop, options, is_refused):
+    entry = {"name": "shop_web", "placement": {"constraints": ["node.platform.os == linx"]}}
+    result = shop.run_module("services", shop.engine, {"services": [entry], "wait_timeout": 2, **options})
+    assert ("no new task would replace" in result.get("msg", "")) == is_refused
+    assert ("linx" in str(shop.document()["Spec"])) != is_refused
