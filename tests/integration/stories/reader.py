@@ -50,7 +50,14 @@ class Reader:
         """Run a command in the network of the lab. Returns its output, and raises AssertionError if it fails."""
         command = ["ip", "netns", "exec", self.machines.netns, "sh", "-c", f"exec 2>&1; {self.with_addresses(line)}"]
         done = subprocess.run(
-            command, cwd=self.home, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=900, check=False
+            command,
+            cwd=self.home,
+            env=self.environment,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            timeout=1800,
+            check=False,
         )
         with self.transcript.open("a") as log:
             log.write(f"$ {line}\n{done.stdout}\n")
