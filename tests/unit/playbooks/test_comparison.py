@@ -84,7 +84,16 @@ def test_a_failed_release_still_checks_the_services_that_stay(play: Play, monkey
     release = {"updated": ["web", "api"], "failed": ["web"], "returned": ["web"]}
     monkeypatch.setitem(WORK, "services", {"failed": True, "msg": "The update failed.", "_release": release})
     done = play("site", DIES, "--tags", "services", **WEB)
-    assert done.returncode != 0 and done.of("_answers")["m1"]["request"]["only_services"] == ["api"], done.output
+    _note, comparison, *_proof = (call.options["request"] for call in done.calls if call.module == "_answers")
+    assert done.returncode != 0 and comparison["only_services"] == ["api"], done.output
+
+
+@pytest.mark.parametrize(("updated", "returned"), [("web", ["web"]), ("api", [])])
+def test_a_dead_port_rolls_back_only_its_own_release(play: Play, monkeypatch: pytest.MonkeyPatch, updated: str, returned: list) -> None:
+    monkeypatch.setitem(WORK, "services", {"_release": {"updated": [updated]}})
+    services = [{"name": name, "image": "nginx:1.27", "on_failure": "rollback"} for name in ("web", "api")]
+    done = play("site", DIES, "--tags", "services", swarm_services=services)
+    assert done.returncode != 0 and done.of("services")["m1"].get("_roll_back", []) == returned, done.output
 
 
 def test_without_a_manager_before_the_run_only_its_new_services_count(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:

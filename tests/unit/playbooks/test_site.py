@@ -151,7 +151,7 @@ def test_tags_select_what_is_planned_and_applied(play: Play, arguments: tuple[st
     assert done.returncode == 0, done.output
     assert [name for name in plans(done, "m1") if name in ROLES] == [role for role in ROLES if role in selected]
     applied = {call.module for call in done.calls if call.module not in ("cluster_info", "host_plan")}
-    assert applied == {"_answers", *(modules.get(role, role) for role in selected)}, done.output
+    assert applied == {"_answers", "_lock", *(modules.get(role, role) for role in selected)}, done.output
 
 
 def test_a_new_host_does_not_join_if_tags_exclude_it(play: Play) -> None:
@@ -299,7 +299,7 @@ def test_secrets_of_the_inventory_are_not_in_the_output(play: Play) -> None:
 
 
 ADDRESSES = ("advertise_addr", "listen_addr", "data_path_addr")
-NOT_PLANNED = ("wait_timeout", "confirm_within", "_daemon")
+NOT_PLANNED = ("_timeout_name", "wait_timeout", "confirm_within", "_daemon")
 
 
 def compared(module: str, options: Mapping[str, Any], member: bool) -> tuple[str, dict[str, Any]]:
