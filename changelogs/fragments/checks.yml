@@ -8,3 +8,5 @@ bugfixes:
   - "checks - the requests of all services are sent together. A silent node no longer costs one timeout for each service."
   - "checks - a failure names the time that it has waited and the option that sets it. It advises ``rollback_all`` only where this has an effect."
   - "playbooks - an operation keeps the lock of the swarm from its first step to its last. A run that has lost its lock starts no further step."
+  - "checks - a port must also answer if another service takes it over, or if it gets another number. A dead port of an updated service counts for ``on_failure``."
+  - "services, stacks - the plan refuses an update that would stop a task although no node meets its new constraints."

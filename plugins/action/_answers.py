@@ -42,6 +42,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answer
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import (
     compared_services,
     end_with_failed_checks,
+    released_services,
     services_to_prove,
     unchecked_services,
 )
@@ -222,8 +223,18 @@ class ActionModule(ActionBase):
             message += " " + rules.unowned_url_advice(request.changed_by_others(now))
         failing = {answer.service for answer in with_owners(worse, urls, rules.defined_stacks(self._run))}
         failing |= without_answer(worse, now.answers)
+        self._note_broken(worse)
         ended = end_with_failed_checks(self._run, message, failing, self._run_services)
         return {**refusal(self, [ended["msg"]]), "changed": bool(ended.get("changed"))}
+
+    def _note_broken(self, worse: list[Answer]) -> None:
+        """The record of a release has only its own ports and checks. Add those of its neighbors, or a retry would excuse them."""
+        released = released_services(self._run)
+        broken = sorted({answer.name for answer in worse if answer.service and answer.service not in released})
+        _since, lock = LockState().read()
+        if released and broken and lock != LOST:
+            with suppress(SwarmError):
+                self._ask_services(Request(ports=False, only_services=[], blamed=released, broken=broken))
 
     def _proves(self) -> list[str]:
         # without the lock, a record can be that of another run's release

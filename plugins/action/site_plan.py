@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -46,7 +47,8 @@ class ActionModule(ActionBase):
         diffs = object_diffs({host: result["plans"] for host, result in host_results(run).items()}) if self._task.diff else []
         # Ansible shows a diff only for a task that has changed something
         _show(run, plan, [] if checking else diffs)
-        includes = [] if checking else with_comparison(run, plan.includes)
+        # each plan is made in check mode
+        includes = [] if checking else with_comparison(replace(run, check_mode=False), plan.includes)
         try:
             review = reviews.read_review(run, path)
             verdict = reviews.Verdict(summary(plan)) if plan.problems else reviews.judge(review, plan)

@@ -80,6 +80,17 @@ def test_retry_of_a_canceled_good_release_keeps_the_previous_spec(pipeline: Pipe
     assert not pipeline.is_unproved() and "good-1" in pipeline.inspect("PreviousSpec")
 
 
+def test_a_proved_release_that_no_longer_answers_fails_without_a_rollback(pipeline: Pipeline) -> None:
+    before = pipeline.inspect("Version")
+    node, container = pipeline.cluster.container("retry_web")
+    pipeline.cluster.shell(node, f"docker pause {container}")
+    try:
+        assert "nothing is rolled back" in pipeline.deploy(web=web("good-2")).refused()
+    finally:
+        pipeline.cluster.shell(node, f"docker unpause {container}")
+    assert pipeline.inspect("Version") == before
+
+
 def test_stuck_release_is_replaced_and_no_rollback_returns_to_it(pipeline: Pipeline) -> None:
     assert "no new task would replace" in pipeline.deploy(web=web("good-stuck", placement=NO_NODE)).refused()
     pipeline.docker("service update --detach --constraint-add node.labels.egde==true retry_web")
@@ -116,6 +127,7 @@ def test_global_service_with_a_mistyped_constraint_is_rolled_back(pipeline: Pipe
     pipeline.deploy(agent=agent).succeeded()
     assert "egde" in pipeline.deploy(agent={**agent, "deploy": {"mode": "global", "placement": NO_NODE}}).refused()
     assert "Running" in pipeline.docker("service ps --format '{{.CurrentState}}' --filter desired-state=running retry_agent")
+    assert pipeline.deploy(agent=agent).succeeded().shows("Nothing to do")
 
 
 def test_periodic_job_is_deployed_and_updated(pipeline: Pipeline) -> None:

@@ -14,7 +14,7 @@ from .._core.table import Document, Json
 from .._engine.client import Engine
 from .._engine.logs import read_log
 from .._engine.plain import reading_engine
-from .._engine.releases import forget_releases
+from .._engine.releases import forget_releases, note_broken
 from .answers import Baseline
 from .model import check_labels, collect_checks, secrets_of
 from .read import read_swarm
@@ -62,6 +62,8 @@ class SwarmSurvey:
         proved = not self._errands and not any(map(self._before.is_worse, answers))
         if proved and request.proves:
             forget_releases(self._engine, request.proves)
+        if request.broken:
+            note_broken(self._engine, request.blamed, request.broken)
         warnings = self._checks.warnings if self._engine.on_this_host else [REMOTE]
         survey = replace(list_services(self._services), answers=answers, errands=self._errands, warnings=warnings)
         return replace(survey, logs=self._read_logs(), proved=proved)

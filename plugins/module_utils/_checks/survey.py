@@ -83,6 +83,9 @@ class Request:
     errand: Errand | None = None
     proves: Sequence[str] = ()
     """The services whose release has passed if nothing is worse."""
+    blamed: Sequence[str] = ()
+    broken: Sequence[str] = ()
+    """The ports and checks that the releases of the `blamed` services have broken."""
     logs_for: Sequence[Answer] = ()
     """Failed answers. The survey has the end of a log for each of their services, without the `secrets`."""
     secrets: Sequence[str] = ()

@@ -77,6 +77,20 @@ def forget_releases(engine: Engine, services: Collection[str]) -> None:
     remove_releases(engine, [config for config in list_releases(engine) if service_of(config) in proved])
 
 
+def note_broken(engine: Engine, services: Collection[str], names: Collection[str]) -> None:
+    """Record the ports and checks of other services that the releases of these have broken, so that a retry demands them."""
+    configs = list_releases(engine)
+    for service in engine.get("/services") or ():
+        name = service["Spec"]["Name"]
+        if name not in services:
+            continue
+        own = [config for config in configs if service_of(config) == name]
+        content = content_of(own[-1]) if own else {"service_id": service["ID"], "previous": service.get("PreviousSpec")}
+        before = {**content.get("before", {}), **dict.fromkeys(names, True)}
+        if before != content.get("before"):
+            store_release(engine, name, {**content, "before": before}, own)
+
+
 def _remove(engine: Engine, config: Document) -> None:
     try:
         engine.do(LockCall("DELETE", f"/configs/{config['ID']}"))

@@ -223,6 +223,8 @@ def progress(
     running = [task for task, seconds in zip(up, left) if not seconds] + completed
     requested = _requested(service, sum(task not in newest for task in tasks_on_paused_nodes(service, tasks, paused)), eligible_nodes)
     updating = str((service.get("UpdateStatus") or {}).get("State") or "")
+    if updating == "rollback_started" and 0 < len(running) == requested and _has_only_new_tasks(service, tasks):
+        updating = "rollback_completed"
     ends = _ends(service, tasks if updating.startswith("rollback") else newest, completed)
     stuck = _has_stuck_task(newest, clock)
     given_up = updating not in IN_PROGRESS and (_given_up(service, newest, running, clock) or _retries_late(service, newest))
@@ -245,6 +247,12 @@ def progress(
         old=sum(1 for task in tasks if is_running(task) and task not in up),
         **_attempts(service, newest, ends, hostnames, eligible_nodes),
     )
+
+
+def _has_only_new_tasks(service: Document, tasks: Sequence[Document]) -> bool:
+    """Whether a global service got all its tasks since its rollback began. If it had none, Docker never ends it."""
+    began = instant(str(service["UpdateStatus"].get("StartedAt") or ""))
+    return is_global(service) and began is not None and all(created(task) >= began for task in tasks if is_running(task))
 
 
 def _requested(service: Document, remaining: int, eligible_nodes: int) -> int:

@@ -150,6 +150,9 @@ def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
     # the load balancer of the previous ports has ended with their last task
     if isinstance(update, PortChange) and not found.old:
         return instead
+    # Docker never completes the rollback of a global service without tasks
+    if found.without_nodes:
+        return instead
     # Docker's rollback would stop the tasks first, while an update follows update_config
     keeps_serving = 0 < found.running == found.requested and _starts_first(previous) and _starts_first(service.document["Spec"])
     if corrected or earlier_build or keeps_serving or (has_placement(service.document["Spec"]) and not has_placement(previous)):

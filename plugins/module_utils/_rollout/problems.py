@@ -165,7 +165,7 @@ def monitor_warnings(present: Iterable[Item], after: Mapping[str, Item], changed
         if item.name in changed and values["mode"] not in JOBS and monitor >= wait_timeout * SECOND:
             warnings.append(
                 f"{item.where}: Docker monitors new tasks for {MONITOR.show(monitor)} (update_config.monitor), but the run waits only "
-                f"{wait_timeout:g} s (wait_timeout) and will fail. Set a longer wait_timeout."
+                f"{wait_timeout:g} s and will fail. Raise swarm_wait_timeout, or the option wait_timeout of the module."
             )
     return warnings
 

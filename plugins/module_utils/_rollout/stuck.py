@@ -31,10 +31,13 @@ def is_stuck(service: Document, tasks: Sequence[Document], clock: float | None) 
     if clock is None or started is None:
         return False
     settings = spec.get("UpdateConfig" if status["State"] == "updating" else "RollbackConfig") or {}
-    pauses = (settings.get("Delay") or 0) + (settings.get("Monitor") or DEFAULT_UPDATE["Monitor"])
+    starts = [instant(str(task.get("UpdatedAt") or "")) or created(task) for task in new_tasks if is_running(task)]
+    pauses = DEFAULT_UPDATE["Monitor"]
+    # Docker makes its pauses only after a task has started
+    if starts:
+        pauses = (settings.get("Delay") or 0) + (settings.get("Monitor") or pauses)
     if stopping:
         pauses += dig(spec, ("TaskTemplate", "ContainerSpec", "StopGracePeriod")) or DEFAULT_GRACE_PERIOD
-    starts = [instant(str(task.get("UpdatedAt") or "")) or created(task) for task in new_tasks if is_running(task)]
     return bool(clock - max([started, *starts]) >= START_SECONDS + pauses / SECOND)
 
 

@@ -45,7 +45,8 @@ def before_releases(answers: Iterable[Answer], records: Mapping[str, Unproved]) 
     """Return the answers at the start of a run as they were before the unproved releases, so that their own failures excuse nothing."""
     restored = []
     for answer in answers:
-        is_owed = any(record.owes(answer) for service, record in records.items() if answer.service in (service, ""))
+        concerned = [record for service, record in records.items() if answer.service in (service, "") or answer.name in record.before]
+        is_owed = any(record.owes(answer) for record in concerned)
         restored.append(replace(answer, state=PASSED) if is_owed else answer)
     return restored
 

@@ -44,6 +44,12 @@ def compared_services(run: Run, note: Survey) -> list[str] | None:
     return _release_of(run).created if run.in_site else []
 
 
+def released_services(run: Run) -> list[str]:
+    """Return the services that this run has created or updated."""
+    release = _release_of(run)
+    return sorted({*release.created, *release.updated})
+
+
 def services_to_prove(run: Run, taken_over: Collection[str]) -> list[str]:
     """Return the services whose release is proved if the comparison finds nothing worse."""
     return unchecked_services(run) or sorted({*taken_over, *_release_of(run).unproved})

@@ -94,6 +94,16 @@ def test_a_dead_port_rolls_back_only_its_own_release(play: Play, monkeypatch: py
     services = [{"name": name, "image": "nginx:1.27", "on_failure": "rollback"} for name in ("web", "api")]
     done = play("site", DIES, "--tags", "services", swarm_services=services)
     assert done.returncode != 0 and done.of("services")["m1"].get("_roll_back", []) == returned, done.output
+    assert done.of("_answers")["m1"]["request"]["blamed"] == ([] if returned else ["api"])
+
+
+@pytest.mark.parametrize("state", [pytest.param("failed", marks=pytest.mark.daily), "passed"])
+def test_a_deploy_without_a_change_sends_its_checks(play: Play, monkeypatch: pytest.MonkeyPatch, state: str) -> None:
+    answers = [{"name": "check web:80/", "service": "web", "node": "m1", "state": state, "detail": "status 500"}]
+    monkeypatch.setitem(WORK, "_answers", {"failed": False, "survey": {"answers": answers, "errands": [], "fingerprints": {"web": "1"}}})
+    done = play("service", DIES, service="web", plans={"*": {"*": {}}}, swarm_checks=[{"service": "web", "port": 80}], **WEB)
+    assert (done.returncode == 0, "status 500" not in done.text) == (state == "passed",) * 2, done.output
+    assert not done.of("services") and "Applied" not in done.text, done.output
 
 
 def test_without_a_manager_before_the_run_only_its_new_services_count(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -211,3 +211,17 @@ def test_a_run_does_not_wait_an_hour_for_the_next_attempt_of_a_periodic_job(dela
     app["Spec"]["TaskTemplate"]["RestartPolicy"]["Delay"] = delay * 10**9
     found = progress(app, [task(app, 1, "failed", **EXIT_3), task(app, 2, "ready")], NODES)
     assert found.stopped == stopped and "update --force" in failure_report(found, "", None)[-1]
+
+
+def test_the_pauses_of_an_update_do_not_count_before_its_first_task_runs():
+    app = service(UpdateStatus={"State": "updating", "StartedAt": "2026-01-01T00:01:00Z"})
+    app["Spec"]["UpdateConfig"] = {"Delay": 600 * 10**9, "Monitor": 360 * 10**9}
+    starting = task(app, 1, "starting")
+    assert [is_stuck(app, [starting], created(starting) + seconds) for seconds in (10, 30)] == [False, True]
+
+
+@pytest.mark.parametrize(("minute", "done"), [(2, True), (0, False)])
+def test_the_rollback_of_a_global_service_is_complete_with_its_new_tasks(minute, done):
+    app = service(UpdateStatus={"State": "rollback_started", "StartedAt": "2026-01-01T00:01:00Z"})
+    app["Spec"]["Mode"] = {"Global": {}}
+    assert progress(app, [task(app, minute, "running")], NODES).done == done

@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._checks.answers import FAILED, PASSED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._engine.releases import forget_releases
+from ansible_collections.meshwork.swarm.plugins.module_utils._engine.releases import forget_releases, note_broken
 from ansible_collections.meshwork.swarm.plugins.module_utils._rollout.unproved import Unproved, before_releases
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
 from ansible_collections.meshwork.swarm.plugins.module_utils._swarm.read_documents import read_documents
@@ -181,6 +181,7 @@ def test_a_global_service_that_loses_all_nodes_has_failed(new_shop, on_failure, 
     for _attempt in range(2):
         result = new_shop.deploy("1")
         assert result["failed"] and "no active node meets node.labels.egde" in result["msg"] and new_shop.running() == running
+        assert "rollback" not in str(new_shop.document().get("UpdateStatus")), "Docker would never complete it"
 
 
 def test_a_global_service_can_wait_for_its_first_node(new_shop):
@@ -209,3 +210,14 @@ def test_a_mistyped_constraint_stops_no_task_of_a_run_that_would_fail(shop, opti
     result = shop.run_module("services", shop.engine, {"services": [entry], "wait_timeout": 2, **options})
     assert ("no new task would replace" in result.get("msg", "")) == is_refused
     assert ("linx" in str(shop.document()["Spec"])) != is_refused
+
+
+@pytest.mark.parametrize("has_record", [True, False])
+def test_the_retry_demands_the_neighbor_that_the_release_has_broken(shop, has_record):
+    shop.options = {"_noted": []} if has_record else {}
+    shop.deploy("2")
+    note_broken(shop.engine, ["shop_web"], ["check front"])
+    shop.deploy("2")
+    records = {"shop_web": Unproved(before=shop.plans["stack_services"]["unproved"]["shop_web"])}
+    answers = [Answer(f"check {name}", name, state=FAILED) for name in ("front", "blog")]
+    assert [answer.state for answer in before_releases(answers, records)] == [PASSED, FAILED]

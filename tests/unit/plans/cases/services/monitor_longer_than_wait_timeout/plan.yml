@@ -32,8 +32,8 @@ steps:
         Order: start-first
     impact: replaces 2 tasks
 warnings:
-  - 'services[0] (api): Docker monitors new tasks for 2m (update_config.monitor), but the run waits only 60 s (wait_timeout) and will
-    fail. Set a longer wait_timeout.'
+  - 'services[0] (api): Docker monitors new tasks for 2m (update_config.monitor), but the run waits only 60 s and will fail. Raise swarm_wait_timeout,
+    or the option wait_timeout of the module.'
 gone: []
 after:
   api:
