@@ -125,6 +125,7 @@ class Own:
 
 
 STRANGER = Own()
+NO_SNAPSHOT = Snapshot("", 0, "", "", (), {})
 Swarms = Mapping[str, Sequence[Snapshot]]
 """The snapshots of each swarm. "" has those whose swarm is not known."""
 

@@ -22,7 +22,7 @@ from .apply_iptables import Iptables
 from .apply_nftables import Nftables
 from .model import OPTIONS, Desired, Entry, Layer, parse_firewall
 from .plan import ABSENT, OUTPUT_TEXTS, PUBLISHED_TEXTS, SWARM_TEXTS, Backend, Observed, Requires, plan, replace_previous, with_current
-from .read_backend import choose, flush_warnings, previous_backends, read_active
+from .read_backend import choose, nftables_file_warnings, previous_backends, read_active
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
 from .ssh_guard import read_connection, ssh_problems
 
@@ -67,7 +67,7 @@ class FirewallWork(Reconciliation[Observed]):
             self._problems = blocked + apply_rollback.rollback_problems(host, self._desired.confirm_within)
         self._backend: HostBackend = BACKENDS[self._name](host)
         self._previous = previous_backends(self._name, self._active) if self._desired.present else ()
-        self._flushes = flush_warnings(host, self._active) if self._desired.present and options["role"] != "edge" else ()
+        self._file_warnings = nftables_file_warnings(host, self._active) if self._desired.present and options["role"] != "edge" else ()
         self._systemd = host.exists("/run/systemd/system")
         # None leaves the guard as it is
         self._guard: bool | None = options.get("keep_rules") if self._desired.present and self._systemd else False
@@ -97,7 +97,7 @@ class FirewallWork(Reconciliation[Observed]):
         rollback += [action for name, removal in removals.items() for action in apply_rollback.rollback_actions(removal, others[name])]
         complete = apply_rollback.with_rollback(planned, rollback, self._desired.confirm_within, os.getpid())
         self._pending |= len(complete.steps) > len(planned.steps)
-        return replace(self._with_guard(complete), warnings=(*self._flushes, *self._warnings(found)))
+        return replace(self._with_guard(complete), warnings=(*self._file_warnings, *self._warnings(found)))
 
     def _with_guard(self, planned: Plan[Observed]) -> Plan[Observed]:
         """The guard comes before the rules, so that it covers a reload of firewalld. A rollback leaves it alone."""

@@ -65,18 +65,25 @@ def read_active(host: Host) -> Active:
     return Active(installed, running, host.has("ufw") and enabled is not None, nftables, ours, at_boot, docker)
 
 
-def flush_warnings(host: Host, active: Active) -> tuple[str, ...]:
-    """A warning if each reload of the enabled nftables.service removes the rules of Docker."""
+def nftables_file_warnings(host: Host, active: Active) -> tuple[str, ...]:
+    """Return the warnings about what the enabled nftables.service does when it loads its file."""
     try:
         text = host.read(NFTABLES_FILE) if "nftables.service" in active.nftables else None
     except CommandFailed:
         return ()
-    if not re.search(r"^\s*flush ruleset", text or "", re.MULTILINE):
-        return ()
-    return (
-        f"{NFTABLES_FILE}: `flush ruleset` also removes the rules of Docker, so published ports fail after each reload until Docker "
-        "restarts. Replace only your own tables, for example with `add table inet filter; delete table inet filter`.",
-    )
+    rules = re.sub("#.*", "", text or "")
+    warnings = []
+    if re.search(r"^\s*flush ruleset", rules, re.MULTILINE):
+        warnings.append(
+            f"{NFTABLES_FILE}: `flush ruleset` also removes the rules of Docker, so published ports fail after each reload until Docker "
+            "restarts. Replace only your own tables, for example with `add table inet filter; delete table inet filter`."
+        )
+    if active.nftables == ("nftables.service",) and re.search(r"hook\s+input.*\b(drop|reject)\b", rules, re.DOTALL):
+        warnings.append(
+            f"{NFTABLES_FILE}: its input chain is not loaded, so it gets no rule for the other nodes, and can block them after the next "
+            "boot. Run `systemctl restart nftables`, and then this run again."
+        )
+    return tuple(warnings)
 
 
 def _read_nftables(host: Host) -> tuple[tuple[str, ...], bool, tuple[str, ...]]:

@@ -17,13 +17,13 @@ from .._backup_program.apply_build import Builder
 from .._backup_program.apply_load import health
 from .._backup_program.apply_programs import Programs, attempts
 from .._backup_program.apply_state import Backup
-from .._backup_program.job import FILES, Job
+from .._backup_program.job import FILES, Job, Part
 from .._backup_program.model import Failed
 from .._backup_program.mounts import within
 from .._backup_program.read_repository import choose_for
 from .._backup_program.read_task import ON_ANONYMOUS_VOLUME, anonymous_database
 from .._backup_program.records import read_record
-from .._backup_program.snapshots import LATEST
+from .._backup_program.snapshots import LATEST, NO_SNAPSHOT
 from .._core.table import Json
 from .._volume_backups.apply import REPOSITORY_SECONDS
 from .apply_journal import proved_switches
@@ -154,7 +154,10 @@ def _earlier_data(builder: Builder, location: Location, layers: Layers) -> Json:
     try:
         paths = {source: builder.storage.reach(source) for source in sources}
         if builder.backup.name in layers.backups and any(map(files.has_content, paths.values())):
-            return {"lines": [f"Backup {builder.backup.name} is already restored."]}
+            # the run that has restored it can have ended before it removed its download
+            job = Job(builder.backup.name, builder.purpose, FILES, NO_SNAPSHOT, tuple(map(Part, sources)), location.mounts)
+            cleanup = RestorePlan(job, Switch(builder.backup.lock, location.service, location.target))
+            return {"lines": [f"Backup {builder.backup.name} is already restored."], "cleanup": asdict(cleanup)}
         occupied = foreign_sources(builder, sources, layers)
         restored = builder.backup.status().restored
         has_restored_data = restored and lineage_of(builder.backup, list(paths.values())).generation >= restored

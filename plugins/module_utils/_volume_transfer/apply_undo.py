@@ -22,7 +22,7 @@ from .._backup_program.job import FILES, RESTORE, Job, Part
 from .._backup_program.model import Failed
 from .._backup_program.mounts import outermost
 from .._backup_program.records import read_record
-from .._backup_program.snapshots import Snapshot
+from .._backup_program.snapshots import NO_SNAPSHOT
 from .._core.table import Json
 from .apply_choice import read_target
 from .apply_node import check_bind_sources, opened_plan
@@ -31,8 +31,6 @@ from .commands import backup_command, command
 from .model import UNCHANGED, UNDO, Cause, Location, RestorePlan, RestoreRequest, Switch
 from .plan_restore import plan_switch
 from .undo import choose_copy, is_done
-
-NO_SNAPSHOT = Snapshot("", 0, "", "", (), {})
 
 
 def make_plan(module: Any) -> Json:

@@ -6,7 +6,7 @@
   meshwork.swarm._temporary_service:
     _phase: temporary_service
     state: absent
-    plan: "{{ restore_volume_planned.plan }}"
+    plan: "{{ restore_volume_planned.plan | default(restore_volume_planned.cleanup) }}"
     wait_timeout: "{{ restore_volume_wait_timeout }}"
   delegate_to: "{{ live_manager_host }}"
   changed_when: false
@@ -15,7 +15,7 @@
   meshwork.swarm._restore_data:
     step: clean
     request: "{{ move_volume_request.restore }}"
-    plan: "{{ restore_volume_planned.plan }}"
+    plan: "{{ restore_volume_planned.plan | default(restore_volume_planned.cleanup) }}"
     seconds: "{{ restore_volume_timeout }}"
   delegate_to: "{{ move_volume_found.location.target.host }}"
   # these are only the temporary files of this role

@@ -23,6 +23,11 @@
     __restore_volume_compares: false
   when: restore_volume_planned.plan is defined
 
+- name: Remove what an interrupted run has left
+  ansible.builtin.import_tasks: clean.yml
+  run_once: true
+  when: restore_volume_planned.cleanup is defined
+
 - name: Pin the service to the node that has its data
   meshwork.swarm._switch_service:
     state: new

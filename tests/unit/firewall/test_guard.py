@@ -79,8 +79,16 @@ def test_a_host_without_nf_tables_or_systemd_gets_a_warning(guarded: Any, new_ho
     assert planned(other, options, keep_rules=True, persistent=False).warnings == (guard.NO_SYSTEMD_WARNING,)
 
 
-@pytest.mark.parametrize(("text", "warnings"), [("#!/usr/sbin/nft -f\n\nflush ruleset\n", 1), ("# flush ruleset\n", 0)])
-def test_a_configuration_that_flushes_gets_a_warning(host: Any, options: dict[str, Any], text: str, warnings: int) -> None:
+@pytest.mark.parametrize(
+    ("text", "warnings"),
+    [
+        ("#!/usr/sbin/nft -f\n\nflush ruleset\n", 1),
+        ("# flush ruleset\n", 0),
+        ("table inet filter { chain input { type filter hook input priority 0; policy drop; } }", 1),
+        ("table inet filter { chain input { type filter hook input priority 0; } } # drop", 0),
+    ],
+)
+def test_a_configuration_that_flushes_or_blocks_later_gets_a_warning(host: Any, options: dict[str, Any], text: str, warnings: int) -> None:
     host.programs.add("nft")
     host.paths.add("/etc/systemd/system/sysinit.target.wants/nftables.service")
     host.files["/etc/nftables.conf"] = text
