@@ -18,7 +18,7 @@ import yaml
 from stories import outside, registry
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
 from stories.packages import offer
-from stories.reader import installed
+from stories.reader import disconnect, installed
 
 pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS to a folder with the program traefik")
 PAGE = (CHECKOUT / "inventories/one-server/README.md").read_text()
@@ -48,9 +48,10 @@ class Owner:
         self.reader, self.figures = reader, figures
         self.folder = reader.home / "my-server"
 
-    def types(self, line):
+    def types(self, line, warnings=()):
         output = self.reader.types(f"cd {self.folder}; {line}")
-        assert "WARNING" not in output and "Warnings:" not in output, output
+        assert output.count("WARNING") == len(warnings) and all(warning in output for warning in warnings), output
+        assert re.findall(r"Warnings: (\d+)", output) == ([str(len(warnings))] if warnings else []), output
         assert not [secret for secret in yaml.safe_load(VAULT).values() if secret in output]
         if line.startswith("ansible-playbook"):
             self.figures.append(f"{len(output.splitlines())} lines: {line}")
@@ -132,11 +133,11 @@ def test_a_reboot_keeps_the_rows(owner):
 
 def test_a_new_server_has_the_rows_of_the_last_backup(owner):
     owner.reader.machines.fault("destroy", "node1")
-    for stale in (owner.reader.home / "known_hosts", *owner.reader.home.glob(".ansible/cp/*")):
-        stale.unlink(missing_ok=True)
+    disconnect(owner.reader.home)
+    (owner.reader.home / "known_hosts").unlink()
     rent(1)
     (site,) = commands("The server is lost")
-    owner.types(site)
+    owner.types(site, warnings=("continues the snapshots of another one", "A dump lacks the settings"))
     owner.stores(4)
     assert owner.rows() == ["1", "4"]
 

@@ -95,7 +95,11 @@ def installed(machines: Machines, home: Path, name: str) -> Iterator[Reader]:
     user.types(f"ansible-playbook --version && ansible-galaxy collection build {shlex.quote(str(CHECKOUT))}")
     user.types("ansible-galaxy collection install -p ~/.ansible/collections meshwork-swarm-*.tar.gz")
     yield user
-    # The shared connections of Ansible would keep the network namespace of the lab.
+    disconnect(home)
+
+
+def disconnect(home: Path) -> None:
+    """End the shared connections of Ansible, which would keep the network namespace of the lab."""
     for connection in home.glob(".ansible/cp/*"):
         run(["ssh", "-S", str(connection), "-O", "exit", "node"], check=False)
 
