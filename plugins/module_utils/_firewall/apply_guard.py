@@ -25,8 +25,9 @@ from .apply_iptables import read_tables
 from .read_lost_rules import StoredRules
 
 TICK_SECONDS = 0.5
-SETTLE_SECONDS = 1.0
-"""How long a check waits for the rules to stop changing. A repair between `iptables -F` and `iptables -X` would make a script fail."""
+SETTLE_SECONDS = 2.5
+"""How long a check waits for the rules to stop changing. A repair in the middle of a script can make one of its lines fail: `iptables -X`,
+or any line without `--wait` while iptables-legacy is locked."""
 RETRY_SECONDS = 2.0
 FULL_CHECK_SECONDS = 60.0
 """The fingerprint does not show each change, such as that of an ipset."""
