@@ -143,7 +143,7 @@ def test_a_new_server_has_the_rows_of_the_last_backup(owner):
 
 
 def test_two_more_nodes_run_the_application(owner):
-    machines = rent(3)
+    machines = owner.reader.machines = rent(3)
     owner.edits("hosts.yml", "  vars:\n", f"{WORKERS}  vars:\n")
     owner.edits("compose.yml", "replicas: 1", "replicas: 3")
     for line in commands("Two more nodes"):

@@ -92,7 +92,8 @@ def test_a_proved_release_that_no_longer_answers_fails_without_a_rollback(pipeli
 
 
 def test_stuck_release_is_replaced_and_no_rollback_returns_to_it(pipeline: Pipeline) -> None:
-    assert "no new task would replace" in pipeline.deploy(web=web("good-stuck", placement=NO_NODE)).refused()
+    stopped = pipeline.deploy(web=web("good-stuck", placement=NO_NODE))
+    assert "Nothing was changed" in stopped.refused() and stopped.shows("no new task would replace")
     pipeline.docker("service update --detach --constraint-add node.labels.egde==true retry_web")
     assert "last working version" in pipeline.deploy(web=web("broken")).refused()
     pipeline.serves("good-2")
