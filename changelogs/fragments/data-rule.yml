@@ -1,3 +1,4 @@
+---
 minor_changes:
   - services, stacks - the plan reads the ``VOLUME`` lines and the variables of an image that the manager has. It warns about a database beside its
     volume, and refuses to replace its running task.

@@ -71,11 +71,13 @@ def end_failed_release(
         ("New, and removed again", reverted.removed),
         ("These services stay on the new release", staying),
         ("These services stay removed", [name for name in release.removed if name not in release.created]),
-        ("These jobs have run, and are not undone", [name for name in release.jobs if name not in release.failed]),
+        ("These jobs have started, and are not undone", [name for name in release.jobs if name not in release.failed]),
     ):
         if names:
             lines.append(f"{heading}: {', '.join(sorted(set(names)))}.")
-    if not groups and set(staying).intersection(release.updated):
+    # the earlier release is no help if it had the same fault
+    is_worse = failing is None or bool(failing)
+    if is_worse and not groups and set(staying).intersection(release.updated):
         lines.append("To return, deploy the earlier release.")
         if _reach_of_rollback_all(release, stacks, failing).intersection(staying, release.updated):
             lines[-1] += " `on_failure: rollback_all` does that automatically."

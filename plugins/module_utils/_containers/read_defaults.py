@@ -8,8 +8,7 @@ from __future__ import annotations
 
 from .._core.errors import SwarmError
 from .._core.table import Json
-from .._daemon.model import read_settings
-from .._daemon.plan import DEFAULT_FILE
+from .._daemon.model import DEFAULT_FILE, read_settings
 from .._system.host import Host
 
 DEFAULTS = "daemon defaults"

@@ -27,9 +27,9 @@ from .apply_start import RolledBack, find_reason, has_credentials, previous_file
 from .certificates import certificate_files
 from .data_folder import losses
 from .image_store import read_choice
-from .model import effects, known_keys, merge, read_settings, render, same_settings
+from .model import DEFAULT_FILE, effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
-from .plan import DEFAULT_FILE, Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
+from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import plan_role, role_results
 from .read_data_folder import (
     configured_folder,

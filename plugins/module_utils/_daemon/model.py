@@ -17,6 +17,7 @@ from .._core.wording import value_text
 
 Settings = Mapping[str, Any]
 
+DEFAULT_FILE = "/etc/docker/daemon.json"
 RELOADED = frozenset(
     {
         "allow-nondistributable-artifacts",

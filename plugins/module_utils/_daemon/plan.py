@@ -15,11 +15,10 @@ from .._core.private import mask
 from .data_folder import Container, DataFolder, move_problem
 from .image_store import check_store, read_choice
 from .installation import System
-from .model import Settings, argument, changes, effects, flag_keys, merge, same_settings
+from .model import DEFAULT_FILE, Settings, argument, changes, effects, flag_keys, merge, same_settings
 from .packages import Versions, missing_libraries, missing_packages
 from .start_order import StartOrder
 
-DEFAULT_FILE = "/etc/docker/daemon.json"
 SERVICE = "docker.service"
 NFTABLES_REFUSED = ((29, 0), (29, 7))
 """These Engines refuse swarm mode with firewall-backend nftables (moby daemon/config IsSwarmCompatible). Later ones can do so, too."""

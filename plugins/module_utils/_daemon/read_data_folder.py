@@ -20,8 +20,7 @@ from .._core.errors import SwarmError
 from .._core.plan import Problem
 from .._system.host import Host
 from .data_folder import DATA_ROOT, NEW_IDS, STATE, Container, DataFolder, base_folder, move_problem
-from .model import Settings, argument, read_settings
-from .plan import DEFAULT_FILE
+from .model import DEFAULT_FILE, Settings, argument, read_settings
 
 VOLUME_DATABASE = "/volumes/metadata.db"
 """dockerd keeps this file of its data folder open (moby daemon/volume/service/store.go)."""

@@ -17,8 +17,7 @@ from typing import Any
 from .._core.commands import Command
 from .._core.errors import SwarmError
 from .._core.private import hide
-from .._daemon.model import read_settings
-from .._daemon.plan import DEFAULT_FILE
+from .._daemon.model import DEFAULT_FILE, read_settings
 from .._system.host import SEARCH_PATH, Host
 from . import read_network_state as network
 from .errors import distinct_errors, without_credentials

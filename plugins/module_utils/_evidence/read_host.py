@@ -14,8 +14,8 @@ from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import CommandFailed, MissingLibrary, SwarmError
+from .._daemon.model import DEFAULT_FILE
 from .._daemon.model import read_settings as daemon_settings
-from .._daemon.plan import DEFAULT_FILE
 from .._host.read import read_parameter
 from .._kernel import host_network, netlink, routing
 from .._system.host import Host

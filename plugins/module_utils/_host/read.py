@@ -16,8 +16,8 @@ from typing import Any
 
 from .._core.commands import Command
 from .._core.errors import SwarmError
+from .._daemon.model import DEFAULT_FILE
 from .._daemon.model import read_settings as daemon_settings
-from .._daemon.plan import DEFAULT_FILE
 from .._system.distribution import lacks_extra_modules
 from .._system.host import Host
 from .disk import logs_unlimited

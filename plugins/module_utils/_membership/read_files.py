@@ -10,8 +10,7 @@ from typing import Any
 
 from .._core.errors import SwarmError
 from .._daemon.data_folder import STATE
-from .._daemon.model import read_settings
-from .._daemon.plan import DEFAULT_FILE
+from .._daemon.model import DEFAULT_FILE, read_settings
 from .._daemon.read_data_folder import configured_folder
 from .._daemon.read_service import read_service
 from .._system.host import Host

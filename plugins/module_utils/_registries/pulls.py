@@ -17,7 +17,7 @@ from .._core.item import OUR_LABELS
 from .._core.plan import Problem
 from .._core.table import Document, Json, dig
 from .._networks.address_plan import list_names
-from .._services.image_names import HUB, familiar, registry_of
+from .._services.image_names import HUB, familiar, image_of, registry_of
 from .architectures import architecture_of, runs_on
 
 DEPLOYED_LABEL = OUR_LABELS + "deployed-image"
@@ -103,11 +103,6 @@ class Copies:
     on_a_node: bool
     only_here: bool
     from_registry: bool
-
-
-def image_of(spec: Document) -> str:
-    """Return the image in the spec of a service."""
-    return str(dig(spec, ("TaskTemplate", "ContainerSpec", "Image")) or "")
 
 
 def read_answer(document: Document) -> Answer:

@@ -21,8 +21,7 @@ from .._core.commands import Command, RemoveFile
 from .._core.errors import CommandFailed
 from .._core.reconcile import look_until
 from .._daemon.apply import write_settings
-from .._daemon.model import read_settings, render
-from .._daemon.plan import DEFAULT_FILE
+from .._daemon.model import DEFAULT_FILE, read_settings, render
 from .._system.host import Host
 
 KEY = "network-diagnostic-port"

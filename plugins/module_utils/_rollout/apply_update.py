@@ -14,9 +14,8 @@ from .._core.table import Document, dig
 from .._engine.client import Engine
 from .._membership.apply_manager import apply_call
 from .._registries.logins import Logins, NewCredentials
-from .._registries.pulls import image_of
 from .._secrets.use import CAN_ROLL_BACK
-from .._services.image_names import registry_of
+from .._services.image_names import image_of, registry_of
 from .._services.model import is_job, read_service
 from .._services.spec import has_placement, with_placement
 from .._services.tasks import moved_tasks

@@ -13,9 +13,9 @@ from .._core.errors import EngineError
 from .._core.item import Item
 from .._core.table import Document, dig
 from .._engine.client import Engine
-from .._registries.pulls import image_of
 from .._service_data.data_steps import Backup, DataFacts
 from .._service_data.read_filesystems import filesystems
+from .._services.image_names import image_of
 from .._services.local_data import Storage, written_data
 from .._services.tasks import is_running
 from .read import ServiceList

@@ -13,7 +13,7 @@ from functools import cached_property
 from .._core.item import Item
 from .._core.table import Document, dig, read
 from .._nodes.model import takes_tasks
-from .._registries.pulls import image_of
+from .._services.image_names import image_of
 from .._services.local_data import LocalData, Storage
 from .._services.model import SERVICE
 from .._services.scheduling import Candidates

@@ -15,8 +15,8 @@ from .._core.plan import Problem, Step
 from .._core.table import Document, dig
 from .._nodes.model import hostname
 from .._registries.logins import Logins, registry_for
-from .._registries.pulls import image_of
 from .._secrets.use import CAN_ROLL_BACK
+from .._services.image_names import image_of
 from .._services.local_data import AWAITS_LABEL, PINNED_LABEL, STOPPED_LABEL, Storage, is_pinned, mounts_of, written_data
 from .._services.model import is_job
 from .data_change import Change, requested_tasks

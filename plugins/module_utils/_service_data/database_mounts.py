@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from .._core.table import Document, dig
-from .._registries.pulls import image_of
+from .._services.image_names import image_of
 from .._services.local_data import LocalData, is_within, mounts_of, written_data
 from .layouts import DATA_FOLDERS, POSTGRES_HOME, SERVERS, Layout, layout_of, name_and_tag, variables
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from .._core.item import STACK_LABEL, Item
 from .._core.table import Document
 from .._nodes.model import hostname, takes_tasks
-from .._registries.pulls import image_of
+from .._services.image_names import image_of
 from .._services.local_data import (
     ABANDON_LABEL,
     DISPOSABLE_LABEL,

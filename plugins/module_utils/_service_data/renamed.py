@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from .._core.item import STACK_LABEL
 from .._core.table import Document, dig
-from .._registries.pulls import image_of
+from .._services.image_names import image_of
 from .._services.local_data import written_data
 from .layouts import name_and_tag
 

@@ -6,8 +6,15 @@
 
 from __future__ import annotations
 
+from .._core.table import Document, dig
+
 HUB = "docker.io"
 _HUB_NAMES = (HUB, "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com")
+
+
+def image_of(spec: Document) -> str:
+    """Return the image in the spec of a service."""
+    return str(dig(spec, ("TaskTemplate", "ContainerSpec", "Image")) or "")
 
 
 def host(server: str) -> str:

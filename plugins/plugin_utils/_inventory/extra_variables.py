@@ -31,6 +31,7 @@ SYNONYMS = {
     "confirmation": ("confirm",),
     "version": ("docker_version",),
 }
+COMMON_DEFAULTS = ("wait_timeout", "allow_interruption")
 TARGETS = ("node", "test", "backup", "snapshot", "service")
 """The variable of another playbook is a slip if it says what to act on."""
 
@@ -161,6 +162,8 @@ def _by_meaning(command: Command, extra: Extra, meaning: str) -> Slip | None:
         return Slip(extra, "To see the plan without a change, use --check.", str(extra.value).lower() not in ("false", "no", "0"))
     if meaning == "node" and str(extra.value).split(",")[0] in command.hosts:
         return Slip(extra, "To choose hosts, use --limit.", True)
+    if meaning in COMMON_DEFAULTS:
+        return Slip(extra, f"Did you mean swarm_{meaning}?", False)
     return None
 
 

@@ -10,15 +10,16 @@
     live_manager_gather: [nodes]
     live_manager_needs: [swarm, manager]
 
+# plan.yml and build.yml read these results by the names that the role move_volume gives them in a restore
 - name: Plan the drill
   run_once: true
   block:
-    - name: Check the variables
+    - name: Check the variables  # noqa: var-naming[no-role-prefix]
       meshwork.swarm._decide:
         what: drill
       register: move_volume_request
 
-    - name: Find the node that gets the data
+    - name: Find the node that gets the data  # noqa: var-naming[no-role-prefix]
       meshwork.swarm._service_location:
         request: "{{ move_volume_request.location }}"
       register: move_volume_found

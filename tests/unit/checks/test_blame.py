@@ -124,7 +124,8 @@ def test_a_good_release_is_proved(teams):
 
 def test_a_release_whose_database_was_down_before_fails_and_stays(teams):
     teams.has_database = False
-    assert "nothing is rolled back" in teams.deploy("blog", "2", OF_BLOG)
+    message = teams.deploy("blog", "2", OF_BLOG)
+    assert "nothing is rolled back" in message and "deploy the earlier release" not in message
     assert (teams.tags()["blog_web"], teams.shown) == ("2", [])
     assert teams.deploy("shop", "2", OF_BLOG) == ""
 

@@ -13,7 +13,8 @@ from dataclasses import replace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon import read_data_folder as reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.data_folder import STATE, Container, DataFolder, stranded_problem
-from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan import DEFAULT_FILE, Daemon, RequestedDaemon, plan_daemon
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.model import DEFAULT_FILE
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan import Daemon, RequestedDaemon, plan_daemon
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.upgrade import Software, plan_upgrade
 from ansible_collections.meshwork.swarm.plugins.module_utils._system.host import Host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import EngineHost, not_back

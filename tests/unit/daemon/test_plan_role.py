@@ -14,8 +14,9 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.distribution import parse_distribution
 from ansible_collections.meshwork.swarm.plugins.module_utils._core.plan import Plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.installation import Python, System, relevant_packages
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.model import DEFAULT_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.offer import Offer
-from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan import DEFAULT_FILE, Daemon, RequestedDaemon
+from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan import Daemon, RequestedDaemon
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.plan_role import plan_role, role_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._daemon.role import VARIABLES, Role, parse_role
 

@@ -88,6 +88,8 @@ def test_a_slip_is_certain_and_has_the_right_form(command, fix):
         "site node=w1",
         "stack _raw_params=fix",
         "site stack=shop",
+        "stack stack=shop wait_timeout=900",
+        "site allow_interruption=true",
     ],
 )
 def test_a_name_in_doubt_is_not_certain(command):

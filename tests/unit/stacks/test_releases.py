@@ -200,7 +200,7 @@ def test_rollback_all_returns_earlier_waves_but_no_job_and_no_complete_stack(sho
         "Also rolled back: shop_web.",
         "New, and removed again: shop_worker.",
         "These services stay on the new release: blog_api.",
-        "These jobs have run, and are not undone: shop_migrate.",
+        "These jobs have started, and are not undone: shop_migrate.",
     ]
 
 
