@@ -47,6 +47,7 @@ def test_missed_goals_are_shown_with_their_values() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_the_real_playbook_finds_the_replayed_hosts_converged() -> None:
     """The program fails if the plan has a change or a problem."""
     done = subprocess.run(

@@ -57,6 +57,7 @@ for file in sys.argv[1:]:
 """
 
 
+@pytest.mark.slow
 def test_stacks_above_a_limit_are_refused_with_2_gb_of_memory(tmp_path: Path) -> None:
     for shape, (number, _message) in REFUSED.items():
         write_files(tmp_path / shape, SHAPES[shape](number))
@@ -91,6 +92,7 @@ def test_all_kinds_of_nesting_fit_into_the_stack_of_python_together(tmp_path: Pa
 @pytest.mark.parametrize(
     ("shape", "number"), [*((shape, 250) for shape in LINEAR[:5]), *((shape, 1500) for shape in (*LINEAR[5:], "braces", "command"))]
 )
+@pytest.mark.slow
 def test_time_is_linear(tmp_path: Path, shape: str, number: int) -> None:
     def seconds(size: int) -> float:
         files = SHAPES[shape](size)

@@ -555,6 +555,7 @@ def test_every_finding_is_documented() -> None:
     assert {each for row in rows for each in row.split(", ")} == set(re.findall(r'"(F\d+)"', code))
 
 
+@pytest.mark.slow
 def test_a_thousand_hosts_take_seconds() -> None:
     evidence = simulate(1000)
     evidence["host500"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"

@@ -115,6 +115,7 @@ def reader_failures(name: str, options: Mapping[str, Any], answers: Mapping[str,
 
 @pytest.mark.parametrize("left_out", [False, True], ids=["null", "left out"])
 @pytest.mark.parametrize("name", OBJECTS)
+@pytest.mark.slow
 def test_missing_values_cause_no_traceback(name: str, left_out: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     module = importlib.import_module(MODULES + OBJECTS[name][0])
     validator = ArgumentSpecValidator(argument_spec(module, monkeypatch))

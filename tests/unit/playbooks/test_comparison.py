@@ -44,17 +44,16 @@ def successful_work(monkeypatch: pytest.MonkeyPatch) -> None:
     ("command", "variables"),
     [
         ("site --tags services", WEB),
-        ("service", {"service": "web", **WEB}),
+        pytest.param("service", {"service": "web", **WEB}, marks=pytest.mark.daily),
         ("stack", {"stack": "shop", "swarm_stacks": [{"name": "shop", "state": "absent"}]}),
         ("scale", {"scale_services": {"web": 2}}),
         ("rebalance", {}),
         ("move_volume", {"move_volume_service": "db", "move_volume_node": "w1"}),
-        ("restore_volume", {"restore_volume_backup": "db", "swarm_backups": [BACKUP]}),
+        pytest.param("restore_volume", {"restore_volume_backup": "db", "swarm_backups": [BACKUP]}, marks=pytest.mark.daily),
         ("undo_restore", {"restore_volume_backup": "db", "swarm_backups": [BACKUP]}),
         ("remove_node", {"removal_node": "w1"}),
     ],
 )
-@pytest.mark.daily
 def test_a_port_that_dies_fails_the_run(play: Play, command: str, variables: dict) -> None:
     playbook, *arguments = command.split()
     done = play(playbook, DIES, *arguments, **variables)

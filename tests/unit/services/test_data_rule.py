@@ -149,6 +149,7 @@ def test_change_of_a_service(swarm: Swarm, case: str, exact: bool) -> None:
 
 @pytest.mark.parametrize("order", ["stop-first", "start-first"])
 @pytest.mark.parametrize("row", SERVICE, ids=lambda row: row.option)
+@pytest.mark.slow
 def test_no_option_harms_a_database_and_no_harmless_one_is_refused(swarm: Swarm, row: Any, order: str) -> None:
     """The same change runs on a second swarm, with a label that turns the rule off. Its tasks show what the change does."""
     swarm.create(DB | {"pinned": True, "update_config": {"order": order}})
