@@ -82,7 +82,7 @@ def run_command(params: Mapping[str, Any]) -> Json:
     deadline = threading.Timer(params["timeout"], give_up)
     deadline.start()
     with process:
-        stream = cast("IO[bytes]", process.stdout)
+        stream = cast(IO[bytes], process.stdout)
         output = stream.read(OUTPUT_LIMIT)
         omitted = sum(len(chunk) for chunk in iter(lambda: stream.read(OUTPUT_LIMIT), b""))
     deadline.cancel()

@@ -50,7 +50,7 @@ class Networks:
         self.known: list[Network] = []
         self._host = host
         self._unknown: set[str] = set()
-        self._asking = threading.Thread()
+        self._asking = threading.Thread(target=self._ask)
         self._retry_at = 0.0
         self._pause = RETRY_SECONDS
 

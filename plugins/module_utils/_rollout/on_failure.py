@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, Optional
 
 from .._core.errors import InvalidOption
 from .._core.item import Item
@@ -30,7 +30,7 @@ ROLLBACK_ALL = "rollback_all"
 """The module rolls back the service that has failed. Its action plugin then rolls back the others."""
 ROLLBACKS = ("rollback", ROLLBACK_ALL)
 POLICIES = ["fail", "pause", *ROLLBACKS]
-WaysBack = Mapping[str, "Document | None"]
+WaysBack = Mapping[str, Optional[Document]]
 """The last working spec of the services for which it is not Docker's previous one. None if there is nothing to return to."""
 
 

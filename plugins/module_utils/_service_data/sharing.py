@@ -59,13 +59,16 @@ def user_of(spec: Document, current: Document, tasks: Sequence[Document], nodes:
 def group_of(name: str, users: Mapping[str, User]) -> list[User]:
     """Return a service and those that must be on its node, the nearest first."""
     group = [users[name]] if name in users else []
-    for member in group:
+    waiting = list(group)
+    while waiting:
+        member = waiting.pop(0)
         for other in users.values():
             if other in group or not member.shared_with(other):
                 continue
             # two servers with one name for their volumes, such as a primary and its replica, must not meet
             if not (other.serves and any(known.serves and known.shared_with(other) for known in group)):
                 group.append(other)
+                waiting.append(other)
     return group
 
 

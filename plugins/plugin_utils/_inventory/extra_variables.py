@@ -160,7 +160,7 @@ def _by_meaning(command: Command, extra: Extra, meaning: str) -> Slip | None:
         return Slip(extra, f"Did you mean {meant}?", not command.gives(meant) and not meant.endswith("timeout"))
     if meaning == "check" or (meaning in ("test", "plan") and not playbook.deploys):
         return Slip(extra, "To see the plan without a change, use --check.", str(extra.value).lower() not in ("false", "no", "0"))
-    if meaning == "node" and str(extra.value).split(",")[0] in command.hosts:
+    if meaning == "node" and str(extra.value).partition(",")[0] in command.hosts:
         return Slip(extra, "To choose hosts, use --limit.", True)
     if meaning in COMMON_DEFAULTS:
         return Slip(extra, f"Did you mean swarm_{meaning}?", False)

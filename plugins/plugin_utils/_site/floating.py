@@ -173,7 +173,8 @@ def update_warnings(run: Run, plans: Iterable[Json]) -> Iterator[str]:
     """Name the gap for each address whose service gets new tasks in these plans."""
     replaced = {step.get("item") for plan in plans for step in plan["steps"] if step["action"] == "update" and step.get("impact")}
     for address, shared in run.hosts.floating.get("shared", {}).items():
-        for entry in _entries(run, next(iter(shared["hosts"]))):
+        first_host, *_others = shared["hosts"]
+        for entry in _entries(run, first_host):
             if entry["address"] == address and f"service {entry.get('service')}" in replaced:
                 yield (
                     f"Floating address {address} moves when the task of service {entry['service']} stops on its node. Open connections "
