@@ -111,7 +111,7 @@ class DataSwarm:
         real = apply_programs.Programs.call
 
         def call(programs, argv, *arguments, **options):
-            simulated = {"docker": self._docker, "restic": self._restic, "sync": lambda *_arguments: ""}.get(argv[0])
+            simulated = {"docker": self.docker, "restic": self._restic, "sync": lambda *_arguments: ""}.get(argv[0])
             if not simulated:
                 return real(programs, argv, *arguments, **options)
             output = simulated(list(argv[1:]), options)
@@ -185,7 +185,7 @@ class DataSwarm:
                 containers[task["ID"]] = container(task["ID"], path, {SERVICE_LABEL: name, **(spec.get("Labels") or {})})
         return containers
 
-    def _docker(self, words, options):
+    def docker(self, words, options):
         containers = self._running(self.host)
         if words[0] == "ps":
             wanted = {word for word in words if "=" in word}

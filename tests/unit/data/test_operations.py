@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import time
 from types import SimpleNamespace
@@ -14,7 +15,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program import apply_state
 from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.apply_programs import SERVICE_LABEL, Programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._evidence.restores import restore_labels
-from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer import read_location
+from ansible_collections.meshwork.swarm.plugins.module_utils._volume_transfer import apply_service, read_location
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_restores import check_restores
 from fakes.data_swarm import DataSwarm, container, contents
 from fakes.sweep import Served
@@ -208,3 +209,64 @@ def test_a_database_on_an_anonymous_volume_is_not_reported_as_restored(swarm, tm
     task["Mounts"][0] |= {"Name": "a" * 64, "Destination": "/var/lib/postgresql/data/inner"}
     swarm.containers = [task]
     assert not swarm.play(playbook) and swarm.shows("on an anonymous volume") and len(swarm.opened) == 1
+
+
+def add_crashes(swarm):
+    """The simulated Engine does not restart a failed task."""
+    tasks = swarm.engine.managed().tasks
+    crashed = {**tasks[-1], "DesiredState": "shutdown", "Status": {**tasks[-1]["Status"], "State": "failed", "Err": "exit 1"}}
+    tasks += [{**crashed, "ID": f"crashed{number}"} for number in range(3)]
+
+
+def test_the_crashes_before_a_restore_do_not_count_against_it(swarm):
+    def add_history(_module, options):
+        if options.get("state") == "new":
+            add_crashes(swarm)
+
+    swarm.before_task = add_history
+    assert swarm.play("restore_volume") and swarm.served() == SAVED
+
+
+def test_data_that_crashes_is_taken_back_long_before_the_timeout(swarm):
+    start = swarm.engine.on_start
+
+    def start_with_restarts(task):
+        start(task)
+        if swarm.opened[-1] == "crashes":
+            add_crashes(swarm)
+
+    swarm.engine.on_start = start_with_restarts
+    swarm.add_backup("db", "crashes", 2000)
+    assert not swarm.play("restore_volume", swarm_wait_timeout=600) and swarm.shows("does not start")
+    assert swarm.served() == LIVE and swarm.runner.clock.now < 120
+
+
+@pytest.mark.parametrize(("snapshot", "start"), [("saved", "new"), ("crashes", "old")])
+def test_a_start_watches_its_task_for_a_while(swarm, monkeypatch, snapshot, start):
+    monkeypatch.setattr(apply_service, "STEADY_SECONDS", 7.77)
+    swarm.add_backup("db", snapshot, 2000)
+    began = {}
+    swarm.before_task = lambda _module, options: began.setdefault(options.get("state"), swarm.runner.clock.now)
+    swarm.play("restore_volume", swarm_wait_timeout=60)
+    assert 7.77 <= swarm.runner.clock.now - began[start] < 30
+
+
+def test_a_move_creates_the_volume_with_its_labels_and_options(swarm, monkeypatch):
+    docker, created = swarm.docker, []
+
+    def without_volume_on_node3(words, options):
+        if words[:2] == ["volume", "create"]:
+            created.extend(words[2:])
+        if words[:2] == ["volume", "inspect"]:
+            return json.dumps([{**json.loads(docker(words, options))[0], "Labels": {"team": "a"}, "Options": {"size": "1G"}}])
+        return "" if words[0] == "volume" and swarm.host == "node3" and not created else docker(words, options)
+
+    monkeypatch.setattr(swarm, "docker", without_volume_on_node3)
+    assert swarm.play("move_volume", move_volume_node="node3")
+    assert created == ["--driver=local", "--label=team=a", "--opt=size=1G", "db"]
+
+
+def test_a_move_to_a_full_disk_does_not_stop_the_service(swarm, monkeypatch):
+    monkeypatch.setattr(shutil, "disk_usage", lambda path: SimpleNamespace(total=2**40, free=0 if "node3" in path.parts else 2**39))
+    assert not swarm.play("move_volume", move_volume_node="node3") and swarm.shows("Enlarge the disk")
+    assert swarm.served() == LIVE and len(swarm.opened) == 1
