@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -17,6 +18,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backup_program.sna
     Own,
     Snapshot,
     choose,
+    combined_origin,
+    earlier_data,
+    histories,
+    may_forget,
     second_writer,
 )
 
@@ -32,6 +37,8 @@ def daily(days, *arguments):
 
 STAGING = [made(100, "production"), made(200, "production"), made(201, "staging", 150)]
 REPLACED = [made(100, "lost"), made(200, "second", 150)]
+RETURNED = [made(100, "own"), made(200, "own", origin="b"), made(300, "own")]
+NOW = 1_800_000_000.0
 WITHOUT_SWARMS = [made(100), made(200), made(201, "", 150, host="other")]
 TAKEN = {
     "production beside staging": (STAGING, Own("production"), 200),
@@ -49,8 +56,26 @@ TAKEN = {
     "an upgrade after a restore and a move": ([made(100, "", 50, host="other"), made(200, "lost", 50)], Own("new"), 200),
     "the old node has saved once more": ([made(200, "own", host="lost"), made(300, "own", 150)], Own("own"), 300),
     "the host that has restored, with 1.4.0": (WITHOUT_SWARMS, Own("own", 150), 201),
+    "the original data is back on this host": (RETURNED, Own("own"), 300),
+    "a restore has replaced an empty volume": ([*RETURNED[:2], made(300, "own", 250, host="other")], Own("own"), 300),
+    "a second restore, before its first snapshot": (WITHOUT_SWARMS, Own("own", 250), 201),
+    "the host that runs the restored data": (WITHOUT_SWARMS, Own(in_use=Lineage("a", 150)), 201),
+    "the lost node has a later name": ([made(200, "own", host="node2"), made(300, "own", 150)], Own("own"), 300),
+    "an original that has ended long ago": (WITHOUT_SWARMS + daily(199, "", 150), Own(), 199 * DAY),
 }
 ASKED = {
+    "the original data is on another host": ([*RETURNED[:2], made(300, "own", host="other")], Own("own"), "different data. Set"),
+    "a new volume, whatever its origin": (
+        [made(100, "own", origin="b"), made(200, "own", origin="b"), made(300, "own")],
+        Own("own"),
+        "earlier data is 00000200",
+    ),
+    "a rehearsal with 1.4.0, on a third host": (
+        [made(NOW, host="production"), made(NOW + 1, "", int(NOW) - 50, host="other")],
+        Own(),
+        "stayed in use",
+    ),
+    "staging is on 1.4.0, and production was": ([made(50), STAGING[0], WITHOUT_SWARMS[2]], Own("production"), "an earlier release"),
     "a new swarm": (STAGING, Own("new"), "several swarms.*00000200.*in swarm producti.*00000201.*in swarm staging"),
     "a new swarm after production has saved": ([*STAGING, made(300, "production")], Own("new"), "several swarms"),
     "staging has outlived production": (STAGING + daily(9, "staging", 150), Own("new"), "several swarms"),
@@ -101,3 +126,41 @@ def test_a_backup_forgets_only_its_own_series_with_that_of_earlier_releases(othe
     snapshots = [made(100, **other), made(101, **other), made(200), made(300, "own"), made(400, "own")]
     assert [snapshot.time for snapshot in expired(snapshots, {"last": 1}, Lineage("a"), "own", 500)] == [200, 300]
     assert not expired(snapshots, {}, Lineage("a"), "own", 500)
+
+
+@pytest.mark.parametrize("wanted", ["000002", "ffff", ""])
+def test_an_id_must_name_exactly_one_snapshot(wanted):
+    with pytest.raises(Failed, match="is not the ID of one"):
+        choose(STAGING, wanted, "node1")
+
+
+def test_a_volume_is_found_under_another_data_root():
+    snapshot = replace(made(100), paths=("/srv/docker/volumes/db/_data",))
+    assert snapshot.path_of("db", "/var/lib/docker/volumes/db/_data") == snapshot.paths[0]
+    assert not snapshot.path_of("logs", "/var/lib/docker/volumes/logs/_data") and not snapshot.is_dump
+
+
+@pytest.mark.parametrize(("days", "forgotten"), [(1, False), (365, True)])
+def test_a_manual_snapshot_outlasts_the_next_backups(days, forgotten):
+    assert may_forget(made(NOW, manual=""), Lineage("a"), NOW + days * DAY) == forgotten
+
+
+def test_origins_stay_as_snapshots_have_them():
+    # printf "a b" | sha256sum
+    assert (combined_origin(["a"]), combined_origin(["b", "a"])) == ("a", "c8687a08aa5d6ed2")
+
+
+@pytest.mark.parametrize(
+    ("origins", "days", "earlier"),
+    [("a", 0, None), ("b", 0.5, 0), ("b", 365, None), ("new", 365, 1)],
+    ids=["the original", "a new volume", "one that has been in use for long", "one without a snapshot"],
+)
+def test_a_new_volume_names_the_data_that_it_has_replaced(origins, days, earlier):
+    snapshots = [made(NOW - DAY), made(NOW, origin="b")]
+    assert earlier_data(histories(snapshots), [origins], NOW + days * DAY) == ("" if earlier is None else str(snapshots[earlier]))
+
+
+@pytest.mark.parametrize("before", ["a", "ab", "abc"])
+def test_a_further_folder_is_no_new_data(before):
+    known = histories([made(NOW, origin=combined_origin(list(before)))])
+    assert earlier_data(known, [*before, "d"], NOW) == ""
