@@ -64,6 +64,13 @@ TAKEN = {
     "an original that has ended long ago": (WITHOUT_SWARMS + daily(199, "", 150), Own(), 199 * DAY),
 }
 ASKED = {
+    "the old node still saves": ([made(200, "own", 150), made(300, "own", host="old")], Own("own"), "not of the restored data"),
+    "two swarms, at today's times": ([made(NOW, "production"), made(NOW + 1, "staging", int(NOW) - 50)], Own("new"), "several swarms"),
+    "a restore of other data, and then a new volume": (
+        [made(100, "own"), made(200, "own", 150, "b"), made(250, "own", 150, "b"), made(300, "own", origin="c")],
+        Own("own"),
+        "earlier data is 00000250",
+    ),
     "the original data is on another host": ([*RETURNED[:2], made(300, "own", host="other")], Own("own"), "different data. Set"),
     "a new volume, whatever its origin": (
         [made(100, "own", origin="b"), made(200, "own", origin="b"), made(300, "own")],
@@ -140,7 +147,7 @@ def test_a_volume_is_found_under_another_data_root():
     assert not snapshot.path_of("logs", "/var/lib/docker/volumes/logs/_data") and not snapshot.is_dump
 
 
-@pytest.mark.parametrize(("days", "forgotten"), [(1, False), (365, True)])
+@pytest.mark.parametrize(("days", "forgotten"), [(6.5, False), (7.5, True)])
 def test_a_manual_snapshot_outlasts_the_next_backups(days, forgotten):
     assert may_forget(made(NOW, manual=""), Lineage("a"), NOW + days * DAY) == forgotten
 
@@ -152,7 +159,7 @@ def test_origins_stay_as_snapshots_have_them():
 
 @pytest.mark.parametrize(
     ("origins", "days", "earlier"),
-    [("a", 0, None), ("b", 0.5, 0), ("b", 365, None), ("new", 365, 1)],
+    [("a", 0, None), ("b", 6.5, 0), ("b", 7.5, None), ("new", 365, 1)],
     ids=["the original", "a new volume", "one that has been in use for long", "one without a snapshot"],
 )
 def test_a_new_volume_names_the_data_that_it_has_replaced(origins, days, earlier):
