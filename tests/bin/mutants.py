@@ -43,7 +43,13 @@ AREAS = {
     "snapshots": Area(("_backup_program/snapshots.py",), ("backup_program/test_snapshots.py", "data/test_restore_plans.py")),
     "rollback": Area(
         ("_rollout/on_failure.py", "_rollout/unproved.py", "_rollout/apply_proof.py", "_rollout/stuck.py"),
-        ("services/test_second_run.py", "services/test_failures.py", "stacks/test_releases.py", "sweep/test_releases.py"),
+        (
+            "services/test_second_run.py",
+            "services/test_failures.py",
+            "services/test_port_changes.py",
+            "stacks/test_releases.py",
+            "sweep/test_releases.py",
+        ),
     ),
     "locks": Area(
         ("_engine/lock.py", "_core/apply_lock.py"), ("core/test_one_run.py", "core/test_kept_lock.py", "core/test_deploy_queue.py")

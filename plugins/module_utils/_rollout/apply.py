@@ -197,7 +197,8 @@ class ServicesWork(ManagerWork[Services]):
     def for_later_tasks(self) -> dict[str, Any]:
         """Return what a playbook needs of the plan besides its steps."""
         awaited = [service.name for service in self.waiting.found if not service.done]
-        return {"awaited": awaited, "unproved": self._proofs.answers_before()}
+        unproved = self._proofs.unproved(self._progress)
+        return {"awaited": awaited, "unproved": {name: record.before for name, record in unproved.items()}}
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, ContentRemoval):
@@ -230,7 +231,7 @@ class ServicesWork(ManagerWork[Services]):
         """Return the answers of the checks before the first step."""
         if self.listed is None or self._module.params["_skip_checks"]:
             return []
-        adjust = partial(before_releases, records=dict(self._proofs.records))
+        adjust = partial(before_releases, records={**self._proofs.records, **self._proofs.unproved(self._progress)})
         return self.waiting.checks.begin(self.engine, self.awaited, self.listed.documents, adjust)
 
     def _runs(self, name: str) -> bool:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -24,7 +24,7 @@ from .._services.tasks import is_global
 from .convergence import Progress
 from .on_failure import ROLLBACK_ALL, ROLLBACKS
 from .read import ServiceList
-from .unproved import Unproved, check_step, next_record, same_release, taken_over
+from .unproved import Unproved, check_step, is_unfinished, next_record, same_release, taken_over
 
 ORPHAN_SECONDS = 600
 """A younger record without a service can belong to another deploy, which is about to create the service."""
@@ -134,9 +134,14 @@ class Proofs:
         service = self._services.get(name, {})
         return bool(service.get("PreviousSpec")) and name not in self.ways_back() and not safe_previous_spec(service)
 
-    def answers_before(self) -> dict[str, Mapping[str, bool]]:
-        """Return what has passed before each unproved release that the run judges."""
-        return {name: record.before for name, record in self.records.items() if name in self._judged}
+    def unproved(self, progress: Callable[[Sequence[str]], Sequence[Progress]]) -> dict[str, Unproved]:
+        """Return the unproved releases that the run judges.
+
+        The unfinished update of another client has no record. It counts if it has left no task, so that this outage excuses no check.
+        """
+        unfinished = [name for name in self._judged.difference(self.records) if is_unfinished(self._services.get(name, {}))]
+        down = {service.name: Unproved() for service in progress(unfinished) if not service.running and not service.old}
+        return {**down, **{name: record for name, record in self.records.items() if name in self._judged}}
 
     def forget(self, names: Collection[str]) -> None:
         """Remove the records of releases that are proved, rolled back or removed."""

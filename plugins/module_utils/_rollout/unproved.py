@@ -79,11 +79,18 @@ def next_record(service: Document | None, earlier: Unproved | None, answers: Ite
         before = {**earlier.before, **before, **owed}
         if not runs or (owed and earlier.previous):
             previous = earlier.previous
-    elif not runs and dig(service, ("UpdateStatus", "State")) in ("updating", "paused"):
+    elif not runs and is_unfinished(service):
         previous = service.get("PreviousSpec") or previous
+        # what fails in the middle of an update can have passed before it
+        before = {name: True for name, has_passed in before.items() if has_passed}
     if previous and holds_tasks(previous):
         previous = restore_ports(previous)
     return Unproved(service["ID"], previous, before)
+
+
+def is_unfinished(service: Document) -> bool:
+    """Return whether the last update of a service has neither completed nor been rolled back."""
+    return dig(service, ("UpdateStatus", "State")) in ("updating", "paused")
 
 
 def same_release(spec: Document | None, other: Document | None) -> bool:

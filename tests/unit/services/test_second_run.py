@@ -83,10 +83,17 @@ def test_the_good_release_is_not_rolled_back_to_the_stuck_one(shop):
     assert "docker service rollback" not in str(result["failures"])
 
 
-@pytest.mark.parametrize(("tag", "served"), [("2", "2"), ("crash", "1")])
+@pytest.mark.parametrize(("tag", "served"), [("2", "2"), ("crash", "1"), ("bad", "1")])
 def test_the_stuck_update_of_another_client_is_replaced(shop, tag, served):
     shop.update_by_hand(TaskTemplate={"ContainerSpec": {"Image": "web:stuck"}, "Placement": {}})
     assert shop.deploy(tag)["steps"][0]["action"] == "update" and shop.running() == {"web": served}
+
+
+def test_the_outage_from_another_client_does_not_excuse_a_canceled_release(shop):
+    shop.update_by_hand(TaskTemplate={"ContainerSpec": {"Image": "web:stuck"}, "Placement": {}})
+    shop.cancel("bad")
+    assert shop.plans["stack_services"]["unproved"] == {"shop_web": {}}
+    assert shop.deploy("bad")["failed"] and shop.running() == {"web": "1"}
 
 
 def test_the_failure_of_a_stuck_release_names_its_timeout_and_offers_the_rollback(shop):
