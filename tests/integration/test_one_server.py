@@ -136,9 +136,10 @@ def test_a_new_server_has_the_rows_of_the_last_backup(owner):
     disconnect(owner.reader.home)
     (owner.reader.home / "known_hosts").unlink()
     rent(1)
-    (site,) = commands("The server is lost")
+    site, backup = commands("The server is lost")
     owner.types(site, warnings=("continues the snapshots of another one", "A dump lacks the settings"))
     owner.stores(4)
+    owner.types(backup)
     assert owner.rows() == ["1", "4"]
 
 
