@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 import time
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._core import apply_lock
@@ -165,3 +166,49 @@ def test_a_run_that_waits_leaves_its_manager_to_the_operation(engine):
 def test_a_restore_discards_the_lock_of_the_backup(engine, run, left):
     elsewhere(engine, run).discard_foreign()
     assert len(locks(engine)) == left
+
+
+@pytest.mark.usefixtures("lock")
+@pytest.mark.parametrize("is_renewed", [True, False])
+def test_a_lock_lasts_as_long_as_it_is_renewed(engine, run_module, is_renewed):
+    own, other = SwarmLock(engine, this_process(ALICE, "")), elsewhere(engine, BOB)
+    for _round in range(3):
+        own.renew(write=is_renewed)
+        other.take()
+        run_module.clock.sleep(0.7 * STALE_SECONDS)
+    assert bool(locks(engine)) == is_renewed
+
+
+@pytest.mark.usefixtures("lock")
+def test_a_manager_accepts_the_loss_that_another_one_has_seen(engine):
+    own = SwarmLock(engine, this_process(ALICE, ""))
+    own.resume(LOST)
+    with pytest.raises(LockLost):
+        own.confirm()
+
+
+def test_a_module_that_has_not_renewed_its_lock_does_not_create_it_again(engine, run_module):
+    run_module.clock.sleep(1000)
+    own = elsewhere(engine, ALICE)
+    assert own.take() is None
+    run_module.clock.sleep(STALE_SECONDS + 1)
+    remove_lock(engine)
+    with pytest.raises(LockLost):
+        own.confirm()
+    own.release(reserve=False)
+
+
+@pytest.mark.usefixtures("lock")
+def test_a_restore_discards_a_lock_whatever_its_run_is_called(engine):
+    elsewhere(engine, {**BOB, "id": "zzz"}).discard_foreign()
+    assert locks(engine) == []
+
+
+@pytest.mark.parametrize(
+    ("boot", "error", "ended"),
+    [("b", ProcessLookupError, True), ("a", ProcessLookupError, False), ("c", ProcessLookupError, False), ("b", PermissionError, False)],
+)
+def test_only_a_missing_process_of_this_host_has_ended(monkeypatch, boot, error, ended):
+    monkeypatch.setattr(apply_lock.os, "kill", Mock(side_effect=error))
+    holder = this_process(ALICE, "")
+    assert apply_lock.has_ended(replace(holder, boot=boot), replace(holder, boot="b")) == ended
