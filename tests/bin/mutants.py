@@ -54,7 +54,9 @@ AREAS = {
     "locks": Area(
         ("_engine/lock.py", "_core/apply_lock.py"), ("core/test_one_run.py", "core/test_kept_lock.py", "core/test_deploy_queue.py")
     ),
-    "checks": Area(("_checks/answers.py",), ("checks/test_comparison.py", "checks/test_blame.py", "checks/test_modules.py")),
+    "checks": Area(
+        ("_checks/answers.py",), ("checks/test_baseline.py", "checks/test_comparison.py", "checks/test_blame.py", "checks/test_modules.py")
+    ),
 }
 
 
