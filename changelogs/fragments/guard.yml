@@ -7,4 +7,5 @@ minor_changes:
   - doctor - reports lost firewall rules (F190) and limits that differ from the inventory (F191), and says when a node sends cleartext.
   - verify - reports the closed ports as not tested if the inventory has no host outside of the swarm.
 bugfixes:
+  - firewall role - the guard restores the peers within seconds after ``ipset flush``, and needs less CPU time.
   - firewall - lost rules of Docker are noticed with every backend, and the role restarts Docker for them. This worked only with firewalld.

@@ -201,7 +201,7 @@ def test_a_running_swarm_gets_the_guard_without_a_loss(machines: Machines, ansib
 
 def test_the_idle_guard_needs_less_than_one_percent_of_a_core(machines: Machines, figures: list[str]) -> None:
     """The time includes one of the complete checks."""
-    seconds, read = 60, f"systemctl show {GUARD} --property CPUUsageNSec --value"
+    seconds, read = 180, f"systemctl show {GUARD} --property CPUUsageNSec --value"
     before = machines.everywhere(read)
     time.sleep(seconds)
     percents = [(int(used) - int(before[node])) / 1e7 / seconds for node, used in machines.everywhere(read).items()]
@@ -232,6 +232,7 @@ def test_events_with_iptables(machines: Machines, judge: Judge) -> None:
     engines = machines.everywhere("cat /run/docker.pid")
     judge.survives("iptables", "systemctl restart nftables", "systemctl reload nftables", FLUSH)
     judge.survives("iptables", "systemctl restart netfilter-persistent", "netfilter-persistent reload")
+    judge.survives("iptables", "ipset flush", lossless=False)
     assert machines.everywhere("cat /run/docker.pid") == engines
     machines.everywhere("iptables -w -C INPUT -p tcp --dport 3306 -j DROP")
     for journal in machines.everywhere(f"journalctl --unit {GUARD} --priority warning").values():

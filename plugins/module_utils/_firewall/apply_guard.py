@@ -22,15 +22,18 @@ from .._system.host import Host
 from . import guard
 from .apply_guard_encryption import Encryption, kernel_can_mark
 from .apply_iptables import read_tables
+from .iptables_chain import SETS
 from .read_lost_rules import StoredRules
 
-TICK_SECONDS = 0.5
+TICK_SECONDS = 1.0
+SETTLING_TICK_SECONDS = 0.5
 SETTLE_SECONDS = 2.5
 """How long a check waits for the rules to stop changing. A repair in the middle of a script can make one of its lines fail: `iptables -X`,
 or any line without `--wait` while iptables-legacy is locked."""
 RETRY_SECONDS = 2.0
-FULL_CHECK_SECONDS = 60.0
-"""The fingerprint does not show each change, such as that of an ipset."""
+MAX_RETRY_SECONDS = 60.0
+FULL_CHECK_SECONDS = 180.0
+"""The fingerprint misses a change that keeps the size of an ipset, or of a table of iptables-legacy."""
 ERROR, WARNING, INFO = 3, 4, 6
 """The priorities of the journal (sd-daemon(3))."""
 
@@ -43,6 +46,11 @@ class Schedule:
         self._changed_at: float | None = None
         self._next = 0.0
         self._pause = RETRY_SECONDS
+
+    @property
+    def tick(self) -> float:
+        """The seconds until the next fingerprint."""
+        return TICK_SECONDS if self._changed_at is None else SETTLING_TICK_SECONDS
 
     def is_due(self, fingerprint: object, now: float) -> bool:
         """Take the fingerprint of this tick."""
@@ -57,7 +65,7 @@ class Schedule:
         """Note a check. Unless it was `clean`, the next one follows soon, with a growing pause."""
         self._changed_at = None
         self._next = now + (FULL_CHECK_SECONDS if clean else self._pause)
-        self._pause = RETRY_SECONDS if clean else min(2 * self._pause, FULL_CHECK_SECONDS)
+        self._pause = RETRY_SECONDS if clean else min(2 * self._pause, MAX_RETRY_SECONDS)
 
 
 def open_lock() -> int:
@@ -135,7 +143,7 @@ def _report_ready() -> None:
 def main() -> None:
     """Watch until systemd stops the service."""
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
-    host, watch, schedule, lock = Host(), RulesWatch(), Schedule(), open_lock()
+    host, watch, schedule, lock = Host(), RulesWatch(list(SETS.values())), Schedule(), open_lock()
     can_mark = kernel_can_mark()
     if not can_mark:
         _log(WARNING, guard.NO_MARKS_WARNING)
@@ -145,14 +153,17 @@ def main() -> None:
     # The run that installs the guard can reload firewalld next. So the guard must see the rules of Docker now.
     _logged(WARNING, encryption.restore(read_tables(host)))
     _report_ready()
-    while not signal.sigtimedwait([signal.SIGTERM], TICK_SECONDS):
+    while not signal.sigtimedwait([signal.SIGTERM], schedule.tick):
         encryption.networks.learn(encryption.overlays)
+        # also for the fingerprint: a run cannot swap an ipset while it is read
+        if not try_lock(lock, fcntl.LOCK_EX):
+            continue
         fingerprint = (watch.fingerprint(), _modified(DOCKER_NAMESPACES), _modified(guard.LOCK), encryption.networks.known)
-        if schedule.is_due(fingerprint, time.monotonic()) and try_lock(lock, fcntl.LOCK_EX):
+        if schedule.is_due(fingerprint, time.monotonic()):
             marked = _logged(INFO, encryption.mark())
             complete = _logged(WARNING, repair(host, encryption))
-            fcntl.flock(lock, fcntl.LOCK_UN)
             schedule.checked(marked and complete, time.monotonic())
+        fcntl.flock(lock, fcntl.LOCK_UN)
     _logged(WARNING, _release(host, encryption))
 
 

@@ -16,7 +16,7 @@ import struct
 from collections.abc import Sequence
 from contextlib import suppress
 
-from .netlink import ACKNOWLEDGE, AF_BRIDGE, BUFFER, HEADER, NESTED, NETFILTER, REQUEST, _attribute, _open
+from .netlink import ACKNOWLEDGE, AF_BRIDGE, BUFFER, HEADER, NESTED, NETFILTER, REQUEST, _attribute, _dump_on, _open
 
 NEW_TABLE, DELETE_TABLE, NEW_CHAIN, NEW_RULE, GET_GENERATION = 0xA00, 0xA02, 0xA03, 0xA06, 0xA10
 BATCH_BEGIN, BATCH_END, NFTABLES = 0x10, 0x11, 10
@@ -30,13 +30,17 @@ LEGACY_TABLES = (
 )
 GET_INFO, INFO_SIZE = 64, 84
 """IPT_SO_GET_INFO, and the size of struct ipt_getinfo."""
+LIST_SET, SET_PROTOCOL, ONLY_HEADER = 0x607, 6, 4
+"""IPSET_CMD_LIST, IPSET_PROTOCOL_MIN and IPSET_FLAG_LIST_HEADER of linux/netfilter/ipset/ip_set.h."""
+NETWORK_ORDER = 0x4000
 LIBC = ctypes.CDLL(None)
 
 
 class RulesWatch:
-    """Reads a value that changes with the rules of this host, in a few system calls."""
+    """Reads a value that changes with the rules of this host and with the named ipsets, in a few system calls."""
 
-    def __init__(self) -> None:
+    def __init__(self, sets: Sequence[str]) -> None:
+        self._sets = sets
         self._netlink = _open(NETFILTER)
         self._legacy: dict[str, tuple[socket.socket, int]] = {}
 
@@ -51,7 +55,18 @@ class RulesWatch:
                     self._legacy[path] = (socket.socket(family, socket.SOCK_DGRAM), os.open(path, os.O_RDONLY))
             if path in self._legacy:
                 found += self._sizes(path, level)
+        # a request would load the module
+        if os.path.exists("/sys/module/ip_set"):
+            found += b"".join(map(self._set_header, self._sets))
         return found
+
+    def _set_header(self, name: str) -> bytes:
+        """Return the header of an ipset, which has the number of its members. Empty if it does not exist."""
+        request = bytes(4) + _attribute(1, bytes([SET_PROTOCOL])) + _name(2, name) + _integer(NETWORK_ORDER | 6, ONLY_HEADER)
+        try:
+            return b"".join(_dump_on(self._netlink, LIST_SET, request))
+        except OSError:
+            return b""
 
     def _sizes(self, path: str, level: int) -> bytes:
         asking, names = self._legacy[path]

@@ -307,21 +307,25 @@ def _open(protocol: int) -> socket.socket:
 def _dump(protocol: int, kind: int, body: bytes = b"") -> Iterator[bytes]:
     """The bodies of all messages that answer a request. Raises OSError."""
     with _open(protocol) as netlink:
-        netlink.send(HEADER.pack(HEADER.size + len(body), kind, DUMP, 1, 0) + body)
-        done = False
-        while not done:
-            received = netlink.recv(BUFFER)
-            position = 0
-            while position + HEADER.size <= len(received):
-                length, answer, _flags, _sequence, _port = HEADER.unpack_from(received, position)
-                if answer == ERROR:
-                    code = -struct.unpack_from("=i", received, position + HEADER.size)[0]
-                    raise OSError(code, f"the kernel refused netlink request {kind}")
-                if answer == DONE:
-                    done = True
-                    break
-                yield received[position + HEADER.size : position + length]
-                position += length + 3 & ~3
+        yield from _dump_on(netlink, kind, body)
+
+
+def _dump_on(netlink: socket.socket, kind: int, body: bytes) -> Iterator[bytes]:
+    netlink.send(HEADER.pack(HEADER.size + len(body), kind, DUMP, 1, 0) + body)
+    done = False
+    while not done:
+        received = netlink.recv(BUFFER)
+        position = 0
+        while position + HEADER.size <= len(received):
+            length, answer, _flags, _sequence, _port = HEADER.unpack_from(received, position)
+            if answer == ERROR:
+                code = -struct.unpack_from("=i", received, position + HEADER.size)[0]
+                raise OSError(code, f"the kernel refused netlink request {kind}")
+            if answer == DONE:
+                done = True
+                break
+            yield received[position + HEADER.size : position + length]
+            position += length + 3 & ~3
 
 
 def _attribute(kind: int, value: bytes) -> bytes:
