@@ -28,7 +28,6 @@ from .._registries.pulls import (
     Reply,
     Target,
     deployed_digest,
-    image_of,
     judge_architecture,
     judge_pull,
     judge_rate_limit,
@@ -39,7 +38,7 @@ from .._registries.pulls import (
     with_deployed_digest,
 )
 from .._registries.read_machines import read_machines
-from .._services.image_names import familiar, registry_of, repository
+from .._services.image_names import familiar, image_of, registry_of, repository
 from .._services.scheduling import Candidates
 from .._services.tasks import is_running, same_template
 from .plan import Services
