@@ -31,17 +31,19 @@ STARTS_A_LAB = '"up",'
 SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs", "galaxy-import")
 
-WITH_NEW_CLUSTERS = ("test_guard.py", "test_credentials.py", "test_takeover.py")
-"""The stories of a release that begin without a swarm. The first one removes its own lab before the others start theirs."""
+WITH_NEW_CLUSTERS = ("test_credentials.py", "test_takeover.py")
+"""The stories of a release that begin without a swarm."""
+ON_ITS_OWN_LAB = "test_guard.py"
+"""It measures seconds, so it runs last, when the least else runs."""
 ON_ONE_CLUSTER = (
-    "test_life.py",
-    "test_volume_backups.py",
     "test_trace.py",
-    "test_network_replacement.py::test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
+    "test_life.py",
     "test_ingress.py::test_the_ingress_network_is_replaced_while_services_publish_ports",
+    "test_volume_backups.py",
+    "test_network_replacement.py::test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
     "test_firewalld.py",
 )
-"""Those that use the cluster of molecule/default."""
+"""The stories that use the cluster of molecule/default."""
 
 # The longest files run early, so that all labs finish at about the same time.
 LONGEST_STORIES = (
@@ -108,9 +110,13 @@ def git(*words: str) -> str:
 
 def release() -> list[list[Phase]]:
     """The phases of ``test-release``, in one list for each lab."""
+
+    def story(name: str) -> Phase:
+        return stories(name.partition(".")[0], f"tests/integration/{name}")
+
     return [
-        [stories(name.partition(".")[0], f"tests/integration/{name}") for name in WITH_NEW_CLUSTERS],
-        [make("molecule"), *(stories(name.partition(".")[0], f"tests/integration/{name}") for name in ON_ONE_CLUSTER)],
+        [*map(story, WITH_NEW_CLUSTERS), make("lab-down", "remove the first lab"), story(ON_ITS_OWN_LAB)],
+        [make("molecule"), *map(story, ON_ONE_CLUSTER)],
     ]
 
 

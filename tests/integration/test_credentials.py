@@ -4,6 +4,7 @@
 """Runs every playbook at -vvvv with credentials in the inventory, and searches for them: in the output and the results of Ansible, in the
 journals, processes and files of the nodes, and in the temporary folder of the controller.
 
+After each playbook, curl asks the shop on each node of the swarm, and the task of the database shows its rows.
 Pipelining is off, as by default, so that Ansible copies the modules to files on the nodes.
 """
 
@@ -11,7 +12,7 @@ from __future__ import annotations
 
 import base64
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -20,6 +21,7 @@ import pytest
 from stories.machines import CHECKOUT, Machines, eventually
 from stories.packages import offer
 from stories.playing import Ansible, Run
+from stories.wire import VXLAN, captured
 
 EDGE = "node3"
 TIMEOUT = 900
@@ -30,7 +32,7 @@ SERVICE = {
     "name": "story-shop",
     "image": "meshwork-lab:1",
     "replicas": 2,
-    "env": {"DB_PASSWORD": "planted-env", "LEVEL": "info"},
+    "env": {"DB_PASSWORD": "planted-env", "LEVEL": "info", "MESSAGE": "first"},
     "secrets": [{"source": "story-key"}],
     "configs": [{"source": "story-site"}],
     "labels": {"io.meshwork.edge.host": "shop.test"},
@@ -58,11 +60,13 @@ INVENTORY: dict[str, Any] = {
     "swarm_services": [SERVICE, DATABASE],
     "swarm_backups": [BACKUP],
 }
-CHANGED = {**INVENTORY, "swarm_services": [{**SERVICE, "env": {"DB_PASSWORD": "planted-other", "LEVEL": "info"}}, DATABASE]}
+OTHER_ENV = {"DB_PASSWORD": "planted-other", "LEVEL": "info", "MESSAGE": "second"}
+CHANGED = {**INVENTORY, "swarm_services": [{**SERVICE, "env": OTHER_ENV}, DATABASE]}
 COMPOSE = {"services": {"job": {"image": "meshwork-lab:1", "environment": {"PASSWORD": "planted-compose"}}}}
 WATCH = "systemd-run --quiet --unit=story-processes /bin/sh -c 'while sleep 1; do ps -eww -o args; done >/run/story-processes'"
 REMOVE_DATA = f"""systemctl disable --now meshwork-backup-story-db.timer; docker volume rm story-db
 rm -rf /etc/systemd/system/meshwork-backup-story-db.* {{/etc,/var/lib}}/meshwork-swarm/backups/story-db* {REPOSITORY}"""
+ROWS = "for task in $(docker ps -qf 'name=^story-db[.]'); do docker exec $task cat /data/rows; done"
 JOURNAL, PROCESSES = "journalctl --no-pager --output verbose", "sort -u /run/story-processes"
 # not /var/lib/docker and /run, where Docker stores them itself
 FOLDERS = "/root /home /tmp /var/tmp /etc /run/meshwork-swarm /var/lib/meshwork-swarm"
@@ -75,18 +79,37 @@ class Story:
     """The runs by playbook, and the secrets that they must not show.
 
     `page` is the report. `before_reboot` has the journal and the processes of the manager, which loses both when it reboots.
+    After each run, the shop must answer with `message` on all `members`, and one task of the database must have `rows`.
     """
 
-    play: Callable[..., Run]
+    machines: Machines
+    ansible: Ansible
+    members: list[str] = field(default_factory=list)
+    message: str = "first"
+    rows: list[str] = field(default_factory=list)
     secrets: set[str] = field(default_factory=lambda: {"planted", VOLUME})
     runs: dict[str, list[Run]] = field(default_factory=dict)
     page: str = ""
     before_reboot: str = ""
 
     def __call__(self, playbook: str, *arguments: str, **options: Any) -> Run:
-        run = self.play(playbook, *arguments, "-vvvv", "--diff", timeout=TIMEOUT, **options)
+        run = self.ansible.playbook(playbook, *arguments, "-vvvv", "--diff", timeout=TIMEOUT, **options)
         self.runs.setdefault(playbook, []).append(run)
-        return run.succeeded()
+        run.succeeded()
+        if self.members:
+            eventually(self.answers, self._are_current, 120, f"story-shop answers {self.message!r} on {self.members} after {playbook}")
+            eventually(self._read_rows, self.rows.__eq__, 120, f"story-db has the rows {self.rows} after {playbook}")
+        return run
+
+    def answers(self) -> set[str | None]:
+        """What the shop answers on the members: the hostname of a task and its message. Two requests reach both replicas."""
+        return {ask_shop(self.machines, node) for node in self.members for _request in range(2)}
+
+    def _are_current(self, answers: set[str | None]) -> bool:
+        return all(answer and answer.endswith(self.message) for answer in answers)
+
+    def _read_rows(self) -> list[str]:
+        return "".join(self.machines.everywhere(ROWS, self.members, check=False).values()).split()
 
 
 def keys(machines: Machines) -> dict[str, str]:
@@ -99,25 +122,25 @@ def options(**values: Any) -> tuple[str, str]:
     return "-e", json.dumps(values)
 
 
-def assert_shop_answers(machines: Machines, node: str) -> None:
-    eventually(lambda: machines.curl(f"http://{machines.addresses[node]}:8101/"), bool, 120, f"story-shop answers on {node}")
+def ask_shop(machines: Machines, node: str) -> str | None:
+    return machines.curl(f"http://{machines.addresses[node]}:8101/")
 
 
 def restore_and_move_data(machines: Machines, story: Story, inventory: str) -> None:
-    """Back up the volume of the database, restore it, and move it to a node that stays in the swarm."""
+    """Back up the volume of the database, restore it, and move it to the manager, which stays in the swarm."""
     (node,) = machines.tasks("story-db").values()
     rows, backup = "/var/lib/docker/volumes/story-db/_data/rows", options(restore_volume_backup="story-db")
     machines.shell(node, f"echo saved >{rows}")
+    story.rows = ["saved"]
     story("backup_volume.yml", inventory)
+    story.rows = ["live"]
     story("exec.yml", inventory, *options(exec_service="story-db", exec_command=["sh", "-c", "echo live >/data/rows"]))
     story("list_snapshots.yml", inventory)
     for playbook, expected in (("drill.yml", "live"), ("restore_volume.yml", "saved"), ("undo_restore.yml", "live")):
+        story.rows = [expected]
         story(playbook, inventory, *backup)
-        assert machines.shell(node, f"cat {rows}").split() == [expected], playbook
-    other = next(each for each in machines.nodes if each not in (node, EDGE))
-    story("move_volume.yml", inventory, *options(move_volume_service="story-db", move_volume_node=other))
-    assert list(machines.tasks("story-db").values()) == [other]
-    assert machines.shell(other, f"cat {rows}").split() == ["live"]
+    story("move_volume.yml", inventory, *options(move_volume_service="story-db", move_volume_node=machines.manager))
+    assert node != machines.manager and list(machines.tasks("story-db").values()) == [machines.manager]
 
 
 def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
@@ -128,9 +151,14 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("mend.yml", files["inventory"])
     story("trace.yml", files["inventory"], *options(to="8101", trace_fail=False))
     story("stack.yml", files["inventory"], *options(stack="story", file=files["compose"]))
+    story.message = "first"
     assert story("service.yml", files["inventory"], *options(service="story-shop")).shows("update service story-shop")
+    eventually(story.answers, lambda answers: len(answers - {None}) == 2, 60, "two tasks answer")
     story("scale.yml", *options(scale_services={"story-shop": 1}))
+    eventually(story.answers, lambda answers: len(answers - {None}) == 1, 60, "one task answers")
     story("edge.yml")
+    through_edge = f"--header Host:shop.test http://{machines.addresses[EDGE]}/"
+    eventually(lambda: machines.curl(through_edge) or "", lambda answer: answer.endswith("first"), 60, "story-shop answers on the edge")
     story("report.yml", files["inventory"], *options(report_path=files["page"], report_verify=False))
     story.page = Path(files["page"]).read_text()
     story("adopt.yml", *options(adopt_path=files["adopted"]))
@@ -141,12 +169,19 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("reboot.yml", "--limit", machines.manager, *options(reboot_allow_interruption=True))
     machines.shell(machines.manager, WATCH)
     story("rotate.yml", *options(rotate_secrets=["worker_token", "manager_token", "unlock_key"]))
-    story.secrets |= {each.rpartition("-")[2] for each in keys(machines).values()}
+    rotated = {each.rpartition("-")[2] for each in keys(machines).values()}
+    assert rotated.isdisjoint(story.secrets)
+    story.secrets |= rotated
     allowed = {"readdress_allow_unencrypted": True, "readdress_allow_interruption": True}
     # in a file, since -vvvv prints the command line
     Path(files["key"]).write_text(json.dumps({"swarm_unlock_key": keys(machines)["unlock"]}))
     story("readdress.yml", files["inventory"], f"-e@{files['key']}", *options(swarm_data_path_addr="eth1", **allowed))
+    with captured(machines, Path(files["capture"]), bridge="br1") as capture:
+        story.answers()
+    assert capture.count(VXLAN) > 0, "the routing mesh uses eth1"
+    story.members.remove(EDGE)
     story("remove_node.yml", *options(removal_node=EDGE))
+    eventually(lambda: ask_shop(machines, EDGE), lambda answer: answer is None, 60, f"{EDGE} has left the routing mesh")
 
 
 def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], archives: Path) -> None:
@@ -157,6 +192,7 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     first, second = machines.nodes[:2]
     # since readdress
     moved = options(swarm_data_path_addr="eth1")
+    story.members, story.message = list(machines.nodes), "second"
     story("site.yml", files["changed"], *moved, *options(swarm_settings={"autolock_managers": False}), managers=2)
     story("backup.yml", *options(backup_folder=str(archives), backup_manager=first, backup_allow_interruption=True), managers=2)
     (archive,) = archives.glob("*.tar.gz")
@@ -166,12 +202,14 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     # the leader needs some seconds to find out that it has no majority
     eventually(lambda: machines.shell(first, "docker node ls -q", check=False), "".__eq__, 90, "the swarm has no leader")
     confirmed = options(recover_host=first, recover_confirmation="force a new cluster", recover_leader_timeout=5)
+    story.members = [first]
     story("recover.yml", *moved, *confirmed, "--limit", first, managers=2)
-    assert_shop_answers(machines, first)
     machines.shell(second, "systemctl start docker.service", timeout=180)
+    story.members = []
     story("reset.yml", *options(reset_confirmation="remove the swarm"))
+    eventually(lambda: {ask_shop(machines, node) for node in machines.nodes}, {None}.__eq__, 60, "no node answers")
+    story.members = [first]
     story("restore.yml", *options(restore_host=first, restore_archive=str(archive)))
-    assert_shop_answers(machines, first)
 
 
 @pytest.fixture(scope="module")
@@ -184,17 +222,19 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
         (folder / name).write_text(json.dumps(content))
         files[name] = f"-e@{folder / name}"
     files.update(compose=str(folder / "compose.yml"), page=str(folder / "swarm.html"), adopted=str(folder / "adopted"))
-    files["key"] = str(folder / "key")
+    files.update(key=str(folder / "key"), capture=str(folder / "br1.pcap"))
     Path(files["compose"]).write_text(json.dumps(COMPOSE))
     machines.everywhere(WATCH)
     with pytest.MonkeyPatch.context() as patch:
         for name, value in {"LAB_EDGE": EDGE, "ANSIBLE_PIPELINING": "false", "ANSIBLE_LOCAL_TEMP": str(folder / "controller")}.items():
             patch.setitem(ansible.environment, name, value)
-        story = Story(ansible.playbook)
+        story = Story(machines, ansible)
         try:
             story("site.yml", "--check", files["inventory"])
+            story.members = list(machines.nodes)
             story("site.yml", files["inventory"])
             story.secrets |= {each.rpartition("-")[2] for each in keys(machines).values()}
+            story.message = "second"
             story("site.yml", files["changed"])
             restore_and_move_data(machines, story, files["changed"])
             day_two(machines, story, files)
