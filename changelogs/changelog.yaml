@@ -731,10 +731,10 @@ releases:
           dockerd for the answer of a task, and so succeeded with a dead port.'
         - backup, readdress, reboot, upgrade - a manager with autolock could stay
           without its networks after its unlock. Docker is now restarted again.
-        - cluster, membership - an unlock failed after 60 s while the managers were
-          still electing a leader. It now waits for ``wait_timeout``.
         - cluster - does not create a swarm while another data folder of Docker has
           the state of one.
+        - cluster, membership - an unlock failed after 60 s while the managers were
+          still electing a leader. It now waits for ``wait_timeout``.
         - containers - a sysctl of an interface is refused only if its container must
           be created.
         - daemon_config - ``firewall-backend=nftables`` on an Engine after 29.7 is
@@ -937,3 +937,209 @@ releases:
           name: checks
           namespace: null
     release_date: '2026-12-29'
+  1.5.0:
+    changes:
+      bugfixes:
+        - A playbook stops before its first task if it would ignore an extra variable
+          that was meant for it. ``-e restore_test=true`` started a real restore.
+        - A run tests ESP between the nodes before it encrypts a network of a running
+          swarm.
+        - Check mode of imported roles works on hosts on which the role ``engine``
+          has not installed Docker yet.
+        - The proxy of the production inventory no longer cuts uploads after 60 s.
+        - checks - a failure names the time that it has waited and the option that
+          sets it. It advises ``rollback_all`` only where this has an effect.
+        - checks - a port must also answer if another service takes it over, or if
+          it gets another number. A dead port of an updated service counts for ``on_failure``.
+        - checks - the requests of all services are sent together. A silent node no
+          longer costs one timeout for each service.
+        - edge - an edge host that is a node of another swarm keeps its firewall rules.
+        - firewall - lost rules of Docker are noticed with every backend, and the
+          role restarts Docker for them. This worked only with firewalld.
+        - firewall role - the guard restores the peers within seconds after ``ipset
+          flush``, and needs less CPU time.
+        - host - with the containerd image store, the timer prunes images of insecure
+          and private registries. The journal shows why an image stays.
+        - move_volume, restore_volume - a run that was interrupted during its rollback
+          no longer leads to empty data, or to that of the bad snapshot.
+        - playbooks - an operation keeps the lock of the swarm from its first step
+          to its last. A run that has lost its lock starts no further step.
+        - restore - services whose data the host lacks stay stopped. They started
+          on empty volumes.
+        - restore - the state keeps its owners and modes with Python 3.14.
+        - restore_volume - a missing database no longer blocks its own restore.
+        - restore_volume - restores to NFS 4 work, and a drill uses the same file
+          system as the restore.
+        - restore_volume - the service keeps running while the restore waits for a
+          backup.
+        - services, stacks - ``pinned`` keeps new services that share a volume on
+          one node. Existing pins stay, and the plan warns if they are apart.
+        - services, stacks - a changed release replaces an update that makes no progress,
+          and a rollback returns to the last working version. This also holds for
+          the update of another client.
+        - services, stacks - a new UDP port of the routing mesh serves the clients
+          that were already sending to it.
+        - services, stacks - a release that leaves a global service without a node
+          fails, and can be rolled back.
+        - services, stacks - a rollback that fails no longer prevents the rollbacks
+          of other failed services.
+        - services, stacks - a sidecar that mounts the volume of a database no longer
+          counts as a database.
+        - services, stacks - the plan refuses an update that would stop a task although
+          no node meets its new constraints.
+        - services, stacks - the plan refuses to newly publish the SSH port of a node
+          or a port of the swarm, and names other programs on a new port.
+        - services, stacks - the retry of a failed or canceled release succeeded without
+          a check. It now checks the release and applies ``on_failure``.
+        - site - ``restore_on_create`` restores all backups of a service. It restored
+          one, and skipped the others.
+        - site - a ``site_approved_plan`` above 100 MiB is refused with a message.
+        - site - new registry credentials alone are no drift for ``site_fail_on_changes``.
+        - site - the labels ``meshwork.swarm.disposable`` and ``meshwork.swarm.shared``
+          end the warning about a task that can leave its volume.
+        - stack, service - the run fails if a check of its own services passes on
+          no node, also if it changes nothing or the check has failed before.
+        - swarm_backups - ``restore_command`` and ``test_command`` can be one text,
+          like ``command``.
+        - swarm_backups - a database on an anonymous volume no longer displaces good
+          snapshots, and the drill of its dump fails.
+        - swarm_backups - a restore without an ID could take the snapshot of staging
+          or of a rehearsal. A snapshot now records its swarm.
+        - swarm_backups - dumps of MariaDB keep the history of system-versioned tables,
+          and ``MARIADB_USER`` can have a quote.
+        - swarm_backups - dumps of MariaDB on its own disk did not load, and failed
+          after a restore. Existing snapshots now load, too.
+        - swarm_backups - dumps of PostgreSQL load with TimescaleDB, pg_cron, a read-only
+          database, or an extension that must be preloaded.
+        - swarm_backups - in ``env``, a boolean is in lowercase, and a name without
+          a value is empty.
+        - swarm_backups - restores work with restic 0.19.0. From restic 0.18 on, they
+          leave the labels of SELinux to the host.
+        - swarm_backups - the prune of a backup no longer breaks a running restore
+          or drill.
+        - 'swarm_checks - a list of headers accepts the form ``Name: value``.'
+      minor_changes:
+        - Each playbook ends with its result. Plans, results and warnings are also
+          printed with ``display_ok_hosts = false``.
+        - The example ``inventories/one-server`` runs a Compose file with PostgreSQL,
+          HTTPS and backups on one server.
+        - The manual has a page for each playbook.
+        - The playbook ``backup_volume`` makes the backups of ``swarm_backups`` now.
+        - The playbook ``drill`` rehearses a restore, and cannot replace data. ``restore_volume_test``
+          still works.
+        - The playbook ``exec`` runs a command in a task of a service, or prints the
+          ``ssh`` line for a shell there.
+        - The playbook ``undo_restore`` returns to the data that a restore has replaced.
+        - '``recover_node``, ``restore_node`` and ``backup_node`` are the new names
+          of ``recover_host``, ``restore_host`` and ``backup_manager``, which still
+          work.'
+        - '``swarm_wait_timeout`` and ``swarm_allow_interruption`` are the defaults
+          of all variables ``*_wait_timeout`` and ``*_allow_interruption``.'
+        - checks - the service label ``meshwork.swarm.untested-ports`` leaves ports
+          out of the comparison and of ``verify``. Port ranges are always left out,
+          and a deploy does not connect to the database ports of other stacks.
+        - checks - with ``swarm_task_logs``, a failed check shows the last lines of
+          the log of a task.
+        - doctor - finds a database on an anonymous volume (F150).
+        - doctor - reports lost firewall rules (F190) and limits that differ from
+          the inventory (F191), and says when a node sends cleartext.
+        - doctor - reports services that a restore or a move has stopped, with the
+          command that continues (F187 to F189).
+        - firewall - ``port`` in ``swarm_published`` can be a range. So can ``target``
+          in the long syntax of a Compose file.
+        - firewall - the new option ``keep_rules`` installs or removes this service.
+          The module warns about ``flush ruleset`` in ``/etc/nftables.conf``.
+        - floating - an address leaves its node when the task of its service gets
+          the stop signal, and the plan names the move.
+        - host, edge - needrestart no longer restarts the units of the collection.
+        - networks - the role tests the parallel network between the nodes before
+          a service moves to it.
+        - preflight - members of a swarm test each other. A check that was left out
+          has the result ``untested``.
+        - reboot, upgrade - ``-e reboot_node=HOST`` and ``-e upgrade_node=HOST`` choose
+          the hosts.
+        - recover, remove_node - a lost host is one warning, and a successful run
+          exits with 0 instead of 4.
+        - restore_volume - a service with several tasks on a share needs no ``restore_volume_node``.
+        - restore_volume - the service returns to its earlier data if a port or a
+          check is worse after the restore.
+        - services, stacks - a service that repeats its command with ``restart_policy.delay``
+          counts as deployed between two runs.
+        - services, stacks - the plan reads the ``VOLUME`` lines and the variables
+          of an image that the manager has. It warns about a database beside its volume,
+          and refuses to replace its running task.
+        - services, stacks - the plan refuses a new major version of PostgreSQL, an
+          image with another data folder, and a renamed stack that leaves its database
+          behind. ``docs/data.md`` has the steps for the upgrade and the new name.
+        - services, stacks - the plan refuses an update whose reservation fits no
+          node, whose image has the architecture of no node, or whose image a rate
+          limit withholds.
+        - services, stacks - the plan warns about ``start-first`` without a health
+          check, and a timeout names its variable.
+        - services, stacks - the plan warns about an unknown label that begins with
+          ``meshwork.swarm.``.
+        - services, stacks - warnings about data with the same cause are one warning,
+          and those about databases come first.
+        - stacks - add the option ``supersede_updates``. The variable ``services_supersede_updates``
+          also applies to stacks.
+        - swarm_backups - ``restore_only`` restores without saving. ``restore_from``
+          and ``saved_as`` restore a backup or a volume of another name.
+        - swarm_backups - ``site`` and ``doctor`` report an entry that cannot work,
+          and another swarm that saves under the same name (F184).
+        - swarm_backups - ``ssh_key`` and ``ssh_known_hosts`` let a new node reach
+          an SFTP repository.
+        - swarm_checks - a URL can name its ``stack`` or ``service``. It then rolls
+          that release back, and other deploys leave it out while another run changes
+          that stack.
+        - verify - reports the closed ports as not tested if the inventory has no
+          host outside of the swarm.
+      release_summary: Run ``site`` once after the upgrade. It installs a guard that
+        keeps networks encrypted and ports closed when another tool reloads the firewall.
+        The retry of a failed release checks it again, a restore can be rehearsed
+        and undone, and a mistyped variable stops a playbook. ``docs/upgrading.md``
+        lists what behaves differently.
+      security_fixes:
+        - firewall role - after a reload or flush of the firewall on each node, encrypted
+          networks sent cleartext, and closed ports could be open. The new service
+          ``meshwork-swarm-guard`` keeps the encryption, and restores the rules within
+          seconds. ``firewall_keep_rules`` turns it off.
+    fragments:
+      - backups.yml
+      - before-a-change.yml
+      - checks.yml
+      - command-line.yml
+      - data-rule.yml
+      - guard.yml
+      - releases.yml
+      - restores.yml
+      - small-to-use.yml
+      - summary.yml
+    modules:
+      - description: 'Internal: Make backups now.'
+        name: _backup_now
+        namespace: ''
+      - description: 'Internal: Find the tasks of a host, or run a command in one.'
+        name: _exec
+        namespace: ''
+      - description: 'Internal: fail with a message.'
+        name: _fail
+        namespace: ''
+      - description: 'Internal: Keep the lock of the swarm between the modules of
+          a run.'
+        name: _lock
+        namespace: ''
+      - description: 'Internal: Stop the services whose data a restored manager lacks.'
+        name: _missing_data
+        namespace: ''
+      - description: 'Internal: Test an overlay network between the nodes before services
+          move to it.'
+        name: _network_test
+        namespace: ''
+      - description: 'Internal: print a plan or a result.'
+        name: _show
+        namespace: ''
+      - description: 'Internal: Lead earlier clients to new UDP ports of the routing
+          mesh.'
+        name: _udp_flows
+        namespace: ''
+    release_date: '2026-12-30'
