@@ -12,7 +12,8 @@ import os
 from collections.abc import Mapping
 
 from .._base.core.errors import CommandFailed
-from .._base.core.reconcile import LOCK_SECONDS, look_until
+from .._base.core.reconcile import LOCK_SECONDS
+from .._base.core.waiting import look_until
 from .._base.system.host import Host
 from .._base.system.interpreter import lasting_python
 from .._base.system.program_copy import sources_of

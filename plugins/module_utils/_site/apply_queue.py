@@ -16,8 +16,9 @@ from .._base.core.deploy_queue import Ticket, ahead_of
 from .._base.core.errors import EngineError, NotReady
 from .._base.core.lock_holder import DEPLOYS, Holder, Lock
 from .._base.core.read_controller import Controller
-from .._base.core.reconcile import LOCK_SECONDS, look_until
+from .._base.core.reconcile import LOCK_SECONDS
 from .._base.core.table import Json
+from .._base.core.waiting import look_until
 from .._base.engine.client import Engine
 from .._base.engine.lock import SwarmLock
 

@@ -27,7 +27,7 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.apply_lock import process_has_ended
 from ...module_utils._base.core.lock_holder import HELD, LOST, RENEWAL_SECONDS
-from ...module_utils._base.core.reconcile import look_until
+from ...module_utils._base.core.waiting import look_until
 
 MODULE = "meshwork.swarm._lock"
 RELEASED = "released"

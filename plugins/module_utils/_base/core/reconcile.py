@@ -27,7 +27,6 @@ from .read_inventory import take_hosts
 from .renames import renamed_options, with_old_results
 from .venv import use_venv
 from .waiting import POLL_SECONDS
-from .waiting import look_until as look_until  # most modules import it from here  # pylint: disable=useless-import-alias,unused-import
 from .work import Outcome, Reconciliation
 
 State = TypeVar("State")

@@ -19,8 +19,9 @@ from ..core.apply_lock import HostLock, take_all, this_process
 from ..core.errors import EngineError, EngineUnreachable, Interrupted, NotReady, SwarmError, sentence
 from ..core.lock_holder import HELD, LOST, OPTION, RENEWAL_SECONDS, Holder, LockLost
 from ..core.read_controller import Controller
-from ..core.reconcile import LOCK_SECONDS, despite_elections, look_until
+from ..core.reconcile import LOCK_SECONDS, despite_elections
 from ..core.table import Json
+from ..core.waiting import look_until
 from .client import Engine
 from .lock import UPDATE_SECONDS, SwarmLock
 from .plain import reading_engine

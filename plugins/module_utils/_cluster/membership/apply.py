@@ -12,7 +12,7 @@ from typing import Any
 
 from ..._base.core.errors import EngineError, OutOfSequence
 from ..._base.core.plan import Plan, Step
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.kernel.ports import listens, tcp_port_free

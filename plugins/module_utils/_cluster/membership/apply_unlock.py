@@ -15,7 +15,7 @@ from typing import Callable
 
 from ..._base.core.errors import EngineError, NotReady, SwarmError
 from ..._base.core.plan import Call
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import listens
 from ..._hosts.daemon.apply_service import control

@@ -12,8 +12,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from ..._base.core.reconcile import ELECTION, look_until
+from ..._base.core.reconcile import ELECTION
 from ..._base.core.table import Document
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._base.kernel.ports import answering
 from .certificate import FILE, Certificate, read_certificate

@@ -18,8 +18,8 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
-from ..._base.core.reconcile import look_until
 from ..._base.core.table import Document
+from ..._base.core.waiting import look_until
 from ..._base.kernel import host_network
 from ..._base.kernel.namespaces import Namespace
 from ..._base.kernel.ports import unaccepted

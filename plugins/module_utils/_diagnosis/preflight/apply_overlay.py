@@ -12,8 +12,8 @@ from typing import Any
 
 from ..._base.core.errors import EngineError, SwarmError
 from ..._base.core.plan import Call, Step
-from ..._base.core.reconcile import look_until
 from ..._base.core.table import Json
+from ..._base.core.waiting import look_until
 from ..._base.engine import client
 from ..._base.kernel import netlink
 from ..._base.kernel.namespaces import Namespace

@@ -19,7 +19,7 @@ from urllib.parse import urlencode
 
 from ..._base.core.commands import Command, RemoveFile
 from ..._base.core.errors import CommandFailed
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.system.host import Host
 from ..._hosts.daemon.apply import write_settings
 from ..._hosts.daemon.model import DEFAULT_FILE, read_settings, render

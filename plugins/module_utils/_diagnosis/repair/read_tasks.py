@@ -9,8 +9,8 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Sequence
 
-from ..._base.core.reconcile import look_until
 from ..._base.core.table import Document
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._cluster.membership.model import instant
 from ..evidence.cluster import SETTLED_SECONDS, WAITING_SECONDS

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 from ..._base.core.commands import Command, Finished, failed
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.system.host import Host
 from .offer import APT, Offer, read_available, read_locked, read_offer, simulation
 

@@ -14,7 +14,7 @@ from typing import Any
 from ..._base.core.commands import Command, RemoveFile, WriteFile
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Plan, Step
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 from ..._base.kernel import netlink
 from ..._base.system.host import Host

@@ -13,7 +13,7 @@ from typing import Any
 
 from ..._base.core.errors import CommandFailed
 from ..._base.core.plan import Plan, Step
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 
 SOCKET = "/run/meshwork-swarm-edge/admin.sock"

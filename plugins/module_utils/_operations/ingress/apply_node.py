@@ -17,7 +17,7 @@ from typing import Any
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed, EngineError, NotReady, SwarmError, sentence
 from ..._base.core.plan import Call, Plan, Step
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.kernel import netlink

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from ..._base.core.errors import SwarmError
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._base.kernel import host_network, netlink
 from ..._base.kernel.ports import listening
 

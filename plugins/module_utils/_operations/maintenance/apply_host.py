@@ -20,9 +20,9 @@ from ..._base.core.commands import RemoveFile, WriteFile
 from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
 from ..._base.core.formats import read_json, write_json, write_words
 from ..._base.core.plan import Call
-from ..._base.core.reconcile import look_until
 from ..._base.core.renames import stored_names
 from ..._base.core.table import Document
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine, connect
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import routing

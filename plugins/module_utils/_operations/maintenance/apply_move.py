@@ -13,8 +13,9 @@ from dataclasses import replace
 
 from ..._base.core.errors import NotReady, OutOfSequence
 from ..._base.core.plan import Call
-from ..._base.core.reconcile import despite_elections, look_until
+from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import Document
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from .move import (
     LABEL,

@@ -14,8 +14,8 @@ from typing import Any
 from ..._base.core.errors import EngineError, NotReady, SwarmError, sentence
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Step
-from ..._base.core.reconcile import look_until
 from ..._base.core.table import Json, differences, dig
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._networks.attachments.apply import is_temporary, named_error
 from ..._networks.attachments.aside import FAILED, REPLACED, aside

@@ -14,7 +14,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ..._base.core.reconcile import look_until
+from ..._base.core.waiting import look_until
 from ..._networks.connectivity.results import ANSWERED, NO_ANSWER, ConnectAnswer
 from ..._networks.connectivity.send_ports import PORT_SECONDS, ask_ports
 from .answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, Baseline

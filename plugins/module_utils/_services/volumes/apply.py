@@ -14,8 +14,8 @@ from typing import Any
 
 from ..._base.core.errors import CommandFailed, EngineError
 from ..._base.core.plan import Call, Plan, Step
-from ..._base.core.reconcile import look_until
 from ..._base.core.table import argument_spec, show
+from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import apply_call
