@@ -12,8 +12,8 @@ from typing import Any
 
 from ..._base.core.errors import NotReady, OutOfSequence
 from ..._base.core.plan import Call, Step
-from ..._base.core.reconcile import look_until
 from ..._base.core.table import Document, Json, dig
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._networks.connectivity.untested_ports import tested_ports
 from ..http_checks.docker_health import health_check

@@ -10,8 +10,8 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.reconcile import look_until
 from ..._base.core.table import Document
+from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._base.engine.logs import read_log
 from ..http_checks.read_health import container_of, read_health
