@@ -4,17 +4,17 @@
 
 """Runs the module `images`, and copies the archive with the images that the host needs.
 
-The archive is never held in memory: it is a file on the controller, and the copy for a host has only the layers that the host lacks.
+The copy for a host has only the layers that the host lacks. It is a temporary file, or stays in memory if the archive is in the vault.
 """
 
 from __future__ import annotations
 
 import io
-import os
 import tarfile
 import tempfile
 from collections.abc import Collection
-from typing import Any
+from pathlib import Path
+from typing import IO, Any
 
 from ansible import constants
 from ansible.errors import AnsibleActionFail
@@ -22,7 +22,8 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.images.archive import copy_missing
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible, this_run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.vault import is_vault, plain_content
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.transfer import send_decrypted
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.vault import is_vault_file, plain_content
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
 
 MODULE = "meshwork.swarm.images"
@@ -37,15 +38,14 @@ NO_SPACE = (
 )
 
 
-def _open_archive(path: str) -> tarfile.TarFile:
-    """Open an archive, which can be in the vault. Raises AnsibleActionFail without its password."""
-    with open(path, "rb") as file:
-        if not is_vault(file.peek()):
-            return tarfile.open(path)
-        try:
-            return tarfile.open(fileobj=io.BytesIO(plain_content(file.read(), path)))
-        except SwarmError as error:
-            raise AnsibleActionFail(str(error)) from None
+def _pack(source: tarfile.TarFile, part: IO[bytes], layers: Collection[str], free: int) -> None:
+    """Write an archive without these layers to `part`. Raises SwarmError if the host has no room for it."""
+    with tarfile.open(fileobj=part, mode="w:gz", compresslevel=COMPRESSION) as target:
+        # Docker unpacks the archive, and then stores the layers
+        needed = 2 * copy_missing(source, target, layers)
+    part.flush()
+    if free and needed > free:
+        raise SwarmError(NO_SPACE.format(needed / GIGABYTE, free / GIGABYTE))
 
 
 class ActionModule(ActionBase):
@@ -68,19 +68,25 @@ class ActionModule(ActionBase):
         return result
 
     def _copy(self, archive: str, layers: Collection[str], free: int) -> str:
-        """Copy the archive without these layers to the host. Returns its path there. Raises AnsibleActionFail if there is no room."""
+        """Copy the archive without these layers to the host. Returns its path there. Raises AnsibleActionFail."""
         folder = self._make_tmp_path()
         path: str = self._connection._shell.join_path(folder, "images.tar.gz")
-        file, part = tempfile.mkstemp(dir=constants.DEFAULT_LOCAL_TMP)
+        send = self._send_from_memory if is_vault_file(archive) else self._send_from_disk
         try:
-            os.close(file)
-            with _open_archive(archive) as source, tarfile.open(part, "w:gz", compresslevel=COMPRESSION) as target:
-                # Docker unpacks the archive, and then stores the layers
-                needed = 2 * copy_missing(source, target, layers)
-            if free and needed > free:
-                raise AnsibleActionFail(NO_SPACE.format(needed / GIGABYTE, free / GIGABYTE))
-            self._transfer_file(part, path)
-        finally:
-            os.unlink(part)
+            send(archive, path, layers, free)
+        except SwarmError as error:
+            raise AnsibleActionFail(str(error)) from None
         self._fixup_perms2((folder, path))
         return path
+
+    def _send_from_disk(self, archive: str, path: str, layers: Collection[str], free: int) -> None:
+        with tarfile.open(archive) as source, tempfile.NamedTemporaryFile(dir=constants.DEFAULT_LOCAL_TMP) as part:
+            _pack(source, part, layers, free)
+            self._transfer_file(part.name, path)
+
+    def _send_from_memory(self, archive: str, path: str, layers: Collection[str], free: int) -> None:
+        plain = io.BytesIO(plain_content(Path(archive).read_bytes(), archive))
+        part = io.BytesIO()
+        with tarfile.open(fileobj=plain) as source:
+            _pack(source, part, layers, free)
+        send_decrypted(self, part.getvalue(), archive, path)

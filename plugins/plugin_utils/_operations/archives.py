@@ -11,6 +11,7 @@ import re
 from pathlib import PurePath
 
 from ...module_utils._base.core.table import Json
+from .._runtime.vault import is_vault_file
 from .._site.run import Run
 
 DEFAULT_FOLDER = "swarm-backups"
@@ -36,8 +37,9 @@ def backup_path(run: Run) -> Json:
 
 
 def restore_path(run: Run) -> Json:
-    """Return the path of the archive to restore."""
-    return {"path": controller_path(run.variable("restore_archive"), run.variable("__restore_current"))}
+    """Return the path of the archive to restore, and whether it is in the vault."""
+    path = controller_path(run.variable("restore_archive"), run.variable("__restore_current"))
+    return {"path": path, "is_vault": is_vault_file(path)}
 
 
 def controller_path(path: str, current: str) -> str:

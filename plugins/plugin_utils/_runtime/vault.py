@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import codecs
+from pathlib import Path
 
 from ansible.errors import AnsibleError
 
@@ -19,6 +20,15 @@ PASSWORD_OPTIONS = "--ask-vault-pass, --vault-password-file or --vault-id"
 def is_vault(content: bytes) -> bool:
     """Return whether Ansible Vault encrypted the content. An editor can have added a byte order mark."""
     return content.removeprefix(codecs.BOM_UTF8).startswith(VAULT_HEADER)
+
+
+def is_vault_file(path: str) -> bool:
+    """Return whether Ansible Vault encrypted a file. False if it cannot be read, which the code that needs its content reports."""
+    try:
+        with Path(path).open("rb") as file:
+            return is_vault(file.read(len(codecs.BOM_UTF8 + VAULT_HEADER)))
+    except OSError:
+        return False
 
 
 def plain_content(content: bytes, where: str, noun: str = "file") -> bytes:

@@ -28,6 +28,15 @@
       # the module reads the archive in check mode, too
       check_mode: false
       diff: false
+      when: not __restore_source.is_vault
+
+    - name: Decrypt the archive, and copy it to the host
+      meshwork.swarm._decrypt:
+        src: "{{ __restore_source.path }}"
+        dest: "{{ restore_host_path }}"
+      check_mode: false
+      diff: false
+      when: __restore_source.is_vault
 
     - name: Record which volumes have data
       meshwork.swarm._data_manager:

@@ -8,18 +8,15 @@ from __future__ import annotations
 import base64
 import codecs
 import json
-import tarfile
 import textwrap
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.errors import AnsibleActionFail
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible.template import Templar
-from ansible_collections.meshwork.swarm.plugins.action import images
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.model import Contents, RequestedContents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import plan_contents
@@ -198,15 +195,3 @@ def test_an_approved_plan_can_be_in_the_vault(tmp_path: Path) -> None:
     (tmp_path / "plan.json").write_bytes(vault(json.dumps(SitePlan((), (), (), 1).shown())))
     run = run_of({"m1": {"site_approved_plan": str(tmp_path / "plan.json")}})
     assert read_review(run, "").approved_path == str(tmp_path / "plan.json")
-
-
-def test_an_archive_of_images_can_be_in_the_vault(tmp_path: Path, passwords: list[Any]) -> None:
-    archive = tmp_path / "images.tar"
-    with tarfile.open(archive, "w") as plain:
-        plain.addfile(tarfile.TarInfo("manifest.json"))
-    archive.write_bytes(vault(archive.read_bytes()))
-    with images._open_archive(str(archive)) as opened:
-        assert opened.getnames() == ["manifest.json"]
-    passwords.clear()
-    with pytest.raises(AnsibleActionFail, match="tar: the file is encrypted with Ansible Vault"):
-        images._open_archive(str(archive))
