@@ -70,7 +70,9 @@ def _send_in_time(request: urllib.request.Request) -> str:
 def _send(request: urllib.request.Request) -> tuple[str, bool]:
     """Return the error of one attempt without the URL, and whether another attempt would have it, too."""
     try:
-        urllib.request.urlopen(request, timeout=ANSWER_SECONDS).close()
+        # Timers run this file without Ansible's open_url. The default handlers use proxies, verify certificates and follow redirects.
+        opener = urllib.request.build_opener()
+        opener.open(request, timeout=ANSWER_SECONDS).close()
     except urllib.error.HTTPError as error:
         error.close()
         return f"it answered with status {error.code}", error.code < http.client.INTERNAL_SERVER_ERROR
