@@ -14,7 +14,9 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import guard
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import program_files
 
 HERE = Path(__file__).parent
 SAMPLES = {path.stem: yaml.safe_load(path.read_text())["firewall"] for path in sorted(HERE.parent.glob("released/stored/*.yml"))}
@@ -57,3 +59,19 @@ def test_the_pending_rollback_of_the_first_release_prevents_a_change(file: str, 
     host.active.add("meshwork-swarm-way-back.service")
     with pytest.raises(SwarmError, match=r"systemctl status meshwork-swarm-way-back\.service"):
         reconcile(FirewallWork(options, host), False, Outcome())
+
+
+def test_the_guard_of_1_5_0_is_updated_in_its_place(host: Any, options: dict[str, Any]) -> None:
+    stored = yaml.safe_load((HERE.parent / "released/version_1_5_0.yml").read_text())["guard"]
+    upgraded(host, "iptables", SAMPLES["1.5.0"]["iptables"], options)
+    host.files[guard.UNIT_FILE] = stored["unit"]
+    host.files.update({f"{stored['folder']}/{name}": "# 1.5.0" for name in stored["program"]})
+    host.paths.update((guard.WANTED_LINK, guard.RUNNING))
+    work = FirewallWork({**options, **OPTIONS, "backend": "iptables", "keep_rules": True}, host)
+    (step,) = work.plan(work.read()).steps
+    assert step.description.startswith("update meshwork-swarm-guard")
+    work.apply(step)
+    assert program_files().items() <= host.files.items()
+    # systemd can still start the old unit after an interruption
+    started_module = stored["unit"].partition(" -m meshwork_guard.")[2].split()[0]
+    assert f"{stored['folder']}/{started_module.replace('.', '/')}.py" in program_files()

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The record of an unproved release, as 1.5.0-beta1 stores it. Never change the sample."""
+"""The record of an unproved release, as 1.5.0-beta1 and 1.5.0 store it. Never change the sample."""
 
 from __future__ import annotations
 
