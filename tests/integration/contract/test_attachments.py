@@ -27,7 +27,7 @@ VALUES: dict[str, tuple[Any, Any]] = {
 
 
 @pytest.fixture(scope="module")
-def network(swarm: Subject) -> Iterator[str]:
+def shared_network(swarm: Subject) -> Iterator[str]:
     """An attachable network, another network, and two containers that are not connected."""
     swarm.post("/networks/create", request("contract-open", "10.71.0.0/24", Attachable=True))
     swarm.post("/networks/create", request("contract-closed", "10.72.0.0/24"))
@@ -42,6 +42,24 @@ def network(swarm: Subject) -> Iterator[str]:
     yield "contract-open"
     if isinstance(swarm, Real):
         swarm.on_node(f"docker rm --force {NAME} {OTHER}")
+
+
+@pytest.fixture
+def network(swarm: Subject, shared_network: str, run_module: Runner) -> Iterator[str]:
+    """The attachable network. Both containers are disconnected after the test."""
+    yield shared_network
+    entries = [{"container": name, "network": shared_network, "state": "absent"} for name in (NAME, OTHER)]
+    result = run_module("attachments", swarm.engine, {"attachments": entries})
+    assert not result["failed"], result["msg"]
+    swarm.until(lambda: read.show_attachments(swarm.engine), lambda attachments: not attachments)
+
+
+@pytest.fixture
+def connected(swarm: Subject, network: str, run_module: Runner) -> None:
+    """The first container has the address 10.71.0.78 on the network."""
+    entry = {"container": NAME, "network": network, "ipv4_address": "10.71.0.78"}
+    result = run_module("attachments", swarm.engine, {"attachments": [entry]})
+    assert not result["failed"], result["msg"]
 
 
 def identity(swarm: Subject, name: str) -> str:
@@ -77,12 +95,14 @@ def test_every_option_has_test_values() -> None:
     assert set(VALUES) == {row.option for row in ATTACHMENT}
 
 
+@pytest.mark.usefixtures("connected")
 def test_a_manager_lists_attachments_only_with_a_filter(swarm: Subject, network: str) -> None:
     known = {each["container_id"]: each["address"] for each in read.show_attachments(swarm.engine)}
     assert known[identity(swarm, NAME)] == "10.71.0.78"
     assert not [task for task in swarm.get("/tasks") if "NetworkAttachmentSpec" in task["Spec"]]
 
 
+@pytest.mark.usefixtures("connected")
 def test_an_address_in_use_is_refused(swarm: Subject, network: str, run_module: Runner) -> None:
     entry = {"container": OTHER, "network": network, "ipv4_address": "10.71.0.78"}
     result = run_module("attachments", swarm.engine, {"attachments": [entry]})
@@ -90,6 +110,7 @@ def test_an_address_in_use_is_refused(swarm: Subject, network: str, run_module: 
     assert result["steps"] == []
 
 
+@pytest.mark.usefixtures("connected")
 def test_a_network_with_a_container_is_not_removed(swarm: Subject, network: str, run_module: Runner) -> None:
     result = run_module("networks", swarm.engine, {"networks": [{"name": network, "state": "absent"}]})
     assert result["failed"] and f"network {network}: it is in use by container {NAME}." in result["msg"], result
@@ -97,6 +118,7 @@ def test_a_network_with_a_container_is_not_removed(swarm: Subject, network: str,
     assert (refusal.status, "is in use by task" in refusal.message) == (400, True)
 
 
+@pytest.mark.usefixtures("connected")
 def test_a_container_is_disconnected(swarm: Subject, network: str, run_module: Runner) -> None:
     requested = {"attachments": [{"container": NAME, "network": network, "state": "absent"}]}
     first = run_module("attachments", swarm.engine, requested)

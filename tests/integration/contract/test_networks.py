@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
+import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.addresses import overlap
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import VNI_OPTION, is_allocated, read_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.subnets import Pool
@@ -49,6 +51,28 @@ def request(name: str, *subnets: str, **fields: Any) -> dict[str, Any]:
     return {"Name": name, "CheckDuplicate": True, "Driver": "overlay", **config, **fields}
 
 
+def create(swarm: Subject, name: str) -> None:
+    """Create a network, and wait for its subnet."""
+    swarm.post("/networks/create", request(name))
+    swarm.until(lambda: swarm.network(name), lambda network: network["IPAM"]["Config"])
+
+
+@pytest.fixture
+def with_network(swarm: Subject) -> None:
+    """The swarm has the network contract-a."""
+    if "contract-a" not in swarm.names():
+        create(swarm, "contract-a")
+
+
+@pytest.fixture
+def no_swarm(swarm: Subject) -> Iterator[Subject]:
+    """The Engine outside of a swarm. The other tests get a new swarm afterwards."""
+    swarm.reset()
+    yield swarm
+    swarm.reset()
+    swarm.init()
+
+
 def test_a_new_swarm_has_an_ingress_network(swarm: Subject) -> None:
     ingress = swarm.until(lambda: swarm.network("ingress"), lambda network: network["IPAM"]["Config"])
     assert (ingress["Ingress"], ingress["Scope"], ingress["Driver"], ingress["Attachable"]) == (True, "swarm", "overlay", False)
@@ -69,9 +93,9 @@ def test_the_ingress_network_lists_the_addresses_of_all_nodes(swarm: Subject, ru
 
 
 def test_a_network_is_allocated_after_its_creation(swarm: Subject) -> None:
-    created = swarm.post("/networks/create", request("contract-a"))
+    created = swarm.post("/networks/create", request("contract-new"))
     assert set(created) == {"Id", "Warning"}
-    network = swarm.until(lambda: swarm.network("contract-a"), lambda network: network["IPAM"]["Config"])
+    network = swarm.until(lambda: swarm.network("contract-new"), lambda network: network["IPAM"]["Config"])
     assert (network["Id"], network["Driver"], network["Scope"]) == (created["Id"], "overlay", "swarm")
     assert len(network["IPAM"]["Config"]) == 1
     assert set(network["IPAM"]["Config"][0]) == {"Subnet", "Gateway"}
@@ -80,11 +104,13 @@ def test_a_network_is_allocated_after_its_creation(swarm: Subject) -> None:
     assert not overlap(network["IPAM"]["Config"][0]["Subnet"], ingress)
 
 
+@pytest.mark.usefixtures("with_network")
 def test_a_name_is_unique(swarm: Subject) -> None:
     refusal = swarm.refused(lambda: swarm.post("/networks/create", request("contract-a")))
     assert (refusal.status, refusal.message) == (409, "network with name contract-a already exists")
 
 
+@pytest.mark.usefixtures("with_network")
 def test_a_name_can_be_the_beginning_of_an_id(swarm: Subject, run_module: Runner) -> None:
     """The Engine compares names before IDs, also for the networks of a service."""
     names = [swarm.network(other)["Id"][:3] for other in ("contract-a", "bridge")]
@@ -102,6 +128,7 @@ def test_a_name_can_be_the_beginning_of_an_id(swarm: Subject, run_module: Runner
     assert {"contract-a", "bridge"} <= set(swarm.names())
 
 
+@pytest.mark.usefixtures("with_network")
 def test_overlapping_subnets_are_accepted_and_never_allocated(swarm: Subject) -> None:
     """The reason why the module networks compares subnets itself."""
     taken = swarm.network("contract-a")["IPAM"]["Config"][0]["Subnet"]
@@ -132,7 +159,7 @@ def test_host_bits_are_kept_by_old_engines_and_ignored_by_the_module(swarm: Subj
     assert (values["subnets"], values["mtu"]) == ((Pool("10.65.1.0/24", "10.65.1.1"),), 1450)
 
 
-def test_a_second_run_with_every_option_changes_nothing(swarm: Subject, run_module: Runner) -> None:
+def test_a_network_with_every_option_is_created_kept_and_removed(swarm: Subject, run_module: Runner) -> None:
     network = FULL
     if swarm.major >= 27:
         # test_network_versions.py has the IPv6 subnet
@@ -141,9 +168,6 @@ def test_a_second_run_with_every_option_changes_nothing(swarm: Subject, run_modu
     assert (first["failed"], first["changed"]) == (False, True), first
     again = run_module("networks", swarm.engine, {"networks": [network]})
     assert (again["failed"], again["changed"], again["diff"]) == (False, False, [])
-
-
-def test_a_network_is_removed(swarm: Subject, run_module: Runner) -> None:
     result = run_module("networks", swarm.engine, {"networks": [{"name": "contract-full", "state": "absent"}]})
     assert (result["failed"], result["changed"]) == (False, True), result
     assert "contract-full" not in swarm.names()
@@ -185,35 +209,36 @@ def test_the_ingress_network_is_replaced(swarm: Subject, run_module: Runner) -> 
     assert (again["failed"], again["changed"]) == (False, False)
 
 
-def test_a_full_address_pool_is_refused_before_the_first_change(subject: Subject, run_module: Runner) -> None:
+def test_a_full_address_pool_is_refused_before_the_first_change(no_swarm: Subject, run_module: Runner) -> None:
     """The ingress network has the first /24 of this pool, so only one is free. Docker never allocates a subnet for a further network."""
-    subject.reset()
-    subject.init(DefaultAddrPool=["10.50.0.0/23"], SubnetSize=24)
-    subject.until(lambda: subject.network("ingress"), lambda network: network["IPAM"]["Config"])
+    no_swarm.init(DefaultAddrPool=["10.50.0.0/23"], SubnetSize=24)
+    no_swarm.until(lambda: no_swarm.network("ingress"), lambda network: network["IPAM"]["Config"])
     requested = {"networks": [{"name": "contract-last"}, {"name": "contract-none"}]}
-    refused = run_module("networks", subject.engine, requested)
+    refused = run_module("networks", no_swarm.engine, requested)
     assert refused["failed"] and refused["steps"] == [], refused
     reason = "the default address pools (10.50.0.0/23 with subnets of /24) have 1 of 2 subnets free, and 2 new networks need one"
     assert refused["msg"] == f"networks[1] (contract-none): {reason}. Set a subnet outside of these pools."
-    assert not {"contract-last", "contract-none"} & set(subject.names())
+    assert not {"contract-last", "contract-none"} & set(no_swarm.names())
     for name in ("contract-last", "contract-none"):
-        subject.post("/networks/create", request(name))
-    subject.until(lambda: subject.network("contract-last"), lambda network: network["IPAM"]["Config"])
-    waiting = run_module("networks", subject.engine, {"networks": [{"name": "contract-none"}], "wait_timeout": 5})
+        no_swarm.post("/networks/create", request(name))
+    no_swarm.until(lambda: no_swarm.network("contract-last"), lambda network: network["IPAM"]["Config"])
+    waiting = run_module("networks", no_swarm.engine, {"networks": [{"name": "contract-none"}], "wait_timeout": 5})
     assert waiting["failed"] and "the default address pool 10.50.0.0/23 has no free /24. Set a subnet outside of the pool" in waiting["msg"]
     for name in ("contract-last", "contract-none"):
-        subject.delete(f"/networks/{name}")
-    subject.until(subject.names, lambda names: "contract-none" not in names)
-    outside = {"networks": [{"name": "contract-none", "subnets": [{"subnet": "10.52.0.0/24"}]}]}
-    result = run_module("networks", subject.engine, outside)
+        no_swarm.delete(f"/networks/{name}")
+    no_swarm.until(no_swarm.names, lambda names: "contract-none" not in names)
+    own_subnet = {"networks": [{"name": "contract-none", "subnets": [{"subnet": "10.52.0.0/24"}]}]}
+    result = run_module("networks", no_swarm.engine, own_subnet)
     assert (result["failed"], result["changed"]) == (False, True), result
 
 
-def test_a_refusal_changes_nothing(subject: Subject, run_module: Runner) -> None:
+def test_a_refusal_changes_nothing(no_swarm: Subject, run_module: Runner) -> None:
     """A valid network is in the list before an invalid one."""
+    no_swarm.init()
+    create(no_swarm, "contract-none")
     good = {"name": "contract-good", "subnets": [{"subnet": "10.53.0.0/24"}]}
-    existing = subject.network("contract-none")
-    too_new = [{"name": "contract-bad", "enable_ipv4": True}] if subject.engine.api < (1, 48) else []
+    existing = no_swarm.network("contract-none")
+    too_new = [{"name": "contract-bad", "enable_ipv4": True}] if no_swarm.engine.api < (1, 48) else []
     for bad in (
         {"name": "bridge"},
         {"name": "contract-none", "driver": "macvlan"},
@@ -226,10 +251,18 @@ def test_a_refusal_changes_nothing(subject: Subject, run_module: Runner) -> None
         {"name": "contract-bad", "config_only": True},
     ):
         # docker_gwbridge is created and removed together with the swarm of each test
-        before = set(subject.names()) - {"docker_gwbridge"}
-        refused = run_module("networks", subject.engine, {"networks": [good, bad]})
+        before = set(no_swarm.names()) - {"docker_gwbridge"}
+        refused = run_module("networks", no_swarm.engine, {"networks": [good, bad]})
         assert (refused["failed"], refused["changed"]) == (True, False), refused
         assert len(refused["msg"].splitlines()) == 1 and f"networks[1] ({bad['name']})" in refused["msg"], refused["msg"]
-        assert set(subject.names()) - {"docker_gwbridge"} == before
+        assert set(no_swarm.names()) - {"docker_gwbridge"} == before
     missing = {"scope": "local", "networks": [{"name": "contract-wire", "driver": "macvlan", "config_from": "nowhere"}]}
-    assert "no config-only network nowhere on this host" in run_module("networks", subject.engine, missing)["msg"]
+    assert "no config-only network nowhere on this host" in run_module("networks", no_swarm.engine, missing)["msg"]
+
+
+def test_address_pools_without_a_size_stop_the_allocator(no_swarm: Subject) -> None:
+    """So the module cluster always sends a size."""
+    no_swarm.init(DefaultAddrPool=["10.50.0.0/16"], SubnetSize=None)
+    no_swarm.post("/networks/create", {"Name": "contract-none", "Driver": "overlay", "CheckDuplicate": True})
+    no_swarm.stays(lambda: no_swarm.network("contract-none"), lambda network: not network["IPAM"]["Config"])
+    assert not any(each["Ingress"] and each["IPAM"]["Config"] for each in no_swarm.get("/networks"))

@@ -169,15 +169,16 @@ def _found(equipped: Subject) -> dict[str, Mapping[str, Any]]:
 
 
 def test_tasks_start_and_are_counted(equipped: Subject, run_module: Runner) -> None:
-    options = {"services": [{"name": "web", "replicas": 1}], "wait_timeout": 240}
+    equipped.post("/services/create", spec("counted", 8090, Networks=[{"Target": "contract-back"}]))
+    options = {"services": [{"name": "counted", "replicas": 1}], "wait_timeout": 240}
     result = run_module("services", equipped.engine, options)
     assert (result["failed"], result["changed"]) == (False, True), result
-    web = equipped.service("web")
-    assert (web["ServiceStatus"]["RunningTasks"], web["ServiceStatus"]["DesiredTasks"]) == (1, 1)
-    (task,) = [each for each in equipped.get("/tasks", filters={"service": [web["ID"]]}) if each["DesiredState"] == "running"]
+    service = equipped.service("counted")
+    assert (service["ServiceStatus"]["RunningTasks"], service["ServiceStatus"]["DesiredTasks"]) == (1, 1)
+    (task,) = [each for each in equipped.get("/tasks", filters={"service": [service["ID"]]}) if each["DesiredState"] == "running"]
     assert (task["Status"]["State"], task["Slot"], task["NodeID"]) == ("running", 1, equipped.get("/nodes")[0]["ID"])
-    assert web["Spec"]["TaskTemplate"]["Runtime"] == "container"
+    assert service["Spec"]["TaskTemplate"]["Runtime"] == "container"
     assert "Runtime" not in task["Spec"], "so the module compares the two without it"
-    assert {key for key in web["Spec"]["TaskTemplate"] if key != "Runtime"} == set(task["Spec"])
-    equipped.delete(f"/services/{web['ID']}")
-    assert "web" not in [each["Spec"]["Name"] for each in equipped.get("/services")]
+    assert {key for key in service["Spec"]["TaskTemplate"] if key != "Runtime"} == set(task["Spec"])
+    equipped.delete(f"/services/{service['ID']}")
+    assert "counted" not in [each["Spec"]["Name"] for each in equipped.get("/services")]

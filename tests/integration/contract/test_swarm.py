@@ -53,11 +53,23 @@ def with_key(options: dict[str, Any]) -> dict[str, Any]:
     return {**options, "signing_ca_key": KEYS[certificate]} if certificate else options
 
 
+def create_swarm(subject: Subject) -> None:
+    subject.init(DefaultAddrPool=["10.50.0.0/16"], SubnetSize=25, DataPathPort=4800)
+
+
 @pytest.fixture(scope="module")
 def chosen(subject: Subject) -> Subject:
     """A swarm with other values for all settings that are fixed at its creation."""
-    subject.init(DefaultAddrPool=["10.50.0.0/16"], SubnetSize=25, DataPathPort=4800)
+    create_swarm(subject)
     return subject
+
+
+@pytest.fixture
+def untouched(chosen: Subject) -> Subject:
+    """The same, without the settings that other tests have changed."""
+    chosen.reset()
+    create_swarm(chosen)
+    return chosen
 
 
 def test_a_node_cannot_create_another_swarm(chosen: Subject) -> None:
@@ -75,8 +87,8 @@ def test_info_has_the_membership(chosen: Subject) -> None:
     assert "JoinTokens" not in swarm["Cluster"]
 
 
-def test_the_swarm_has_the_requested_settings(chosen: Subject) -> None:
-    swarm = chosen.get("/swarm")
+def test_the_swarm_has_the_requested_settings(untouched: Subject) -> None:
+    swarm = untouched.get("/swarm")
     assert (swarm["DefaultAddrPool"], swarm["SubnetSize"], swarm["DataPathPort"]) == (["10.50.0.0/16"], 25, 4800)
     assert set(swarm["JoinTokens"]) == {"Worker", "Manager"}
     unset = {row.option: row.absent for row in SWARM if row.mutable and row.option != "signing_ca_cert"}
@@ -84,10 +96,10 @@ def test_the_swarm_has_the_requested_settings(chosen: Subject) -> None:
     assert {option: found[option] for option in unset} == unset
 
 
-def test_the_first_node_is_the_leader(chosen: Subject) -> None:
-    node = chosen.get("/nodes")[0]
-    assert node["ManagerStatus"] == {"Leader": True, "Reachability": "reachable", "Addr": f"{chosen.address}:2377"}
-    assert (node["Spec"]["Role"], node["Spec"]["Availability"], node["Status"]["Addr"]) == ("manager", "active", chosen.address)
+def test_the_first_node_is_the_leader(untouched: Subject) -> None:
+    node = untouched.get("/nodes")[0]
+    assert node["ManagerStatus"] == {"Leader": True, "Reachability": "reachable", "Addr": f"{untouched.address}:2377"}
+    assert (node["Spec"]["Role"], node["Spec"]["Availability"], node["Status"]["Addr"]) == ("manager", "active", untouched.address)
 
 
 def test_updates_require_the_newest_version(chosen: Subject) -> None:
@@ -201,12 +213,3 @@ def test_changing_one_option_of_a_node_keeps_all_others(chosen: Subject, run_mod
             name: content for name, content in before.items() if name != key
         }
     assert chosen.get("/nodes")[0]["Spec"]["Labels"] == {"zone": "b", "disk": "ssd"}
-
-
-def test_address_pools_without_a_size_stop_the_allocator(subject: Subject) -> None:
-    """So the module cluster always sends a size."""
-    subject.reset()
-    subject.init(DefaultAddrPool=["10.50.0.0/16"], SubnetSize=None)
-    subject.post("/networks/create", {"Name": "contract-none", "Driver": "overlay", "CheckDuplicate": True})
-    subject.stays(lambda: subject.network("contract-none"), lambda network: not network["IPAM"]["Config"])
-    assert not any(each["Ingress"] and each["IPAM"]["Config"] for each in subject.get("/networks"))
