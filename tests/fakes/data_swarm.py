@@ -290,7 +290,10 @@ class DataSwarm:
         due = self.runner("_data_manager", self.engine, options, check=True)["due"]
         if not all(self.play("first_start", volume_backups_restored=name) for name in due):
             return False
-        return not self.runner("_data_manager", self.engine, options)["failed"]
+        started = self.runner("_data_manager", self.engine, options)
+        if started["failed"]:
+            self.output.append(started["msg"])
+        return not started["failed"]
 
     def kill(self, before, playbook, count=1, **variables):
         """Kill a playbook before the `count`th task with this step or state."""

@@ -42,7 +42,8 @@ def swarm(tmp_path, monkeypatch):
 )
 def test_a_drill_changes_nothing(swarm, playbook, variables):
     before = swarm.read()
-    assert swarm.play(playbook, **variables) and swarm.shows("The drill has restored")
+    swarm.succeeds(playbook, **variables)
+    assert swarm.shows("The drill has restored"), swarm.output
     assert swarm.read() == before and len(swarm.opened) == 1
 
 
@@ -56,38 +57,45 @@ def test_a_drill_changes_nothing(swarm, playbook, variables):
     ],
 )
 def test_a_variable_that_does_not_fit_stops_the_run(swarm, playbook, variables):
-    assert swarm.play("restore_volume")
-    assert not swarm.play(playbook, **variables) and swarm.shows(*variables) and len(swarm.opened) == 2
+    swarm.succeeds("restore_volume")
+    swarm.fails(playbook, *variables, **variables)
+    assert len(swarm.opened) == 2
 
 
 @pytest.mark.parametrize("node", ["node2", "node3"])
 def test_an_undo_can_be_repeated_and_reverted(swarm, node):
-    assert swarm.play("restore_volume", restore_volume_node=node)
+    swarm.succeeds("restore_volume", restore_volume_node=node)
     swarm.write(node, wal="later")
-    assert swarm.play("undo_restore") and swarm.served() == LIVE
+    swarm.succeeds("undo_restore")
+    assert swarm.served() == LIVE
     stamp = swarm.output[-1].partition("restore_volume_replaced=")[2][:16]
-    assert swarm.play("undo_restore") and swarm.served() == LIVE
-    assert swarm.play("undo_restore", restore_volume_replaced=stamp) and swarm.served() == Served(node, "saved later")
+    swarm.succeeds("undo_restore")
+    assert swarm.served() == LIVE
+    swarm.succeeds("undo_restore", restore_volume_replaced=stamp)
+    assert swarm.served() == Served(node, "saved later")
 
 
 def test_an_undo_after_a_failed_restore_does_not_take_the_restore_before_it(swarm):
-    assert swarm.play("restore_volume")
+    swarm.succeeds("restore_volume")
     swarm.add_backup("db", "crashes", 2000)
-    assert not swarm.play("restore_volume")
-    assert not swarm.play("undo_restore") and swarm.shows("set restore_volume_replaced") and swarm.served() == SAVED
+    assert not swarm.play("restore_volume"), swarm.output
+    swarm.fails("undo_restore", "set restore_volume_replaced")
+    assert swarm.served() == SAVED
 
 
 def test_an_undo_returns_to_a_folder_of_release_1_4_0(swarm):
     shutil.copytree(swarm.volume(), f"{swarm.volume()}.replaced-20261228T164653Z")
     swarm.write(rows="restored")
-    assert not swarm.play("undo_restore") and swarm.shows("one of 20261228T164653Z")
-    assert swarm.play("undo_restore", restore_volume_replaced="20261228T164653Z") and swarm.served() == LIVE
+    swarm.fails("undo_restore", "one of 20261228T164653Z")
+    swarm.succeeds("undo_restore", restore_volume_replaced="20261228T164653Z")
+    assert swarm.served() == LIVE
 
 
 def test_an_undo_does_not_return_to_a_deleted_copy(swarm):
-    assert swarm.play("restore_volume", restore_volume_node="node3")
+    swarm.succeeds("restore_volume", restore_volume_node="node3")
     shutil.rmtree(swarm.volume())
-    assert not swarm.play("undo_restore") and swarm.served() == Served("node3", "saved")
+    assert not swarm.play("undo_restore"), swarm.output
+    assert swarm.served() == Served("node3", "saved")
 
 
 @pytest.mark.parametrize("before", ["replace", "new", "finish"])
@@ -95,8 +103,10 @@ def test_an_undo_does_not_return_to_a_deleted_copy(swarm):
 def test_an_undo_after_an_interrupted_restore(swarm, before, is_repeated):
     swarm.kill(before, "restore_volume")
     if is_repeated:
-        assert swarm.play("restore_volume")
-    assert swarm.play("undo_restore") and swarm.served() == LIVE and not swarm.read().leftovers
+        swarm.succeeds("restore_volume")
+    swarm.succeeds("undo_restore")
+    assert swarm.served() == LIVE
+    assert not swarm.read().leftovers
 
 
 @pytest.mark.parametrize("before", ["revert", "old"])
@@ -105,14 +115,15 @@ def test_a_move_that_ends_inside_its_rescue(swarm, before, node):
     swarm.broken_hosts = ["node3"]
     swarm.kill(before, "move_volume", move_volume_node="node3")
     swarm.broken_hosts = []
-    assert swarm.play("move_volume", move_volume_node=node)
+    swarm.succeeds("move_volume", move_volume_node=node)
     assert swarm.served() == Served(node, LIVE.data) and set(swarm.opened) == {LIVE.data}
 
 
 def test_a_move_that_has_started_keeps_what_clients_have_written(swarm):
     swarm.kill("confirm", "move_volume", move_volume_node="node3")
     swarm.write("node3", rows="more")
-    assert swarm.play("move_volume", move_volume_node="node2") and swarm.served() == Served("node2", "more log")
+    swarm.succeeds("move_volume", move_volume_node="node2")
+    assert swarm.served() == Served("node2", "more log")
 
 
 @pytest.mark.parametrize("snapshot", ["crashes", "wrong"])
@@ -121,7 +132,8 @@ def test_a_move_that_has_started_keeps_what_clients_have_written(swarm):
 def test_a_restore_of_bad_data_that_is_canceled(swarm, snapshot, node, before, count):
     swarm.add_backup("db", snapshot, 2000)
     swarm.kill(before, "restore_volume", count, restore_volume_node=node)
-    assert not swarm.play("restore_volume", restore_volume_node=node) and swarm.served() == LIVE
+    assert not swarm.play("restore_volume", restore_volume_node=node), swarm.output
+    assert swarm.served() == LIVE
 
 
 def test_a_crash_after_days_does_not_bring_old_data_back(swarm, monkeypatch):
@@ -129,14 +141,15 @@ def test_a_crash_after_days_does_not_bring_old_data_back(swarm, monkeypatch):
     monkeypatch.setattr(read_location, "time", SimpleNamespace(time=lambda: time.time() + 3 * 86400))
     swarm.write(rows="crashes", wal="of three days")
     swarm.add_backup("db", "crashes", 2000)
-    assert not swarm.play("restore_volume") and contents(swarm.volume()) == "crashes of three days"
+    assert not swarm.play("restore_volume"), swarm.output
+    assert contents(swarm.volume()) == "crashes of three days"
 
 
 def test_without_its_old_node_a_service_never_starts_empty(swarm):
     del swarm.engine.managed().nodes[swarm.ids["node2"]]
     swarm.add_backup("db", "crashes", 2000)
     for _run in range(2):
-        assert not swarm.play("restore_volume", restore_volume_node="node3") and swarm.shows("stays stopped")
+        swarm.fails("restore_volume", "stays stopped", restore_volume_node="node3")
     assert "" not in swarm.opened
 
 
@@ -146,7 +159,8 @@ def test_no_data_is_replaced_under_a_container_that_has_just_started(swarm):
             swarm.containers = [container("psql", swarm.volume(), {})]
 
     swarm.before_task = start
-    assert not swarm.play("restore_volume") and swarm.shows("container psql uses db") and swarm.served() == LIVE
+    swarm.fails("restore_volume", "container psql uses db")
+    assert swarm.served() == LIVE
 
 
 def test_no_data_is_put_back_under_a_container_that_has_just_started(swarm):
@@ -156,7 +170,7 @@ def test_no_data_is_put_back_under_a_container_that_has_just_started(swarm):
 
     swarm.add_backup("db", "crashes", 2000)
     swarm.before_task = start
-    assert not swarm.play("restore_volume") and swarm.shows("container psql uses db")
+    swarm.fails("restore_volume", "container psql uses db")
     assert (swarm.volume() / "rows").read_text() == "crashes"
 
 
@@ -167,26 +181,28 @@ def test_a_move_does_not_copy_a_folder_that_is_empty_after_the_stop(swarm):
             swarm.volume().mkdir()
 
     swarm.before_task = unmount
-    assert not swarm.play("move_volume", move_volume_node="node3") and swarm.shows("is empty now")
+    swarm.fails("move_volume", "is empty now", move_volume_node="node3")
 
 
 def test_the_service_runs_while_a_restore_waits_for_a_backup(swarm, monkeypatch):
     monkeypatch.setattr(apply_state, "STATE", str(swarm.folder / "node2/state"))
     with apply_state.alone(Programs(0), "db"):
-        assert not swarm.play("restore_volume", restore_volume_timeout=1) and swarm.shows("another backup")
+        swarm.fails("restore_volume", "another backup", restore_volume_timeout=1)
     assert swarm.served() == LIVE and len(swarm.opened) == 1
 
 
 def test_a_missing_database_does_not_block_its_restore(swarm):
     swarm.add_backup("crm", "customers", dumps="crm")
-    assert swarm.play("restore_volume", restore_volume_backup="crm") and swarm.served().data == "customers live log"
+    swarm.succeeds("restore_volume", restore_volume_backup="crm")
+    assert swarm.served().data == "customers live log"
 
 
 def test_empty_storage_is_not_advised_beside_another_dump(swarm):
     swarm.add_backup("sales", "orders", dumps="sales")
     swarm.add_backup("crm", "refused", dumps="crm")
-    assert not swarm.play("restore_volume", restore_volume_backup="crm") and not swarm.shows("restore_volume_empty")
-    assert swarm.play("restore_volume", restore_volume_backup="sales", restore_volume_empty=True)
+    assert not swarm.play("restore_volume", restore_volume_backup="crm"), swarm.output
+    assert not swarm.shows("restore_volume_empty"), swarm.output
+    swarm.succeeds("restore_volume", restore_volume_backup="sales", restore_volume_empty=True)
     assert swarm.shows("will lack the data of backup crm")
 
 
@@ -208,7 +224,8 @@ def test_a_database_on_an_anonymous_volume_is_not_reported_as_restored(swarm, tm
     task = container("task", tmp_path, {SERVICE_LABEL: "db"})
     task["Mounts"][0] |= {"Name": "a" * 64, "Destination": "/var/lib/postgresql/data/inner"}
     swarm.containers = [task]
-    assert not swarm.play(playbook) and swarm.shows("on an anonymous volume") and len(swarm.opened) == 1
+    swarm.fails(playbook, "on an anonymous volume")
+    assert len(swarm.opened) == 1
 
 
 def add_crashes(swarm):
@@ -224,7 +241,8 @@ def test_the_crashes_before_a_restore_do_not_count_against_it(swarm):
             add_crashes(swarm)
 
     swarm.before_task = add_history
-    assert swarm.play("restore_volume") and swarm.served() == SAVED
+    swarm.succeeds("restore_volume")
+    assert swarm.served() == SAVED
 
 
 def test_data_that_crashes_is_taken_back_long_before_the_timeout(swarm):
@@ -237,7 +255,7 @@ def test_data_that_crashes_is_taken_back_long_before_the_timeout(swarm):
 
     swarm.engine.on_start = start_with_restarts
     swarm.add_backup("db", "crashes", 2000)
-    assert not swarm.play("restore_volume", swarm_wait_timeout=600) and swarm.shows("does not start")
+    swarm.fails("restore_volume", "does not start", swarm_wait_timeout=600)
     assert swarm.served() == LIVE and swarm.runner.clock.now < 120
 
 
@@ -262,11 +280,11 @@ def test_a_move_creates_the_volume_with_its_labels_and_options(swarm, monkeypatc
         return "" if words[0] == "volume" and swarm.host == "node3" and not created else docker(words, options)
 
     monkeypatch.setattr(swarm, "docker", without_volume_on_node3)
-    assert swarm.play("move_volume", move_volume_node="node3")
+    swarm.succeeds("move_volume", move_volume_node="node3")
     assert created == ["--driver=local", "--label=team=a", "--opt=size=1G", "db"]
 
 
 def test_a_move_to_a_full_disk_does_not_stop_the_service(swarm, monkeypatch):
     monkeypatch.setattr(shutil, "disk_usage", lambda path: SimpleNamespace(total=2**40, free=0 if "node3" in path.parts else 2**39))
-    assert not swarm.play("move_volume", move_volume_node="node3") and swarm.shows("Enlarge the disk")
+    swarm.fails("move_volume", "Enlarge the disk", move_volume_node="node3")
     assert swarm.served() == LIVE and len(swarm.opened) == 1

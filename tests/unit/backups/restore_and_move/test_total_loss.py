@@ -22,9 +22,11 @@ def test_each_dump_is_loaded_or_the_service_stays_stopped(new):
     good = new.add_backup("crm", "customers", dumps="crm")
     new.add_backup("crm", "refused", 2000, dumps="crm")
     for _run in range(2):
-        assert not new.first_start("sales", "crm") and not new.opened
-    assert new.play("restore_volume", restore_volume_backup="crm", restore_volume_snapshot=good)
-    assert new.first_start("sales", "crm") and new.opened == ["customers orders"]
+        assert not new.first_start("sales", "crm"), new.output
+        assert not new.opened
+    new.succeeds("restore_volume", restore_volume_backup="crm", restore_volume_snapshot=good)
+    assert new.first_start("sales", "crm"), new.output
+    assert new.opened == ["customers orders"]
 
 
 @pytest.mark.parametrize(
@@ -43,13 +45,15 @@ def test_each_dump_is_loaded_or_the_service_stays_stopped(new):
 def test_the_newest_consistent_copy_counts(new, first, second, served):
     new.add_backup("first", "first", **first)
     new.add_backup("second", "second", **second)
-    assert new.first_start("first", "second") and new.opened == [served], new.output
+    assert new.first_start("first", "second"), new.output
+    assert new.opened == [served]
 
 
 def test_no_dump_is_loaded_into_data_that_the_node_had(new):
     new.write(rows="own")
     new.add_backup("sales", "orders", dumps="sales")
-    assert new.first_start("sales") and new.opened == ["own"]
+    assert new.first_start("sales"), new.output
+    assert new.opened == ["own"]
 
 
 @pytest.fixture
@@ -99,8 +103,10 @@ def test_a_service_without_its_data_is_held_until_all_its_backups_are_restored(r
     restored.add_backup("sales", "orders", dumps="sales")
     restored.add_backup("crm", "customers", dumps="crm")
     assert hold(restored) == hold(restored, is_new=False) == {"db": 1}
-    assert restored.play("restore_volume", restore_volume_backup="sales") and not restored.served().answers
-    assert restored.play("restore_volume", restore_volume_backup="crm") and restored.served().data == "customers orders"
+    restored.succeeds("restore_volume", restore_volume_backup="sales")
+    assert not restored.served().answers
+    restored.succeeds("restore_volume", restore_volume_backup="crm")
+    assert restored.served().data == "customers orders"
 
 
 @pytest.mark.parametrize("interrupted", ["never", "before the stop", "after the stop"])
@@ -109,12 +115,14 @@ def test_what_an_early_task_has_written_does_not_count_as_the_data(restored, tmp
     if interrupted == "after the stop":
         hold(restored)
     if interrupted != "never":
-        # as 1.5.0-beta1 stores it
+        # as 1.5.0 stores it
         (tmp_path / "note").write_text('{"format_version": 1, "time": 1798590000.5, "volumes": {"other": true}}')
     restored.write("node1", rows="initialized")
     restored.engine.volumes["db"] = {"Name": "db", "Driver": "local", "Mountpoint": str(restored.volume("node1"))}
     hold(restored, is_new=interrupted == "never")
-    assert restored.first_start("db") and restored.served().data == "saved" and "initialized" in restored.read().copies
+    assert restored.first_start("db"), restored.output
+    assert restored.served().data == "saved"
+    assert "initialized" in restored.read().copies
 
 
 @pytest.mark.parametrize("options", [{"volumes": {"db": True}}, {"is_new": False}], ids=["has data", "started since"])
