@@ -54,6 +54,8 @@ class Switches(SwarmMachine):
         """All that clients have seen. A downloaded snapshot may be removed again."""
         self.was_interrupted = False
         self.is_down_through_others = False
+        self.has_unchecked_data = False
+        """A run has said that it keeps the data of an interrupted one without a check, and this data fails the check."""
         self.writes.watch_engine(self.engine)
         self.writes.watch_files(self.folder)
 
@@ -71,11 +73,14 @@ class Switches(SwarmMachine):
         outcome = self.run(lambda: self.swarm.play(playbook, **variables), interruption)
         served = outcome.after.served
         after_success = [Served(node or served.version, data) for data in requested if "wrong" not in data]
-        if self.is_down_through_others:
+        if "No check has confirmed that data" in " ".join(self.swarm.output):
+            self.has_unchecked_data = True
+        self.has_unchecked_data &= not outcome.before.served.answers
+        if self.is_down_through_others or self.has_unchecked_data:
             # a check that has failed before the run is only a warning
             after_success += [Served(node or served.version, data, answers=False) for data in requested]
-            if "does not run, and this run did not change it" in " ".join(self.swarm.output):
-                after_success.append(outcome.before.served)
+        if self.is_down_through_others and "does not run, and this run did not change it" in " ".join(self.swarm.output):
+            after_success.append(outcome.before.served)
         after_failure = [outcome.before.served, *(Served(served.version, data, "wrong" not in data) for data in self.current)]
         broken = broken_promises(outcome, after_success, after_failure)
         assert not broken, "\n".join([*broken, *self.swarm.output])
@@ -195,3 +200,10 @@ def test_a_repeated_undo_says_that_the_service_does_not_run(switches):
     switches.change_with_the_docker_cli()
     switches.undo(choice=0, interruption=None)
     assert "Service db does not run, and this run did not change it." in " ".join(switches.swarm.output)
+
+
+def test_a_run_that_keeps_the_data_of_an_interrupted_restore_says_that_it_is_unchecked(switches):
+    switches.swarm.add_backup("crm", "crm-wrong", dumps="crm")
+    switches.swarm.kill("stopped", "restore_volume", count=2, restore_volume_backup="crm")
+    switches.swarm.succeeds("move_volume", move_volume_node="node3")
+    assert switches.swarm.shows("No check has confirmed that data")

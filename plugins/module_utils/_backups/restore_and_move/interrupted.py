@@ -27,6 +27,7 @@ REPEAT_SECONDS = 3600
 """Within this time, another restore of the same backup begins where the interrupted one began."""
 VALIDATION_SECONDS = DAY
 """Later, a crash says nothing about the switch, and the old data lacks too much."""
+UNCHECKED = "No check has confirmed that data, so it can be the cause of a check that already fails."
 
 
 @dataclass(frozen=True)
@@ -105,6 +106,8 @@ def _decided(switch: Switch, action: str) -> Interrupted:
         REVERT: "First start the service on its earlier data. The data of that run is saved",
         KEEP: "Keep its data",
     }
-    return Interrupted(
-        switch, action, f"The {switch.cause.purpose} of {switch.name} on {switch.target.host} was interrupted. {effects[action]}."
-    )
+    line = f"The {switch.cause.purpose} of {switch.name} on {switch.target.host} was interrupted. {effects[action]}."
+    # the baseline of that run is lost. A check can have failed before it, so a failure now is no reason to give its data up
+    if action != REVERT and switch.cause.was_running:
+        line += f" {UNCHECKED}"
+    return Interrupted(switch, action, line)
