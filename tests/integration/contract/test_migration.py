@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
+
+import pytest
 
 from .subjects import IMAGE, Subject
 from .test_networks import request
@@ -29,7 +31,9 @@ def addresses(swarm: Subject) -> Mapping[str, str]:
     return {names[each["NetworkID"]]: each["Addr"] for each in swarm.service("contract-mover")["Endpoint"].get("VirtualIPs") or ()}
 
 
-def test_a_virtual_ip_stays_while_the_service_is_on_its_network(swarm: Subject) -> None:
+@pytest.fixture(autouse=True)
+def mover(swarm: Subject) -> Iterator[None]:
+    """Two networks, and a service on the first one."""
     for name in NAMES:
         swarm.post("/networks/create", request(name))
         swarm.until(lambda name=name: swarm.network(name), lambda network: network["IPAM"]["Config"])  # type: ignore[misc]
@@ -40,7 +44,16 @@ def test_a_virtual_ip_stays_while_the_service_is_on_its_network(swarm: Subject) 
         "TaskTemplate": {"ContainerSpec": container, "Networks": [{"Target": "contract-network"}]},
         "EndpointSpec": {"Mode": "vip"},
     }
-    swarm.post("/services/create", spec)
+    service = swarm.post("/services/create", spec)
+    swarm.until(lambda: addresses(swarm), bool)
+    yield
+    swarm.delete(f"/services/{service['ID']}")
+    for name in NAMES:
+        swarm.delete(f"/networks/{name}")
+    swarm.until(swarm.names, set(NAMES).isdisjoint)
+
+
+def test_a_virtual_ip_stays_while_the_service_is_on_its_network(swarm: Subject) -> None:
     first = swarm.until(lambda: addresses(swarm), lambda found: set(found) == {"contract-network"})
     connect_to(swarm, *NAMES)
     both = swarm.until(lambda: addresses(swarm), lambda found: set(found) == set(NAMES))
@@ -54,6 +67,3 @@ def test_a_virtual_ip_stays_while_the_service_is_on_its_network(swarm: Subject) 
 def test_a_dnsrr_service_has_no_virtual_ip(swarm: Subject) -> None:
     connect_to(swarm, "contract-parallel", EndpointSpec={"Mode": "dnsrr"})
     swarm.until(lambda: addresses(swarm), lambda found: not found)
-    swarm.delete(f"/services/{swarm.service('contract-mover')['ID']}")
-    for name in NAMES:
-        swarm.delete(f"/networks/{name}")
