@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import gc
 import ipaddress
 import os
 import socket
@@ -69,6 +70,12 @@ def pytest_configure(config: pytest.Config) -> None:
     """Ignore the constants of the source code, which Hypothesis uses as examples. Each change of the code would change the examples."""
     if config.getoption("--hypothesis-profile") != "random":
         providers.is_local_module_file = lambda _path: False
+
+
+def pytest_collection_finish() -> None:
+    """Keep the garbage collector from visiting all modules and tests again and again. They live until the end."""
+    gc.collect()
+    gc.freeze()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -9,9 +9,9 @@ with a real Engine, to prove that both behave the same.
 
 from __future__ import annotations
 
-import copy
 import itertools
 import json
+import pickle
 import threading
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -39,6 +39,11 @@ CONTINUES = (
     "Timeout was reached before node joined. The attempt to join the swarm will continue in the background. "
     'Use the "docker info" command to see the current swarm status of your node.'
 )
+
+
+def _copied(value: Any) -> Any:
+    """Copy a request or an answer. This is several times as fast as `copy.deepcopy`."""
+    return pickle.loads(pickle.dumps(value))
 
 
 @dataclass
@@ -214,11 +219,11 @@ class FakeEngine:
             self.calls += 1
             if call.method == "GET":
                 self._pass_time()
-                return copy.deepcopy(self._answer(lambda: self._read(call), call))
+                return _copied(self._answer(lambda: self._read(call), call))
             self.done.append(call)
             if self.interfere is not None:
                 self.interfere(call)
-            return copy.deepcopy(self._answer(lambda: self._change(call, copy.deepcopy(call.body)), call))
+            return _copied(self._answer(lambda: self._change(call, _copied(call.body)), call))
 
     def _answer(self, ask: Callable[[], Any], call: Call) -> Any:
         """The answer of the Engine. Errors have the same classes as those of the real client."""

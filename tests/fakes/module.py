@@ -17,6 +17,7 @@ from ansible.module_utils import basic
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile, renames, waiting
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import read_listeners
 
 MODULES = "ansible_collections.meshwork.swarm.plugins.modules."
 INTERFACES = {"lo": ("127.0.0.1",), "eth0": ("10.0.0.11", "fe80::1")}
@@ -78,6 +79,8 @@ class Runner:
             warn(module, warning)
 
         monkeypatch.setattr(basic.AnsibleModule, "warn", keep_warning)
+        # the ports of this machine are not those of a simulated host, and their search reads each of its processes
+        monkeypatch.setattr(read_listeners, "programs", dict)
         if not real_time:
             monkeypatch.setattr(reconcile.time, "sleep", self.clock.sleep)
             monkeypatch.setattr(reconcile, "monotonic", self.clock)

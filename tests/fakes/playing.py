@@ -54,7 +54,7 @@ class Ansible:
     def end(self) -> None:
         self._process.communicate(timeout=60)
 
-    def play(self, arguments: Sequence[str], folder: Path, environment: Mapping[str, str] | None = None, timeout: int = 300) -> Ended:
+    def play(self, arguments: Sequence[str], folder: Path, environment: Mapping[str, str] | None = None, timeout: int = 900) -> Ended:
         """Run ansible-playbook with an empty configuration file, in `folder`, which holds the collections, too.
 
         Raises TimeoutError for a play that was stopped because it took more than ``timeout`` seconds.

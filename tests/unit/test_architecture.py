@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import ast
+import functools
 import re
 import sys
 from collections.abc import Callable, Iterator
@@ -49,7 +50,21 @@ HEADER = (
     "# SPDX-License-Identifier: GPL-3.0-or-later",
 )
 
+CHECKED_NODES = (ast.Assert, ast.Attribute, ast.Call, ast.ExceptHandler, ast.Import, ast.ImportFrom, ast.While)
+
 Rule = Callable[[str], Iterator[str]]
+
+
+@functools.cache
+def nodes_of(source: str) -> list[ast.AST]:
+    """Parse a file once for all rules, and return the nodes that they check."""
+    return [node for node in ast.walk(ast.parse(source)) if isinstance(node, CHECKED_NODES)]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def free_the_nodes() -> Iterator[None]:
+    yield
+    nodes_of.cache_clear()
 
 
 def place_of(module: str) -> tuple[str, str]:
@@ -74,7 +89,7 @@ def is_pure(module: str) -> bool:
 
 def pure_imports_only(source: str, folder: str = "_networks.definitions") -> Iterator[str]:
     """A pure file imports the standard library and other pure files."""
-    for node in ast.walk(ast.parse(source)):
+    for node in nodes_of(source):
         if isinstance(node, ast.Import):
             names = [alias.name for alias in node.names]
         elif isinstance(node, ast.ImportFrom) and node.level:
@@ -91,7 +106,7 @@ def pure_imports_only(source: str, folder: str = "_networks.definitions") -> Ite
 def imports_go_down(source: str, folder: str = "_networks.definitions") -> Iterator[str]:
     """A folder of module_utils imports only the folders below it, and nothing that exists only on the controller."""
     below = FLOORS[: FLOORS.index(folder) + 1]
-    for node in ast.walk(ast.parse(source)):
+    for node in nodes_of(source):
         if isinstance(node, ast.ImportFrom) and node.level:
             above = [name for name in imported_names(node, folder) if place_of(name)[0] not in below]
             if above:
@@ -100,14 +115,14 @@ def imports_go_down(source: str, folder: str = "_networks.definitions") -> Itera
 
 def no_module_exit(source: str) -> Iterator[str]:
     """Only ``_base/core/reconcile.py`` ends a module."""
-    for node in ast.walk(ast.parse(source)):
+    for node in nodes_of(source):
         if isinstance(node, ast.Attribute) and node.attr in ("exit_json", "fail_json"):
             yield f"line {node.lineno}: uses {node.attr}"
 
 
 def no_assert(source: str) -> Iterator[str]:
     """``python -O`` ignores assert statements, so a necessary check must raise an exception."""
-    for node in ast.walk(ast.parse(source)):
+    for node in nodes_of(source):
         if isinstance(node, ast.Assert):
             yield f"line {node.lineno}: assert"
 
@@ -115,7 +130,7 @@ def no_assert(source: str) -> Iterator[str]:
 def no_blind_except(source: str) -> Iterator[str]:
     """An exception handler names the exceptions that it handles."""
     blind = {"Exception", "BaseException"}
-    for node in ast.walk(ast.parse(source)):
+    for node in nodes_of(source):
         if not isinstance(node, ast.ExceptHandler):
             continue
         caught = node.type.elts if isinstance(node.type, ast.Tuple) else [node.type]
@@ -128,7 +143,7 @@ def no_blind_except(source: str) -> Iterator[str]:
 
 def no_wait_without_deadline(source: str) -> Iterator[str]:
     """Only ``reconcile.py`` and ``waiting.py`` sleep, with a deadline. Other loops have an end, and programs have a timeout."""
-    for node in ast.walk(ast.parse(source)):
+    for node in nodes_of(source):
         if isinstance(node, ast.Attribute) and node.attr == "sleep":
             yield f"line {node.lineno}: sleeps"
         elif isinstance(node, ast.ImportFrom) and node.module in ("time", "asyncio") and any(alias.name == "sleep" for alias in node.names):
@@ -226,7 +241,7 @@ def test_no_import_of_the_controller_goes_up() -> None:
     for path in python_files(PLUGINS / "plugin_utils"):
         parts = path.relative_to(PLUGINS / "plugin_utils").with_suffix("").parts
         below = CONTROLLER_FLOORS[: CONTROLLER_FLOORS.index(parts[0]) + 1]
-        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+        for node in nodes_of(path.read_text(encoding="utf-8")):
             if isinstance(node, ast.ImportFrom):
                 absolute = (node.module or "").partition(".plugins.plugin_utils.")[2]
                 name = (node.module or node.names[0].name) if node.level == len(parts) else absolute

@@ -8,10 +8,11 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-import time
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from fakes.growth import assert_linear
 from fakes.large_stacks import SHAPES
 from fakes.stack_folder import load_folder, write_files
 
@@ -94,11 +95,12 @@ def test_all_kinds_of_nesting_fit_into_the_stack_of_python_together(tmp_path: Pa
 )
 @pytest.mark.slow
 def test_time_is_linear(tmp_path: Path, shape: str, number: int) -> None:
-    def seconds(size: int) -> float:
+    def prepare(size: int) -> Callable[[], None]:
         files = SHAPES[shape](size)
-        start = time.process_time()
-        assert load_folder(tmp_path, files).problems == ()
-        return time.process_time() - start
 
-    # quadratic time has the factor 64
-    assert any(seconds(8 * number) < 20 * seconds(number) for _attempt in range(3))
+        def load() -> None:
+            assert load_folder(tmp_path, files).problems == ()
+
+        return load
+
+    assert_linear(prepare, 8 * number)

@@ -1,12 +1,11 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster of 200 hosts: the number of programs that a run starts, and its CPU time."""
+"""A cluster of 200 hosts: the number of programs that a run starts, and how its CPU time grows."""
 
 from __future__ import annotations
 
 import json
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -15,6 +14,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
+from fakes.growth import assert_linear
 
 APPLIED = Path(__file__).parent / "nft" / "applied.json"
 WEB = {"port": 8080, "protocol": "tcp", "sources": ["peers", "10.0.0.0/8", "fd00::/8"]}
@@ -59,29 +59,38 @@ def hold(host: Any, hosts: int) -> None:
     host.ruleset = json.dumps(held)
 
 
-def planned(host: Any, options: dict[str, Any], checking: bool = True) -> tuple[Outcome, int, float]:
-    """The outcome of a run, the number of its programs, and its CPU seconds."""
-    outcome, runs, start = Outcome(), host.runs, time.process_time()
+def planned(host: Any, options: dict[str, Any], checking: bool = True) -> Outcome:
+    outcome = Outcome()
     reconcile(FirewallWork(options, host), checking, outcome)
-    return outcome, host.runs - runs, time.process_time() - start
+    return outcome
+
+
+def join_one_more(host: Any, options: dict[str, Any], backend: str, hosts: int) -> Callable[[], Outcome]:
+    """Give the host the rules for this number of hosts. Returns a function that plans the rules for one more."""
+    SET_UP[backend](host)
+    known = {**options, "peers": addresses(hosts), "published": [WEB]}
+    if backend == "nftables":
+        hold(host, hosts)
+    else:
+        planned(host, known, checking=False)
+    return lambda: planned(host, {**known, "peers": addresses(hosts + 1)})
 
 
 @pytest.mark.parametrize("backend", SET_UP)
-def test_a_plan_for_200_hosts_takes_less_than_a_second(new_host: Any, options: dict[str, Any], backend: str) -> None:
-    counts = {}
-    for hosts in (1, HOSTS):
-        host = new_host()
-        SET_UP[backend](host)
-        known = {**options, "peers": addresses(hosts), "published": [WEB]}
-        if backend == "nftables":
-            hold(host, hosts)
-        else:
-            planned(host, known, checking=False)
-        more = addresses(hosts + 1)
-        outcome, programs, seconds = planned(host, {**known, "peers": more})
-        counts[hosts] = programs
-        assert outcome.returned["backend"] == backend
-        text = " ".join(step.description for step in outcome.steps)
-        assert all(address in text for address in more[-2:]) and more[0] not in text.split()
-    assert counts[1] == counts[HOSTS] == PROGRAMS[backend]
-    assert seconds < 1
+@pytest.mark.parametrize("hosts", [1, HOSTS])
+def test_the_number_of_programs_does_not_grow_with_the_hosts(new_host: Any, options: dict[str, Any], backend: str, hosts: int) -> None:
+    host = new_host()
+    plan = join_one_more(host, options, backend, hosts)
+    runs_before = host.runs
+    outcome = plan()
+    assert host.runs - runs_before == PROGRAMS[backend]
+    assert outcome.returned["backend"] == backend
+    text = " ".join(step.description for step in outcome.steps)
+    peers = addresses(hosts + 1)
+    assert all(address in text for address in peers[-2:])
+    assert peers[0] not in text.split()
+
+
+@pytest.mark.parametrize("backend", SET_UP)
+def test_the_time_of_a_plan_is_linear(new_host: Any, options: dict[str, Any], backend: str) -> None:
+    assert_linear(lambda hosts: join_one_more(new_host(), options, backend, hosts), HOSTS)

@@ -85,7 +85,7 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
         playbook = {"hosts": "swarm", "gather_facts": False, "vars": variables, "vars_files": [str(file) for file in files], "tasks": tasks}
         (tmp_path / "play.yml").write_text(json.dumps([playbook]))
         command = ["-i", str(tmp_path / "hosts.json"), str(tmp_path / "play.yml"), *(["--check"] if check else [])]
-        done = ansible.play(command, tmp_path, {"PATH": f"{tmp_path / 'bin'}:{os.environ['PATH']}"}, timeout=120)
+        done = ansible.play(command, tmp_path, {"PATH": f"{tmp_path / 'bin'}:{os.environ['PATH']}"})
         return log.read_text().splitlines() if log.exists() else [], done.output
 
     return run

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A large simulated site: all hosts, nodes, networks and services are planned in seconds, and the time grows with their number.
+"""A large simulated site: the time to plan all hosts, nodes, networks and services grows linearly with their number.
 
 The tests use a tenth of the size. `python -m pytest tests/unit/site/test_scale.py --full-size` uses 1,000 hosts, 1,000 networks and 5,000
 services.
@@ -9,9 +9,8 @@ services.
 
 from __future__ import annotations
 
-import resource
-import time
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import pytest
@@ -27,11 +26,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.p
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
+from fakes.growth import assert_linear
 
 from ..hosts.settings.test_plan import BARE, desired
 
-HOSTS, NETWORKS, SERVICES = 1000, 1000, 5000
-SECONDS = 10
+HOSTS = 1000
+SERVICES_PER_HOST = 5
 
 
 def shown(plan: Plan[Any]) -> dict[str, Any]:
@@ -75,21 +75,15 @@ def plan_all(hosts: int, networks: int, services: int) -> SitePlan:
     return plan_site(plans)
 
 
-def measured(hosts: int, networks: int, services: int) -> tuple[SitePlan, float]:
-    """The plan, and its CPU seconds."""
-    start = time.process_time()
+def plan_and_render(hosts: int) -> None:
+    """Plan a site with one network and five services for each host."""
+    networks = hosts
+    services = SERVICES_PER_HOST * hosts
     plan = plan_all(hosts, networks, services)
-    lines = render(plan)
-    assert len(lines) > hosts + networks + 2 * services
-    return plan, time.process_time() - start
-
-
-def test_a_large_site_is_planned_in_seconds(request: pytest.FixtureRequest, capsys: pytest.CaptureFixture[str]) -> None:
-    part, limit = (1, SECONDS) if request.config.getoption("--full-size") else (10, 2)
-    plan, seconds = measured(HOSTS // part, NETWORKS // part, SERVICES // part)
-    with capsys.disabled():
-        memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
-        size = f"{HOSTS // part} hosts, {NETWORKS // part} networks and {SERVICES // part} services"
-        print(f" {seconds:.1f} s and {memory} MiB for {size}")
     assert plan.problems == ()
-    assert seconds < limit
+    assert len(render(plan)) > hosts + networks + 2 * services
+
+
+def test_the_time_to_plan_a_site_is_linear(request: pytest.FixtureRequest) -> None:
+    hosts = HOSTS if request.config.getoption("--full-size") else HOSTS // 10
+    assert_linear(lambda size: partial(plan_and_render, size), hosts)

@@ -22,6 +22,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.dat
     preload_arguments,
 )
 
+pytestmark = pytest.mark.slow
+
 POSTGRES = DATABASES["postgres"]
 MARIADB = DATABASES["mariadb"]
 # LAB_PROGRAMS can have other servers, such as one with TimescaleDB
@@ -194,7 +196,6 @@ def loaded(start: Start, dump: bytes) -> Server:
     return new
 
 
-@pytest.mark.slow
 def test_postgres_returns_with_pg_cron_and_pgaudit(start: Start) -> None:
     old = with_preloads(start, "pg_cron", "pgaudit")
     rows = ['-- Database "postgres" dump', "DROP DATABASE postgres;"]
@@ -211,7 +212,6 @@ def test_postgres_returns_with_pg_cron_and_pgaudit(start: Start) -> None:
     assert new.sql("\\connect app\nTABLE texts") == rows
 
 
-@pytest.mark.slow
 def test_postgres_returns_with_a_hypertable_that_has_a_foreign_key(start: Start) -> None:
     old = with_preloads(start, "timescaledb")
     old.sql("""

@@ -21,6 +21,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.read_snapshots import read_snapshots
 from fakes.backup_node import BackupNode, restic_programs
 
+pytestmark = pytest.mark.slow
+
 DUMP = {"folders": [], "command": ["cat", "rows"], "restore_command": ["tee", "rows"]}
 
 
@@ -103,7 +105,6 @@ def test_a_backup_does_not_prune_during_a_download(node, monkeypatch):
     assert len(rows(node)) == 10**6 and first in node.snapshots()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "cases",
     [
@@ -190,7 +191,6 @@ def test_a_backup_now_never_reports_an_earlier_snapshot(node):
     assert node.call(back_up_now, backups=["db"]) == {"attempts": []}
 
 
-@pytest.mark.slow
 def test_keep_means_what_it_means_to_restic(node):
     node.install()
     for step in range(20):

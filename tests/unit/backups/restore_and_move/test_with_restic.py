@@ -25,6 +25,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restore_an
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import waiting
 from fakes.backup_node import HERE, BackupNode, restic_programs
 
+pytestmark = pytest.mark.slow
+
 DUMP = {"folders": [], "command": ["cat", "rows"], "restore_command": ["sh", "-c", "cat >rows"]}
 
 

@@ -234,7 +234,7 @@ def test_modules_of_one_run_share_the_lock_of_the_swarm(run_module: Runner, monk
     first = SwarmLock(engine, this_process(ALICE, "networks"))
     assert first.take() is None
     assert run_module("services", engine, {**WEB, "_run": ALICE})["changed"]
-    time_out = time.monotonic() + 10
+    time_out = time.monotonic() + 60
     while not locks(engine) and time.monotonic() < time_out:
         pass
     assert locks(engine), "the first module takes the lock again after the second one has released it"

@@ -40,13 +40,13 @@ def test_a_program_gets_its_input_and_returns_its_output() -> None:
 
 
 def test_an_error_has_the_program_and_its_output(tmp_path: Path) -> None:
-    host = Host(timeout=0.2)
+    host = Host()
     with pytest.raises(CommandFailed, match=r"`sh -c 'echo no >&2; exit 3'` failed \(status 3\): no"):
         host.output(Command(("sh", "-c", "echo no >&2; exit 3")))
     with pytest.raises(CommandFailed, match="meshwork-none is not installed on this host"):
         host.output(Command(("meshwork-none",)))
-    with pytest.raises(CommandFailed, match=r"Timed out after 0.2 s: `sleep 5`"):
-        host.output(Command(("sleep", "5")))
+    with pytest.raises(CommandFailed, match=r"Timed out after 0.2 s: `sleep 60`"):
+        Host(timeout=0.2).output(Command(("sleep", "60")))
     (tmp_path / "file").write_text("x")
     with pytest.raises(CommandFailed, match="Cannot write"):
         host.do(Commands((WriteFile(str(tmp_path / "file" / "below"), "x"),)))

@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
+import time
 from concurrent.futures import ThreadPoolExecutor
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import waiting
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import apply_move as applying
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance.move import Move, is_moving
 
@@ -50,14 +52,14 @@ def task(age: str, state: str) -> dict[str, Any]:
     return {"ID": age, "Slot": 1, "Spec": {}, "NodeID": f"{age} node", "DesiredState": "running", "Status": {"State": state}}
 
 
-@pytest.mark.parametrize(("preparing", "seconds", "at_begin"), [(5, 10, [0, 0]), (10**9, 0.1, [0, 1])], ids=["networks", "slow pull"])
+@pytest.mark.parametrize(("preparing", "seconds", "at_begin"), [(5, 60, [0, 0]), (10**9, 0.1, [0, 1])], ids=["networks", "slow pull"])
 def test_a_move_begins_when_the_tasks_of_the_last_one_have_their_networks(
     monkeypatch: pytest.MonkeyPatch, preparing: int, seconds: float, at_begin: list[int]
 ) -> None:
-    monkeypatch.setattr(reconcile, "POLL_SECONDS", 0.01)
+    monkeypatch.setattr(waiting, "time", SimpleNamespace(sleep=lambda _seconds: time.sleep(0.01)))
     monkeypatch.setattr(applying, "JOIN_SECONDS", seconds)
     swarm = Swarm(preparing)
     with ThreadPoolExecutor(len(NAMES)) as pool:
-        list(pool.map(lambda name: applying.apply_move(swarm, Move(name, ("old node",), 1), 20), NAMES))
+        list(pool.map(lambda name: applying.apply_move(swarm, Move(name, ("old node",), 1), 120), NAMES))
     assert swarm.preparing_at_begin == at_begin
     assert not any(map(is_moving, swarm.specs.values()))

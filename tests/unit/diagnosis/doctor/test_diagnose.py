@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import re
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -19,6 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
+from fakes.growth import assert_linear
 
 from .findings import diagnose
 
@@ -556,13 +556,17 @@ def test_every_finding_is_documented() -> None:
 
 
 @pytest.mark.slow
-def test_a_thousand_hosts_take_seconds() -> None:
-    evidence = simulate(1000)
-    evidence["host500"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
-    began = time.process_time()
-    found = diagnose(evidence)
-    assert [(finding.id, finding.host) for finding in found] == [("F28", "host500")]
-    assert time.process_time() - began < 30
+def test_the_time_for_a_thousand_hosts_is_linear() -> None:
+    def prepare(count: int) -> Callable[[], None]:
+        evidence = simulate(count)
+        evidence["host50"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
+
+        def find_the_fault() -> None:
+            assert [(finding.id, finding.host) for finding in diagnose(evidence)] == [("F28", "host50")]
+
+        return find_the_fault
+
+    assert_linear(prepare, 1000)
 
 
 def test_parameters_of_ipvs_matter_only_where_it_has_services(hosts: Hosts) -> None:

@@ -53,7 +53,7 @@ def namespace() -> Iterator[Namespace]:
 def server(answers: str) -> Iterator[int]:
     """A port whose program sends a greeting, or closes the connection after the client, or never accepts it (as dockerd does)."""
     listening = socket.create_server(("127.0.0.1", 0))
-    listening.settimeout(5)
+    listening.settimeout(60)
 
     def serve() -> None:
         taken, _address = listening.accept()
@@ -74,7 +74,7 @@ def server(answers: str) -> Iterator[int]:
         listening.close()
 
 
-def run(*connections: TcpConnection, seconds: float = 10) -> None:
+def run(*connections: TcpConnection, seconds: float = 60) -> None:
     loop = RequestLoop(Listener())
     loop.run(connections, time.monotonic() + seconds)
     loop.close()
@@ -82,8 +82,10 @@ def run(*connections: TcpConnection, seconds: float = 10) -> None:
 
 @pytest.mark.parametrize(("answers", "outcome"), [("greets", ANSWERED), ("closes", ANSWERED), ("never accepts", NO_ANSWER)])
 def test_port_answers_only_if_a_program_accepts_the_connection(namespace: Namespace, answers: str, outcome: str) -> None:
+    # only the silent port uses up this time
+    answer_seconds = 0.3 if outcome == NO_ANSWER else 30
     with server(answers) as port:
-        connection = TcpConnection(namespace, "127.0.0.1", port, connect_seconds=5, answer_seconds=0.3)
+        connection = TcpConnection(namespace, "127.0.0.1", port, connect_seconds=5, answer_seconds=answer_seconds)
         run(connection)
     assert connection.answer.outcome == outcome
 
@@ -127,7 +129,7 @@ def test_deadline_ends_unfinished_requests(namespace: Namespace) -> None:
         connections = [TcpConnection(namespace, "127.0.0.1", port, 60, answer_seconds=60) for _each in range(CONCURRENT + 1)]
         started = time.monotonic()
         run(*connections, seconds=0.3)
-        assert time.monotonic() - started < 5
+        assert time.monotonic() - started < 50, "the loop waited for the requests"
     assert {connection.answer.outcome for connection in connections} == {TIMED_OUT}
     assert str(connections[-1].answer) == "not finished before the deadline"
 

@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import copy
+import time
 from dataclasses import replace
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import waiting
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress import node
@@ -213,7 +215,7 @@ class Refusing:
 
 @pytest.mark.parametrize(("action", "undo"), [("start", "stop"), ("connect", "disconnect")])
 def test_an_attachment_that_has_timed_out_is_cleared_and_repeated(monkeypatch: pytest.MonkeyPatch, action: str, undo: str) -> None:
-    monkeypatch.setattr(reconcile, "POLL_SECONDS", 0.01)
+    monkeypatch.setattr(waiting, "time", SimpleNamespace(sleep=lambda _seconds: time.sleep(0.01)))
     step = next(each for each in node.plan_start(ROUTES, Node()).steps if each.action == action)
     engine = Refusing("attaching to network failed: context deadline exceeded", 1)
     attach(engine, step, 10)

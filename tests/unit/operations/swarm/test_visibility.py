@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
-import time
+from collections.abc import Callable
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.filter.deprecated_swarm_view import swarm_view
+from fakes.growth import assert_linear
 
 from .test_compare_hosts import healthy, listed
 
@@ -113,11 +114,16 @@ def test_a_worker_whose_manager_does_not_answer(address: dict[str, str], require
     assert view["unlisted"] == unlisted
 
 
-def test_200_hosts_are_compared_within_a_second() -> None:
-    hosts = swarm(200)
-    began = time.process_time()
-    assert not unmet(seen(hosts))
-    assert time.process_time() - began < 1
+def test_the_time_to_compare_200_hosts_is_linear() -> None:
+    def prepare(count: int) -> Callable[[], None]:
+        hosts = swarm(count)
+
+        def compare() -> None:
+            assert not unmet(seen(hosts))
+
+        return compare
+
+    assert_linear(prepare, 200)
 
 
 def test_the_error_of_a_manager_that_cannot_be_read_is_in_the_messages() -> None:

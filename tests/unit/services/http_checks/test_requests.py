@@ -29,8 +29,10 @@ def send(port, **options):
 
 
 def test_the_handshake_of_dockerd_is_no_answer(server, dockerd_port):
-    answers = ask_ports([("127.0.0.1", server.server_port), ("127.0.0.1", dockerd_port)], 1)
-    assert [answer.outcome for answer in answers] == [ANSWERED, NO_ANSWER]
+    (of_server,) = ask_ports([("127.0.0.1", server.server_port)], 30)
+    assert of_server.outcome == ANSWERED
+    (of_dockerd,) = ask_ports([("127.0.0.1", dockerd_port)], 1)
+    assert of_dockerd.outcome == NO_ANSWER
     assert send(dockerd_port, timeout=0.1) == (FAILED, "no response within 0.1 s")
 
 
