@@ -117,12 +117,13 @@ sanity-all: venv ## as sanity, with all versions of Python in pyenv
 
 .PHONY: unit
 unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
-	@hash restic psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic postgresql mariadb-server-core mariadb-client
+	@hash restic 2>/dev/null || tests/bin/debian-packages.sh restic
 	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
 	@pytest tests/unit tests/integration/contract -m "not lab and not slow and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
 
 .PHONY: unit-playbooks
-unit-playbooks: venv ## run the other tests of playbooks and roles, with simulated hosts, and the complete sweeps
+unit-playbooks: venv ## run the other tests of playbooks and roles, the complete sweeps, and the tests with real restic and databases
+	@hash restic psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic postgresql mariadb-server-core mariadb-client
 	@pytest tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
 
 .PHONY: unit-newest
