@@ -20,8 +20,6 @@ author:
 extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.reading
-requirements:
-  - pyroute2 on the host, for V(addresses) to have the routes outside of the main table
 options:
   gather:
     description:

@@ -68,8 +68,6 @@ notes:
     module closes its side of the connection, and the service must answer or close the other side.
   - Windows nodes get no pings and no connections to their ports. They are reported as skipped.
   - Ports of other protocols than TCP are reported as skipped.
-requirements:
-  - pyroute2 on the host, to look up routes
 author:
   - The meshwork.swarm contributors (@meshwork)
 """

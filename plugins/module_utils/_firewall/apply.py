@@ -126,7 +126,7 @@ class FirewallWork(Reconciliation[Observed]):
             return planned
         packages = [step for step in planned.steps if isinstance(step.call, Requires)]
         rules = [step for step in planned.steps if step not in packages]
-        steps = (*packages, *guard.guard_steps(self._guard, planned.before.guard), *rules)
+        steps = (*packages, *guard.guard_steps(self._guard, planned.before.guard, rules), *rules)
         after = guard.Guard(installed=self._guard, enabled=self._guard, running=self._guard)
         return replace(planned, steps=steps, after=replace(planned.after, guard=after))
 

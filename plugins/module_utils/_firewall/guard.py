@@ -10,7 +10,7 @@ of these files: a run, a rollback, and also a run of an older version.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from .._base.core.commands import Action, Command, Commands, RemoveFile, RemoveFolder, WriteFile
@@ -21,6 +21,7 @@ NAME = "meshwork-swarm-guard"
 UNIT = f"{NAME}.service"
 UNIT_FILE = f"/etc/systemd/system/{UNIT}"
 WANTED_LINK = f"/etc/systemd/system/multi-user.target.wants/{UNIT}"
+ENABLE = ("systemctl", "enable")
 FOLDER = "/usr/local/lib/meshwork-swarm"
 PACKAGE = f"{FOLDER}/meshwork_guard"
 RUNNING = f"/run/{NAME}/running"
@@ -81,8 +82,8 @@ WantedBy=multi-user.target
 """
 
 
-def guard_steps(requested: bool, found: Guard) -> tuple[Step, ...]:
-    """Plan the installation, the update or the removal."""
+def guard_steps(requested: bool, found: Guard, later: Sequence[Step]) -> tuple[Step, ...]:
+    """Plan the installation, the update or the removal. The module applies the `later` steps after them."""
     actions: list[Action]
     if not requested:
         if not found.installed:
@@ -100,7 +101,7 @@ def guard_steps(requested: bool, found: Guard) -> tuple[Step, ...]:
     # Without this file, the next run restarts a guard whose update was interrupted.
     actions = [RemoveFile(RUNNING)]
     actions += [WriteFile(path, text) for path, text in found.outdated.items()]
-    actions.append(Command(("systemctl", "enable", UNIT)))
+    actions.append(_enable(found, later))
     if found.running:
         # A guard that stops removes its rules. After SIGKILL, they protect the host until the new one takes them over.
         actions.append(Command(("systemctl", "kill", "--kill-who=main", "--signal=SIGKILL", UNIT)))
@@ -110,3 +111,18 @@ def guard_steps(requested: bool, found: Guard) -> tuple[Step, ...]:
         verb = "update" if found.outdated else "start"
     description = f"{verb} {NAME}, which keeps networks encrypted and ports closed after a reload or flush of the firewall"
     return (Step("guard", UNIT, description, Commands(tuple(actions))),)
+
+
+def _enable(found: Guard, later: Sequence[Step]) -> Command:
+    """Return the command that enables the guard.
+
+    `systemctl enable` reloads all units, which can take seconds. systemd starts a new unit without that, so one reload in a run is enough.
+    """
+    is_new = not (found.installed or found.enabled or found.running)
+    if is_new and any(map(_enables_unit, later)):
+        return Command((*ENABLE, "--no-reload", UNIT))
+    return Command((*ENABLE, UNIT))
+
+
+def _enables_unit(step: Step) -> bool:
+    return any(isinstance(action, Command) and action.argv[:2] == ENABLE for action in step.call.actions)

@@ -70,6 +70,26 @@ def test_an_upgrade_installs_the_guard_and_changes_no_rule(host: Any, options: d
     assert step.description.startswith("install meshwork-swarm-guard") and not step.impact
 
 
+def enabling(plan: Any) -> list[str]:
+    """The commands that enable a unit, without its name."""
+    commands = [action.argv for step in plan.steps for action in step.call.actions if isinstance(action, Command)]
+    return [" ".join(words[1:-1]) for words in commands if words[:2] == ("systemctl", "enable")]
+
+
+def test_the_first_rules_and_the_guard_share_one_reload_of_systemd(host: Any, options: dict[str, Any]) -> None:
+    assert enabling(planned(host, options, keep_rules=True)) == ["enable --no-reload", "enable --now"]
+
+
+def test_the_guard_reloads_systemd_if_no_later_step_does(host: Any, options: dict[str, Any]) -> None:
+    assert enabling(planned(host, options, keep_rules=True, persistent=False)) == ["enable"]
+
+
+@pytest.mark.parametrize("path", [guard.UNIT_FILE, guard.WANTED_LINK, guard.RUNNING])
+def test_a_guard_that_systemd_can_have_loaded_is_reloaded_before_its_start(host: Any, options: dict[str, Any], path: str) -> None:
+    host.paths.add(path)
+    assert enabling(planned(host, options, keep_rules=True)) == ["enable", "enable --now"]
+
+
 def test_a_guard_stays_until_it_is_turned_off(guarded: Any, options: dict[str, Any]) -> None:
     assert planned(guarded, options, keep_rules=True).steps == planned(guarded, options).steps == ()
     for change in ({"keep_rules": False}, {"keep_rules": True, "state": "absent"}):

@@ -8,21 +8,18 @@ from __future__ import annotations
 
 import ipaddress
 import socket
-import struct
 from contextlib import suppress
 from pathlib import Path
 
-from ..core.errors import MissingLibrary
-from . import netlink, routing
-from .routing import MAIN, Route
+from . import netlink
+from .routes import MAIN, read_routes
 
-_ROUTES4 = Path("/proc/thread-self/net/route")
-_ROUTES6 = Path("/proc/net/ipv6_route")
 # systemd-resolved writes its own address to the first file. The second has the real nameservers, and Docker then reads it, too.
 _RESOLVERS = (Path("/etc/resolv.conf"), Path("/run/systemd/resolve/resolv.conf"))
 _VXLAN_PORT = 4789
-IP_MTU = 14
-_RTF_UP, _RTF_REJECT, _RTF_ANYCAST, _RTF_LOCAL = 0x0001, 0x0200, 0x00100000, 0x80000000
+# linux/in.h: the socket module has them only since Python 3.14
+IP_MTU_DISCOVER, IP_MTU = 10, 14
+IP_PMTUDISC_PROBE = 3
 
 
 def interfaces() -> dict[str, tuple[str, ...]]:
@@ -71,49 +68,18 @@ def interface_of(address: str) -> str:
 
 def routes() -> list[tuple[str, str]]:
     """Return each route's destination and interface, except for routes that reject (blackhole)."""
+    names = dict(socket.if_nameindex())
+    found = [(route.subnet, names.get(route.interface_index, "")) for route in read_routes()]
     # every interface has a link-local and a multicast route
-    return list(dict.fromkeys((route.subnet, route.interface) for route in _routes() if not route.subnet.startswith(("fe80:", "ff00:"))))
+    return [(subnet, interface) for subnet, interface in dict.fromkeys(found) if not subnet.startswith(("fe80:", "ff00:"))]
 
 
 def gateways() -> dict[str, str]:
     """Return the gateway of each IPv4 route in this thread's main table, by subnet: "" if it is reached directly."""
     found: dict[str, str] = {}
-    for route in _routes():
+    for route in read_routes():
         if route.table == MAIN and ":" not in route.subnet:
             found.setdefault(route.subnet, route.gateway)
-    return found
-
-
-def _routes() -> list[Route]:
-    """Read the routes. A new host has no pyroute2 yet, so /proc gives the main table."""
-    try:
-        return routing.routes()
-    except MissingLibrary:
-        return [*_routes4(), *_routes6()]
-
-
-def _routes4() -> list[Route]:
-    found = []
-    for line in _lines(_ROUTES4)[1:]:
-        interface, destination, gateway, flags, *_counts, mask = line.split()[:8]
-        if int(flags, 16) & _RTF_UP and not int(flags, 16) & _RTF_REJECT:
-            prefix = bin(int(mask, 16)).count("1")
-            found.append(Route(f"{_address4(destination)}/{prefix}", interface, _address4(gateway) if int(gateway, 16) else "", MAIN))
-    return found
-
-
-def _address4(hexadecimal: str) -> str:
-    """Decode an address in the host's byte order."""
-    return socket.inet_ntoa(struct.pack("=L", int(hexadecimal, 16)))
-
-
-def _routes6() -> list[Route]:
-    found = []
-    for line in _lines(_ROUTES6):
-        destination, prefix, *_middle, flags, interface = line.split()
-        network = ipaddress.IPv6Address(bytes.fromhex(destination))
-        if int(flags, 16) & _RTF_UP and not int(flags, 16) & (_RTF_REJECT | _RTF_ANYCAST | _RTF_LOCAL):
-            found.append(Route(f"{network}/{int(prefix, 16)}", interface, "", MAIN))
     return found
 
 
@@ -129,7 +95,7 @@ def mtus() -> dict[str, int]:
 
 
 def _lines(file: Path) -> list[str]:
-    """Return a file's lines; none if it is missing, as on a host without IPv6."""
+    """Return a file's lines; none if it is missing."""
     try:
         return file.read_text(errors="replace").splitlines()
     except OSError:

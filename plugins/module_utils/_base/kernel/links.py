@@ -9,7 +9,7 @@ from __future__ import annotations
 import glob
 from collections.abc import Iterable
 
-from . import netlink, routing
+from . import netlink, routes
 from .namespaces import DOCKER_NAMESPACES, Namespace, in_namespace
 
 
@@ -24,7 +24,7 @@ def mtu_by_address(namespace: Namespace) -> dict[str, int]:
 
 def egress_interfaces(addresses: Iterable[str]) -> dict[str, str]:
     """Return the interface towards each address that has a route."""
-    return {address: path.interface for address, path in routing.paths(addresses).items()}
+    return {address: path.interface for address, path in routes.paths(addresses).items()}
 
 
 def vteps(network_id: str) -> dict[str, str]:

@@ -34,9 +34,10 @@ from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
 from .read_activity import Watch
 from .read_attempts import read_udp_flows
 from .read_backups import read_backups
+from .read_disks import DATA_ROOT, read_disks
 from .read_engine import Answers, read_containers, read_engine, read_networks
 from .read_firewall import Swarm, published_ports, read_firewall
-from .read_host import DATA_ROOT, read_disks, read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
+from .read_host import read_journal, read_kernel, read_rules, read_settings, read_units, reverse_path_drops, uptime
 from .read_mounts import FileSystems
 from .read_namespaces import CONTAINER, kind_of, namespace_names, read_denied, read_namespaces
 from .read_own_rules import read_own_rules

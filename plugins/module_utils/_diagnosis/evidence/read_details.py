@@ -22,7 +22,8 @@ from ..._base.system.host import SEARCH_PATH, Host
 from ..._hosts.daemon.model import DEFAULT_FILE, read_settings
 from . import read_network_state as network
 from .errors import distinct_errors
-from .read_host import DATA_ROOT, JOURNAL, UNITS, text_of
+from .read_disks import DATA_ROOT
+from .read_host import JOURNAL, UNITS, text_of
 from .read_mounts import read_mounts
 from .read_network_state import Facts, Shown, lines
 

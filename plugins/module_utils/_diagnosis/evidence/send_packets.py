@@ -19,6 +19,8 @@ from ..._base.core.errors import SwarmError
 from ..._base.kernel import host_network, netlink
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
+from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
+from ..._networks.connectivity.packets import UNUSED_SPI
 from ..._networks.connectivity.plan import share
 from ..._networks.connectivity.results import REFUSED
 from ..._networks.connectivity.send_loop import Listener, Request, RequestLoop
@@ -26,7 +28,6 @@ from ..._networks.connectivity.send_requests import DEADLINE, Datagram, DnsQuery
 from .cluster import addresses_of
 
 Shown = dict[str, Any]
-GOSSIP, MANAGEMENT = 7946, 2377
 MAX_PEERS = 64
 """With more nodes, each one tests the next ones in the order of their addresses, so that together they test all."""
 MAX_PINGS = 32
@@ -34,8 +35,6 @@ MAX_PINGS = 32
 CONNECT_SECONDS, PING_SECONDS, ALL_SECONDS = 3.0, 3.0, 15.0
 CLOSED_PORT = 1
 """No program listens in a load balancer, so its kernel answers TCP with a reset, and UDP with an ICMP error."""
-UNUSED_SPI = 0x4D455348
-"""The receiver drops ESP packets without a state, and its kernel records them as a connection before that."""
 
 
 def run_requests(requests: Iterable[Request], seconds: float = ALL_SECONDS) -> None:
@@ -73,7 +72,7 @@ def reach(peers: Sequence[str], managers: Collection[str]) -> dict[str, Shown]:
     connections = {
         (peer, port): TcpConnection(own, peer, port, CONNECT_SECONDS)
         for peer in peers
-        for port in ((GOSSIP, MANAGEMENT) if peer in managers else (GOSSIP,))
+        for port in ((GOSSIP_PORT, MANAGEMENT_PORT) if peer in managers else (GOSSIP_PORT,))
     }
     with closing(own):
         run_requests(connections.values())
@@ -86,7 +85,7 @@ def reach(peers: Sequence[str], managers: Collection[str]) -> dict[str, Shown]:
 def _route(peer: str) -> Shown:
     """Return the source address and the MTU of the way to a peer, or the error of the kernel. Sends nothing."""
     try:
-        source, mtu = host_network.source_and_mtu(peer, GOSSIP)
+        source, mtu = host_network.source_and_mtu(peer, GOSSIP_PORT)
     except OSError as error:
         return {"source": "", "mtu": 0, "error": os.strerror(error.errno or 0)}
     return {"source": source, "mtu": mtu, "error": ""}

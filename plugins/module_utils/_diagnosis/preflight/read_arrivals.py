@@ -17,7 +17,7 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from ..._base.core.errors import SwarmError
-from ..._networks.connectivity.packets import ETH_P_IP
+from ..._networks.connectivity.packets import ETH_P_IP, UNUSED_SPI
 from ..._networks.connectivity.read_capture import (
     JUMP_EQUAL,
     JUMP_SET,
@@ -29,7 +29,6 @@ from ..._networks.connectivity.read_capture import (
     Instruction,
     attach_filter,
 )
-from ..evidence.send_packets import UNUSED_SPI
 from .peers import ESP
 
 LENGTH = 64

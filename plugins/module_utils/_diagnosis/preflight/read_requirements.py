@@ -18,7 +18,7 @@ from ..._base.system.host import Host
 from ..._hosts.settings.model import FEATURES
 from ..._hosts.settings.read_features import check_features
 from ..._networks.definitions.read_host_addresses import host_addresses
-from ..evidence.read_host import read_disks
+from ..evidence.read_disks import read_disks
 
 
 def read_requirements(params: Mapping[str, Any]) -> dict[str, Any]:

@@ -17,9 +17,9 @@ from contextlib import suppress
 from typing import Any
 
 from ..._base.kernel import netlink
-from ..._base.kernel.host_network import IP_MTU
-from ..._networks.connectivity.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
-from ..evidence.send_packets import GOSSIP, MANAGEMENT, UNUSED_SPI
+from ..._base.kernel.host_network import IP_MTU, IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
+from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
+from ..._networks.connectivity.packets import UNUSED_SPI
 from .peers import DENIED, ESP, GOSSIP_UDP, NO_PORTS, expected, read_peers
 from .read_arrivals import BUFFER_FOR_A_HOST, LENGTH, SO_RCVBUFFORCE, UNUSED_VNI, Arrival, open_capture, open_esp, parse
 
@@ -71,7 +71,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     arrived: dict[str, dict[str, int]] = {}
     rounds_since_all_answered = 0
     deadline = time.monotonic() + float(params["seconds"])
-    with open_capture({source for source, _name in missing}, sorted({MANAGEMENT, GOSSIP, port})) as capture:
+    with open_capture({source for source, _name in missing}, sorted({MANAGEMENT_PORT, GOSSIP_PORT, port})) as capture:
         while outgoing and time.monotonic() < deadline:
             max_rounds = ROUNDS_WITH_LOSS if missing else LAST_ROUNDS
             if rounds_since_all_answered >= max_rounds:

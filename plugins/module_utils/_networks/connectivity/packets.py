@@ -25,6 +25,8 @@ VXLAN_HEADER = 8
 VXLAN_VNI_VALID = 0x08
 # Enough for two VLAN tags, an IPv4 header with options, UDP and VXLAN.
 SNAP_LENGTH = 96
+UNUSED_SPI = 0x4D455348
+"""The receiver drops ESP packets without a state, and its kernel records them as a connection before that."""
 
 
 @dataclass(frozen=True)

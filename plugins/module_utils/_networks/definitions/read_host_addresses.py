@@ -10,9 +10,9 @@ import socket
 from collections.abc import Mapping
 from typing import Any
 
-from ..._base.core.errors import MissingLibrary
 from ..._base.engine.client import Engine
-from ..._base.kernel import host_network, routing
+from ..._base.kernel import host_network
+from ..._base.kernel.routes import paths
 from ..._cluster.membership.addresses import host_part
 from .model import read_network, subnets_of
 
@@ -44,12 +44,8 @@ def peer_paths(report: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the interfaces and MTUs of the kernel's routes to the nodes in a result of cluster_info, each with these `peers`."""
     peers = {*report.get("overlays", {}).get("peers", ()), *map(host_part, report["membership"]["managers"])}
     peers.update(node["address"] for node in report.get("nodes", ()) if node["address"])
-    try:
-        paths = routing.paths(sorted(peers)) if peers else {}
-    except MissingLibrary:
-        return []
     found: dict[tuple[str, int], list[str]] = {}
-    for peer, path in paths.items():
+    for peer, path in paths(sorted(peers)).items():
         found.setdefault((path.interface, path.mtu), []).append(peer)
     return [{"interface": interface, "mtu": mtu, "peers": addresses} for (interface, mtu), addresses in found.items()]
 

@@ -5,49 +5,10 @@
 
 from __future__ import annotations
 
-import sys
 from pathlib import Path
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import host_network
-
-ROUTES4 = """Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT
-eth0\t00000000\t0100610A\t0003\t0\t0\t0\t00000000\t0\t0\t0
-eth0\t0000610A\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0
-docker_gwbridge\t000012AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0
-*\t0000000A\t00000000\t0200\t0\t0\t0\t000000FF\t0\t0\t0
-"""
-ZERO = "00000000000000000000000000000000"
-ROUTES6 = f"""fd970000000000000000000000000000 40 {ZERO} 00 {ZERO} 00000100 00000002 00000000 00000001     eth0
-fe800000000000000000000000000000 40 {ZERO} 00 {ZERO} 00000100 00000002 00000000 00000001     eth0
-ff000000000000000000000000000000 08 {ZERO} 00 {ZERO} 00000100 00000002 00000000 00000001     eth0
-fd97000000000000000000000000000b 80 {ZERO} 00 {ZERO} 00000000 00000002 00000000 80200001     eth0
-"""
-
-
-@pytest.fixture
-def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A host without pyroute2, with example files in place of those of the kernel."""
-    monkeypatch.setitem(sys.modules, "pyroute2", None)
-    for name, text in (("_ROUTES4", ROUTES4), ("_ROUTES6", ROUTES6)):
-        (tmp_path / name).write_text(text)
-        monkeypatch.setattr(host_network, name, tmp_path / name)
-    return tmp_path
-
-
-def test_routes_omit_blackhole_and_local_routes(host: Path) -> None:
-    assert host_network.gateways() == {"0.0.0.0/0": "10.97.0.1", "10.97.0.0/24": "", "172.18.0.0/16": ""}
-    assert host_network.routes() == [
-        ("0.0.0.0/0", "eth0"),
-        ("10.97.0.0/24", "eth0"),
-        ("172.18.0.0/16", "docker_gwbridge"),
-        ("fd97::/64", "eth0"),
-    ]
-
-
-def test_routes_of_a_host_without_ipv6(host: Path) -> None:
-    (host / "_ROUTES6").unlink()
-    assert ("10.97.0.0/24", "eth0") in host_network.routes()
 
 
 def test_nameservers_of_both_files_without_duplicates(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -23,6 +23,7 @@ link set wg0 mtu 1420 up
 route add 10.0.0.2/32 dev wg0
 route add 10.0.0.3/32 dev wg0 mtu 1300
 route add 10.8.0.0/16 nexthop via 192.0.2.8 nexthop via 192.0.2.9
+route add 10.7.0.0/16 via 192.0.2.7
 route add blackhole 10.9.0.0/16
 route add 100.64.0.2/32 dev wg0 table 51820
 route add 198.51.100.0/24 dev wg0 table 7
@@ -33,11 +34,17 @@ rule add from 192.0.2.0/24 to 203.0.113.9 fwmark 8/0xff iif eth0 prohibit priori
 READ = """
 import json, subprocess, sys
 subprocess.run(["ip", "-batch", "-"], check=True)
-from module_utils._base.kernel import host_network, routing
-found = {"routes": host_network.routes(), "rules": routing.rules(), "paths": routing.paths(sys.argv[1:])}
-print(json.dumps({**found, "ip rule": subprocess.check_output(["ip", "rule"], text=True)}))
+from module_utils._base.kernel import host_network, routes, routing
+found = {"routes": host_network.routes(), "gateways": host_network.gateways(), "paths": routes.paths(sys.argv[1:])}
+found["imports pyroute2"] = "pyroute2" in sys.modules
+found["rules"] = routing.rules()
+found["ip rule"] = subprocess.check_output(["ip", "rule"], text=True)
+for address in ("10.0.0.3", "100.64.0.2", "10.7.0.5"):
+    routing.set_source(address, "192.0.2.1")
+    found[address] = subprocess.check_output(["ip", "route", "show", "table", "all", address], text=True)
+print(json.dumps(found))
 """
-ADDRESSES = ("10.0.0.2", "10.0.0.3", "100.64.0.2", "192.0.2.7", "fd00::2", "198.51.100.1")
+ADDRESSES = ("10.0.0.2", "10.0.0.3", "100.64.0.2", "192.0.2.7", "fd00::2", "198.51.100.1", "10.8.0.1", "10.9.0.1", "node1")
 
 
 @pytest.fixture(scope="module")
@@ -50,8 +57,30 @@ def read() -> Any:
 
 
 def test_routes_are_those_of_the_tables_that_rules_look_up(read: Any) -> None:
-    main = [["10.0.0.2/32", "wg0"], ["10.0.0.3/32", "wg0"], ["10.8.0.0/16", "eth0"], ["192.0.2.0/24", "eth0"], ["fd00::/64", "wg0"]]
-    assert read["routes"] == [*main, ["100.64.0.2/32", "wg0"]]
+    tunnel = [["10.0.0.2/32", "wg0"], ["10.0.0.3/32", "wg0"]]
+    card = [["10.7.0.0/16", "eth0"], ["10.8.0.0/16", "eth0"], ["192.0.2.0/24", "eth0"]]
+    assert read["routes"] == [*tunnel, *card, ["fd00::/64", "wg0"], ["100.64.0.2/32", "wg0"]]
+
+
+def test_gateways_are_the_first_hops_of_the_main_table(read: Any) -> None:
+    direct = dict.fromkeys(("10.0.0.2/32", "10.0.0.3/32", "192.0.2.0/24"), "")
+    assert read["gateways"] == {**direct, "10.7.0.0/16": "192.0.2.7", "10.8.0.0/16": "192.0.2.8"}
+
+
+def test_what_each_run_reads_needs_no_pyroute2(read: Any) -> None:
+    assert not read["imports pyroute2"]
+
+
+@pytest.mark.parametrize(
+    ("address", "route"),
+    [
+        ("10.0.0.3", "dev wg0 proto static src 192.0.2.1 mtu 1300"),
+        ("100.64.0.2", "dev wg0 table 51820 proto static src 192.0.2.1"),
+        ("10.7.0.5", "via 192.0.2.7 dev eth0 proto static src 192.0.2.1"),
+    ],
+)
+def test_a_new_source_address_keeps_the_way(read: Any, address: str, route: str) -> None:
+    assert read[address].split() == [address, *route.split()]
 
 
 def test_rules_are_as_ip_shows_them(read: Any) -> None:
@@ -66,5 +95,6 @@ def test_the_kernel_chooses_the_path_to_each_address(read: Any) -> None:
         "10.0.0.3": ["wg0", 1300, "main", "veth"],
         "100.64.0.2": ["wg0", 1420, "51820", "veth"],
         "192.0.2.7": ["eth0", 1500, "main", "veth"],
+        "10.8.0.1": ["eth0", 1500, "main", "veth"],
         "fd00::2": ["wg0", 1420, "main", "veth"],
     }

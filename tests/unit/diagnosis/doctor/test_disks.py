@@ -8,12 +8,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_host
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_disks
 
 
 def test_the_folder_of_containerd_counts_if_it_is_on_another_file_system(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     docker = str(tmp_path / "not" / "installed")
-    monkeypatch.setattr(read_host, "CONTAINERD_ROOT", str(tmp_path))
-    assert [disk["path"] for disk in read_host.read_disks(docker)] == [docker]
-    monkeypatch.setattr(read_host, "CONTAINERD_ROOT", "/proc/containerd")
-    assert [disk["path"] for disk in read_host.read_disks(docker)] == [docker, "/proc/containerd"]
+    monkeypatch.setattr(read_disks, "CONTAINERD_ROOT", str(tmp_path))
+    assert [disk["path"] for disk in read_disks.read_disks(docker)] == [docker]
+    monkeypatch.setattr(read_disks, "CONTAINERD_ROOT", "/proc/containerd")
+    assert [disk["path"] for disk in read_disks.read_disks(docker)] == [docker, "/proc/containerd"]

@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module runs of the playbook site. Each one costs a host a second or two, and each different module costs the controller as much."""
+
+from __future__ import annotations
+
+from .conftest import CHANGED, Node, Play, Played
+
+OBJECTS = {
+    "swarm_networks": [{"name": "front"}],
+    "swarm_services": [{"name": "web", "image": "nginx:1.27", "networks": ["front"]}],
+}
+OF_EACH_HOST = ["cluster_info", "preflight_host", "host_plan", "host", "firewall"]
+"""The runs of a new host before it becomes a member."""
+
+
+def runs(done: Played, host: str) -> list[str]:
+    return [call.module for call in done.calls if call.host == host]
+
+
+def test_the_module_runs_of_a_first_site(play: Play) -> None:
+    """The simulated manager never becomes a live one, so the run that compares the ports at the end is missing here."""
+    nodes = {"m1": Node("manager", swarm=""), "w1": Node(swarm=""), "w2": Node(swarm="")}
+    on_each_host = {"*": {}, "host": CHANGED, "firewall": CHANGED}
+    on_manager = {"cluster": {"steps": [{"action": "init", "description": "create a swarm"}]}, "networks": CHANGED, "services": CHANGED}
+    done = play("site", nodes, plans={"*": on_each_host, "m1": on_manager}, **OBJECTS)
+    assert done.returncode == 0, done.output
+    assert runs(done, "w1") == runs(done, "w2") == [*OF_EACH_HOST, "membership", "cluster_info"]
+    assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services"]
+
+
+def test_a_converged_site_takes_two_module_runs_on_each_host_with_any_kind_of_object(play: Play) -> None:
+    nodes = {"m1": Node("manager"), "m2": Node("manager"), "w1": Node()}
+    contents = {"swarm_secrets": [{"name": "password", "content": "x"}], "swarm_configs": [{"name": "web", "content": "x"}]}
+    done = play("site", nodes, plans={"*": {"*": {}}}, swarm_volumes=[{"name": "data"}], **contents, **OBJECTS)
+    assert done.returncode == 0, done.output
+    assert {host: runs(done, host) for host in nodes} == {host: ["cluster_info", "host_plan"] for host in nodes}
