@@ -17,7 +17,7 @@ UNREACHABLE = "address_unreachable"
 GONE = "address_gone"
 RUN_READDRESS = "Run the playbook readdress"
 
-_ON_EVERY_HOST = ("lo", "docker0", "docker_gwbridge")
+ON_EVERY_HOST = ("lo", "docker0", "docker_gwbridge")
 """Interfaces that exist on every host. Packets to their addresses never leave the host."""
 
 
@@ -54,7 +54,7 @@ def _gone(host: ReportedHost, cluster: Cluster) -> HostProblem:
 def _other_address(host: ReportedHost, cluster: Cluster) -> Iterator[HostProblem]:
     address = host.membership.node_addr
     others = [other.name for other in cluster.advertisers.get(address, ()) if other is not host]
-    if host.interface in _ON_EVERY_HOST or others:
+    if host.interface in ON_EVERY_HOST or others:
         cause = f"{', '.join(others)} advertises it, too" if others else f"every host has its own {host.interface}"
         reason = f"this node advertises {address}, but other nodes cannot reach it there, because {cause}{_seen(host, cluster)}"
         fix = f"Correct its swarm_address ({host.requested.advertise_addr}), then run the playbook readdress"

@@ -14,6 +14,7 @@ from ...module_utils._cluster.membership.leftovers import leftovers
 from ...module_utils._cluster.membership.ports import MANAGEMENT_PORT
 from ...module_utils._networks.definitions.address_plan import list_names
 from .._hosts.states import ADDRESS_DIFFERS, compare_states
+from .member_addresses import foreign_addresses, member_messages
 from .networks import ingress
 from .run import Run
 from .waiting_data import judge_joins, waiting_services
@@ -34,6 +35,12 @@ def addresses(run: Run, host: str) -> Json:
     return found
 
 
+def _usable_addresses(run: Run, host: str) -> Json:
+    """Return the addresses of a host without those that have a message of their own."""
+    foreign = foreign_addresses(run, host)
+    return {option: address for option, address in addresses(run, host).items() if option not in foreign}
+
+
 def restart_option(run: Run) -> Json:
     """Return the option of the modules cluster and membership that follows engine_restart."""
     return {"restart_docker": False} if run.own.engine_restart == "never" else {}
@@ -42,7 +49,7 @@ def restart_option(run: Run) -> Json:
 def states(run: Run) -> Json:
     """Return the problems of the hosts as members of the swarm, and the managers that can be unlocked."""
     own, managers, live = run.own, set(run.site.groups.managers), run.live_manager
-    hosts = [{"name": name, "info": run.info_of(name), "manager": name in managers, **addresses(run, name)} for name in run.active]
+    hosts = [{"name": name, "info": run.info_of(name), "manager": name in managers, **_usable_addresses(run, name)} for name in run.active]
     # with --limit, the live manager can be outside of this run
     if live and live not in run.active:
         hosts.append({"name": live, "info": run.info_of(live), "manager": True})
@@ -53,8 +60,11 @@ def states(run: Run) -> Json:
     acting = run.site[run.hosts.manager or run.host]
     found = compare_states(hosts, live, own.cluster_ignored_states, bool(acting.cluster_unlock_key))
     losses, doubts = judge_joins(run, joining_hosts(run))
-    problems = [*unseen, *run.hosts.address_problems, *run.hosts.join_problems, *found["problems"], *losses]
-    return {"unlock": found["unlock"], "warnings": [*found["warnings"], *doubts], "problems": problems}
+    foreign, ignored = member_messages(run)
+    # the hosts can have been read again since their comparison
+    of_addresses = dict.fromkeys([*run.hosts.address_problems, *run.hosts.join_problems, *foreign])
+    problems = [*unseen, *of_addresses, *found["problems"], *losses]
+    return {"unlock": found["unlock"], "warnings": [*ignored, *found["warnings"], *doubts], "problems": problems}
 
 
 def prepare(run: Run) -> Json:

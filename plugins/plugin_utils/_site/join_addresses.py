@@ -7,20 +7,22 @@
 from __future__ import annotations
 
 from .._hosts.addresses import is_loopback, is_missing, wrong_address
+from .member_addresses import member_messages
 from .run import Run
 
 ADDRESSES = ("cluster_advertise_addr", "cluster_data_path_addr")
 
 
 def join_problems(run: Run) -> list[str]:
-    """Return one problem for each variable with such addresses. The addresses of members are compared in _hosts/address_states.py."""
+    """Return one problem for each variable with such addresses. Those of members follow, since the same steps must not use them."""
     problems = []
     for name in ADDRESSES:
         wrong = {host: run.site[host].value(name) for host in run.active if _cannot_join(run, host, name)}
         if wrong:
             variable = run.site[next(iter(wrong))].source(name)
             problems.append(wrong_address(variable, wrong, run.reports))
-    return problems
+    of_members, _warnings = member_messages(run)
+    return [*problems, *of_members]
 
 
 def _cannot_join(run: Run, host: str, variable: str) -> bool:

@@ -27,3 +27,12 @@ def test_a_wrong_swarm_address_is_the_only_problem(play: Play) -> None:
     assert done.text.count("203.0.113.11") == 1
     assert "Set `swarm_address: eth0` for this host" in done.text
     assert done.changes == []
+
+
+def test_a_wrong_swarm_address_of_a_member_is_the_only_problem(play: Play) -> None:
+    done = play("site", {"m1": Node("manager"), "w1": Node(variables={"swarm_address": "203.0.113.12"}), "w2": Node(swarm="")})
+    assert done.returncode == 2, done.output
+    assert done.text.count("203.0.113.12") == 1
+    assert "Set `swarm_address: 10.97.0.12` for this host" in done.text
+    assert "readdress" not in done.text
+    assert done.changes == []

@@ -122,3 +122,46 @@ def test_a_run_that_joins_no_host_allows_any_address_in_the_firewall():
     plans = host_plans.requested_plans(run)
     assert plans.problems == []
     assert plans.entries[0]["options"]["peers"] == ["203.0.113.11"]
+
+
+def with_member(variables, **membership):
+    """A swarm of one manager with these variables, and a new host."""
+    member = reached_at("10.0.0.1", 1, cards=2, role="manager", **variables)
+    member["live_manager_info"]["membership"].update(data_path_addr="10.0.0.1", listen_addr="0.0.0.0:2377", **membership)
+    member["live_manager_info"]["nodes"] = [{"id": "n1", "hostname": "", "address": "10.0.0.1", "state": "ready", "role": "manager"}]
+    return run_of({"m1": member, "w1": reached_at("10.0.0.2", 2)}, planning=True)
+
+
+@pytest.mark.parametrize(
+    ("variable", "address", "reason", "value"),
+    [
+        ("swarm_address", "203.0.113.11", "is not an address of this host", "10.0.0.1"),
+        ("cluster_advertise_addr", "10.0.0.2", "is not an address of this host", "10.0.0.1"),
+        ("swarm_address", "127.0.0.1", "is a loopback address", "10.0.0.1"),
+        ("swarm_data_path_addr", "fd00::9", "is not an address of this host", "10.0.0.1"),
+        ("swarm_listen_addr", "10.0.9.1", "is not an address of this host", '"0.0.0.0:2377"'),
+    ],
+)
+def test_a_member_with_an_address_that_it_lacks_gets_a_line_that_works(variable, address, reason, value):
+    run = with_member({variable: address})
+    (problem,) = cluster.states(run)["problems"]
+    assert problem.startswith(f"m1: {variable} {address} {reason}")
+    assert problem.endswith(f"Set `{variable}: {value}` for this host.")
+    assert run.result(HOSTS_RESULT)["before_plan"] == []
+    assert {"firewall", "cluster"}.isdisjoint(host_plans.requested_plans(run).phases)
+    assert cluster.states(with_member({variable: value.strip('"')}))["problems"] == []
+
+
+@pytest.mark.parametrize("address", ["10.0.1.1", "eth1"])
+def test_a_member_can_move_to_another_address_of_its_host(address):
+    (problem,) = cluster.states(with_member({"swarm_address": address}))["problems"]
+    assert "run the playbook readdress" in problem
+
+
+def test_the_address_of_a_router_can_be_accepted():
+    run = with_member({"swarm_address": "203.0.113.11", "cluster_ignored_states": ["address_differs"]})
+    states = cluster.states(run)
+    assert states["problems"] == []
+    assert [warning.partition(". ")[0] for warning in states["warnings"]] == [
+        "m1: swarm_address 203.0.113.11 is not an address of this host"
+    ]
