@@ -79,6 +79,11 @@ steps:
   returned: always
   type: list
   elements: dict
+_jobs:
+  description: The jobs with a schedule in the swarm, each with C(name), C(stack) and C(is_owned).
+  returned: success
+  type: list
+  elements: dict
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.apply import TimersWork, options

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ...module_utils._base.core import renames
-from .ignored_limits import Scope, asks_for_dry_run, asks_for_fewer_hosts, overridden_option
+from .ignored_limits import Scope, asks_for_dry_run, asks_for_fewer_hosts, may_ask_for_dry_run, overridden_option
 from .names import meant_variable, one_typo
 from .playbooks import PLAYBOOKS, Playbook
 
@@ -107,6 +107,8 @@ def _ignored_limit(command: Command, extra: Extra) -> MistypedVariable | None:
     words = [word for word in _words(extra.name) if word != "swarm" and word not in playbook.words]
     if asks_for_dry_run(words, extra.value, command.scope):
         return MistypedVariable(extra, USE_CHECK, certain=True, widens_run=True)
+    if may_ask_for_dry_run(words, extra.value, command.scope):
+        return MistypedVariable(extra, USE_CHECK, certain=False)
     node_variable = _variable_for("node", {playbook.stem(name): name for name in command.own})
     if command.gives(node_variable) or not asks_for_fewer_hosts(words, extra.value, command.scope):
         return None
@@ -138,6 +140,9 @@ def _loose_words(command: Command, extra: Extra) -> MistypedVariable:
 def _of_other_playbook(command: Command, extra: Extra, name: str) -> MistypedVariable | None:
     if command.playbook.name == "site" and name in ("stack", "service") and not extra.file:
         return MistypedVariable(extra, f"It applies the whole inventory. For one {name}, run the playbook {name}.", certain=False)
+    own = command.playbook.name
+    if {own, name} == {"stack", "service"} and command.gives(own) and not extra.file:
+        return MistypedVariable(extra, f"It deploys what the variable {own} names. For a {name}, run the playbook {name}.", certain=False)
     if extra.file or command.playbook.deploys:
         return None
     for playbook in PLAYBOOKS.values():

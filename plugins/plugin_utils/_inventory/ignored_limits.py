@@ -15,6 +15,13 @@ from typing import Any
 DRY_RUN_WORDS = ("check", "check_mode", "check_only", "dry", "dry_run", "noop", "plan_only", "preview", "simulate")
 HOST_WORDS = ("node", "host", "hostname", "manager", "worker", "server", "group", "target", "limit", "only")
 TRUE = ("true", "yes", "y", "on", "1")
+FALSE = ("false", "no", "n", "off", "0")
+APPLY_WORDS = ("apply", "apply_changes", "apply_plan", "make_changes", "execute")
+MODE_WORDS = ("mode", "run_mode", "action")
+DRY_RUN_MODES = ("check", "check_mode", "check_only", "dry", "dry_run", "noop", "plan_only")
+DOUBTFUL_APPLY_WORDS = ("deploy", "run", "commit", "change", "changes")
+DOUBTFUL_MODES = ("plan", "preview", "simulate", "diff")
+"""An application can have a switch or a mode with such a name."""
 
 
 @dataclass(frozen=True)
@@ -29,9 +36,28 @@ class Scope:
 
 def asks_for_dry_run(words: list[str], value: Any, scope: Scope) -> bool:
     """Return whether a variable, with these words in its name, asks for a dry run that the run is not."""
-    if scope.check_mode or str(value).lower() not in TRUE:
+    if scope.check_mode:
         return False
-    return "".join(words) in (word.replace("_", "") for word in DRY_RUN_WORDS)
+    if str(value).lower() in TRUE:
+        return _is_among("".join(words), DRY_RUN_WORDS)
+    return _declines_changes("".join(words), str(value).lower(), APPLY_WORDS, DRY_RUN_MODES)
+
+
+def may_ask_for_dry_run(words: list[str], value: Any, scope: Scope) -> bool:
+    """Return whether a variable can mean a dry run that the run is not, or something else."""
+    return not scope.check_mode and _declines_changes("".join(words), str(value).lower(), DOUBTFUL_APPLY_WORDS, DOUBTFUL_MODES)
+
+
+def _declines_changes(name: str, value: str, switches: Collection[str], modes: Collection[str]) -> bool:
+    """Return whether a variable turns off one of the `switches`, or chooses one of the `modes`."""
+    if value in FALSE:
+        return _is_among(name, switches)
+    return _is_among(name, MODE_WORDS) and _is_among(value, modes)
+
+
+def _is_among(text: str, known: Collection[str]) -> bool:
+    """Return whether a text is one of the known ones, however its words are joined."""
+    return re.sub("[-_]", "", text) in (word.replace("_", "") for word in known)
 
 
 def asks_for_fewer_hosts(words: list[str], value: Any, scope: Scope) -> bool:

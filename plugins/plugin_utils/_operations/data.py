@@ -15,6 +15,7 @@ from ...module_utils._backups.restore_and_move.commands import command, start_co
 from ...module_utils._backups.restore_and_move.model import MOVE, UNDO, LocationRequest, RestoreRequest
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from .._runtime.ansible_internals import extra_variables
 from .._site.networks import present
 from .._site.run import Run
 from .switch_steps import Operation
@@ -69,7 +70,8 @@ def restore_volume(run: Run) -> Json:
 def drill(run: Run) -> Json:
     """Check the variables of a drill. None of them makes it a restore. Raises SwarmError."""
     test = run.own.value("restore_volume_test_command")
-    return _restore(run, _request(run, DRILL), run.own.value("restore_volume_node"), ["sh", "-c", test] if test else [])
+    decision = _restore(run, _request(run, DRILL), run.own.value("restore_volume_node"), ["sh", "-c", test] if test else [])
+    return {**decision, "warnings": _ignored("a drill", "undo_restore", "replaced")}
 
 
 def undo_restore(run: Run) -> Json:
@@ -82,7 +84,14 @@ def undo_restore(run: Run) -> Json:
     host = run.own.value("restore_volume_node")
     if host and not replaced:
         raise SwarmError("restore_volume_node: an undo finds the node of the earlier data. Remove it, or also set restore_volume_replaced.")
-    return _restore(run, replace(_request(run, UNDO), replaced=replaced), host, [])
+    decision = _restore(run, replace(_request(run, UNDO), replaced=replaced), host, [])
+    return {**decision, "warnings": _ignored("an undo", "restore_volume", "snapshot", "empty", "leave_data")}
+
+
+def _ignored(work: str, playbook: str, *options: str) -> list[str]:
+    """Warn about the extra variables of the role restore_volume that only another `playbook` reads."""
+    typed = [f"restore_volume_{option}" for option in options if f"restore_volume_{option}" in extra_variables()]
+    return [f"{variable}: {work} ignores this variable. Remove it, or use the playbook {playbook}." for variable in typed]
 
 
 def _request(run: Run, purpose: str) -> RestoreRequest:
@@ -148,7 +157,10 @@ def list_snapshots(run: Run) -> Json:
         _check_name(wanted, sorted({name for name, _repository in seen}))
     if not backups:
         raise SwarmError("swarm_backups: no host of this run has a backup. Add one, and run the playbook site.")
-    return {"backups": backups}
+    warnings = _ignored("the list of snapshots", "restore_volume", "snapshot", "node", "empty", "leave_data")
+    warnings += _ignored("the list of snapshots", "drill", "test", "test_command")
+    warnings += _ignored("the list of snapshots", "undo_restore", "replaced")
+    return {"backups": backups, "warnings": warnings}
 
 
 def restored_services(run: Run) -> Json:

@@ -25,6 +25,7 @@ from .._runtime.files import write_file
 from .._runtime.vault import plain_content
 from .approval import compare_plans, parse_plan
 from .floating import update_warnings
+from .former_jobs import former_job_warnings
 from .markdown import markdown
 from .plan import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
 from .run import Run
@@ -115,8 +116,14 @@ def reviewed_plan(run: Run) -> SitePlan:
     unplanned = () if run.selection else tuple(host for host in run.targeted if host not in run.active)
     plan = replace(whole_plan(run), unplanned=unplanned, subject=str(run.selection.get("subject", "")))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
-    parts = (part for result in host_results(run).values() for part in result.get("plans", {}).values())
-    warnings = (*plan.warnings, *update_warnings(run, parts), *template_warnings(run), *scope_warnings(run))
+    parts = [part for result in host_results(run).values() for part in result.get("plans", {}).values()]
+    warnings = (
+        *plan.warnings,
+        *update_warnings(run, parts),
+        *former_job_warnings(run, parts),
+        *template_warnings(run),
+        *scope_warnings(run),
+    )
     plan = _without_renewals(run, replace(plan, warnings=warnings, scope=scope_of(run, plan)))
     if plan.problems:
         return plan

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 import shutil
 from contextlib import suppress
@@ -15,8 +14,10 @@ from typing import Any
 
 from ..._base.core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
 from ..._base.core.errors import SwarmError
+from ..._base.core.item import owned
 from ..._base.core.lock_holder import run_option
 from ..._base.core.plan import Plan, Step
+from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
@@ -93,12 +94,12 @@ class TimersWork(Reconciliation[Timers]):
 
     def _read_jobs(self) -> list[Service] | None:
         """List the jobs with a schedule. None if this host is no live manager, for example before it joins."""
-        if not self.requested.is_manager or self.requested.only_listed:
+        if not self.requested.is_manager:
             return None
         with suppress(SwarmError):
             engine = self._params.get(client.OPEN_ENGINE) or reading_engine(self._params)
             if engine.get("/info")["Swarm"].get("ControlAvailable"):
-                listed = engine.get("/services", {"filters": json.dumps({"label": [SCHEDULE_LABEL]})})
+                listed = engine.get("/services", {"filters": {"label": [SCHEDULE_LABEL]}})
                 return [service for service in listed or () if schedule_of(service)]
         return None
 
@@ -145,6 +146,13 @@ class TimersWork(Reconciliation[Timers]):
                 values["env"] = urls
             shown[name] = values
         return shown
+
+    def results(self, state: Timers) -> Document:
+        jobs = []
+        for job in state.jobs or ():
+            spec = job["Spec"]
+            jobs.append({"name": spec["Name"], "stack": stack_of(job), "is_owned": owned(spec["Labels"])})
+        return {"_jobs": jobs}
 
 
 def _settings_file(name: str) -> str:
