@@ -45,10 +45,10 @@ def test_a_subnet_in_use_on_hosts_is_refused(cluster: Machines, ansible: Ansible
     ).refused()
     lines = message.splitlines()
     all_nodes = ", ".join(cluster.nodes)
-    assert any("networks[2] (on-route)" in line and f"192.168.77.0/24 (route on eth1 of {worker})." in line for line in lines), message
-    assert any("networks[3] (on-nameserver)" in line and f"192.168.99.9/32 (nameserver of {worker})." in line for line in lines), message
-    assert any("networks[4] (on-card)" in line and f"10.97.0.0/24 (route on eth0 of {all_nodes})." in line for line in lines), message
-    assert any("networks[5] (on-bridge)" in line and "172.17.0.0/16 of network bridge" in line for line in lines), message
+    assert any("network on-route" in line and f"192.168.77.0/24 (route on eth1 of {worker})." in line for line in lines), message
+    assert any("network on-nameserver" in line and f"192.168.99.9/32 (nameserver of {worker})." in line for line in lines), message
+    assert any("network on-card" in line and f"10.97.0.0/24 (route on eth0 of {all_nodes})." in line for line in lines), message
+    assert any("network on-bridge" in line and "172.17.0.0/16 of network bridge" in line for line in lines), message
 
 
 @pytest.mark.usefixtures("unchanged")

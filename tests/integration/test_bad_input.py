@@ -99,11 +99,14 @@ SITE: dict[str, tuple[Any, str]] = {
         {"live-restore": True},
         "all 3 hosts: /etc/docker/daemon.json: live-restore is true. The Engine of this host would not start again",
     ),
-    "swarm_published": ([{"port": 8080, "sources": ["10.0.0.300"]}], "all 3 hosts: published[0].sources[0]: '10.0.0.300' is not valid."),
+    "swarm_published": (
+        [{"port": 8080, "sources": ["10.0.0.300"]}],
+        "all 3 hosts: swarm_published[0].sources[0]: '10.0.0.300' is not valid.",
+    ),
     "swarm_settings": ({"subnet_size": 26}, "swarm: subnet_size is 24, not 26. This setting is fixed when the swarm is created."),
     "swarm_networks": (
         [{"name": "story", "subnets": [{"subnet": "10.20.1.128/25"}]}],
-        "networks[0] (story): subnet 10.20.1.128/25 overlaps 10.20.1.0/24 of network front.",
+        "network story: subnet 10.20.1.128/25 overlaps 10.20.1.0/24 of network front.",
     ),
     "swarm_services": (
         [{"name": "story", "image": IMAGE, "publish": [{"target_port": 8080, "published_port": 8080}]}],

@@ -96,7 +96,7 @@ def addresses(cluster: Machines, service: str) -> dict[str, str]:
         pytest.param(
             [config("wire-config", str(WIRE), "eth9", RANGES)],
             SWARM_WIDE[:1],
-            ["networks[0] (wire-config): parent interface eth9 does not exist on"],
+            ["network wire-config: parent interface eth9 does not exist on"],
             id="missing-parent",
         ),
         pytest.param(

@@ -257,6 +257,15 @@ def _network(text: str) -> ipaddress.IPv4Network | ipaddress.IPv6Network | None:
         return None
 
 
+def _in_range(address: str, addresses: str) -> bool | None:
+    """Return whether an address is in a range such as 10.0.0.1-10.0.0.9. None if that is not known."""
+    first, _dash, last = addresses.partition("-")
+    try:
+        return ipaddress.IPv4Address(first) <= ipaddress.IPv4Address(address) <= ipaddress.IPv4Address(last or first)
+    except ValueError:
+        return None
+
+
 def _port(value: str, port: int) -> bool:
     for part in value.split(","):
         first, colon, last = part.partition(":")
@@ -316,6 +325,8 @@ SIMPLE: Mapping[str, Callable[[str, Packet], bool | None]] = {
     "--family": lambda value, packet: value == "4",
     "-s": lambda value, packet: inside(packet.source, value),
     "-d": lambda value, packet: inside(packet.destination, value),
+    "--src-range": lambda value, packet: _in_range(packet.source, value),
+    "--dst-range": lambda value, packet: _in_range(packet.destination, value),
     "-i": lambda value, packet: _interface(value, packet.incoming),
     "-o": lambda value, packet: _interface(value, packet.outgoing),
     "--dport": lambda value, packet: _port(value, packet.port),

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
@@ -38,6 +39,8 @@ def find_drops(saved: str, ports: Iterable[str], limits: Sequence[Published], ad
     if not saved:
         return []
     ruleset = parse(saved)
+    # the members of the sets are not read, but a list of clients does not have every address
+    for_any_client = replace(ruleset, sets=dict.fromkeys(re.findall(r"--match-set (\S+) src ", saved), ()))
     found: dict[tuple[str, tuple[str, ...]], list[str]] = {}
     for name in ports:
         number, _slash, protocol = name.partition("/")
@@ -45,7 +48,7 @@ def find_drops(saved: str, ports: Iterable[str], limits: Sequence[Published], ad
         rules: dict[str, list[str]] = {}
         clients = limit.sources[4] if limit else (ANY_CLIENT,)
         for source in clients:
-            rule = _denying_rule(ruleset, Packet(protocol, int(number)), source, addresses)
+            rule = _denying_rule(ruleset if limit else for_any_client, Packet(protocol, int(number)), source, addresses)
             if rule:
                 rules.setdefault(rule, []).append(source)
         for rule, sources in rules.items():

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.apply_manager import ASSUMED
 from .._inventory.variables import locate
-from .._runtime.messages import without_positions
+from .._runtime.messages import with_variables
 from .._stacks.request import load_stacks
 from .answers import plan_warnings
 from .backup_warnings import backup_warnings
@@ -70,6 +70,7 @@ def requested_plans(run: Run) -> HostPlans:
         found.warnings += plan_warnings(run)
         found.warnings += backup_warnings(run)
         found.warnings += omitted_timers(run)
+    found.problems = [with_variables(problem, run.own.source) for problem in found.problems]
     found.problems += run.site.problems
     found.warnings += run.site.warnings
     return found
@@ -109,7 +110,7 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
         if phase == "host":
             warnings += mtu_warnings(run)
         messages = {"problems": [locate(problem, lists) for problem in plan["problems"]], "warnings": warnings}
-        if phase == "stacks":
-            messages = {kind: [*map(without_positions, texts)] for kind, texts in messages.items()}
+        for kind, texts in messages.items():
+            messages[kind] = [with_variables(text, run.own.source) for text in texts]
         found[name] = {**plan, **messages, "phase": phase}
     return found

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.http_checks.answers import read_answers, show_answers
 from ...module_utils._services.rollout.unverified import summarize
+from .._runtime.this_run import COMMON_TIMEOUT
 from .answers import compares
 from .run import Run
 
@@ -22,3 +23,12 @@ def release_options(run: Run) -> Json:
     if note and run.in_site and compares(run):
         options["_noted"] = show_answers(summarize(read_answers(note["answers"])))
     return options
+
+
+def timeout_option(run: Run, role: str) -> Json:
+    """Return the name of the timeout for messages, if the user has set the variable of the role. It overrides the common one."""
+    # restart and rollback change the services of a stack with the timeout of stacks
+    variable = "stacks_wait_timeout" if run.selection.get("kind") == "stack" else f"{role}_wait_timeout"
+    # the default of each role is a template with the common variable
+    is_own = run.own.source(variable) == variable and COMMON_TIMEOUT not in str(run.own.raw[variable])
+    return {"_timeout_name": variable} if is_own else {}

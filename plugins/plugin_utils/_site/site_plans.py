@@ -19,6 +19,7 @@ from ...module_utils._cluster.nodes.model import NODE, read_node
 from ...module_utils._cluster.nodes.plan import RequestedNodes, joining_node, plan_nodes
 from ...module_utils._networks.definitions.address_plan import list_names
 from .._preflight.hosts import REGISTERED
+from .._runtime.messages import without_positions
 from . import cluster, engine, hosts, networks, volumes
 from .groups import CHOICE_VARIABLE
 from .node_names import node_names
@@ -207,8 +208,9 @@ def plan_listed_nodes(requested: Sequence[Json], listed: Sequence[Json]) -> Json
         members = [read_node(_document(node)) for node in listed]
         plan = plan_nodes(wanted, (*members, *joining))
     except SwarmError as error:
-        return {**planned([]), "problems": str(error).splitlines()}
-    shown = {"steps": [step.shown() for step in plan.steps], "problems": [*map(str, plan.problems)], "warnings": list(plan.warnings)}
+        return {**planned([]), "problems": without_positions(str(error)).splitlines()}
+    problems = [without_positions(str(problem)) for problem in plan.problems]
+    shown = {"steps": [step.shown() for step in plan.steps], "problems": problems, "warnings": list(plan.warnings)}
     return {**planned([]), **shown}
 
 

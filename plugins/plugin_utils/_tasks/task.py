@@ -19,6 +19,7 @@ from ...module_utils._base.core.table import Json
 from .._inventory.module_options import long_forms
 from .._runtime.ansible_internals import host_variables, without_origin
 from .._runtime.interpreter import execute_module
+from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, readable, remember
 from .._site.engine import planned_drains
 from .._site.last_deploy import with_last_deploy
@@ -174,7 +175,7 @@ def with_phase(run_module: ActionRun) -> ActionRun:
         if not task.reads:
             problems += run.site.problems
         if problems:
-            return refusal(action, problems)
+            return refusal(action, [with_variables(problem, run.own.source) for problem in problems])
         # module_defaults can add options, such as docker_host
         own = {name: value for name, value in given.items() if name != PHASE}
         action._task.args = {**own, **(options or {})}
@@ -203,6 +204,8 @@ def _for_output(action: Any, run: Run, result: Json) -> Json:
             # the plan has shown each diff once for all hosts
             result["diff"] = []
         return result
+    if isinstance(result.get("msg"), str):
+        result["msg"] = with_variables(result["msg"], run.own.source)
     if not run.in_site:
         return result
     # the message is what the user needs, not our task or all objects of the module

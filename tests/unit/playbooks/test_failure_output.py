@@ -80,3 +80,15 @@ def test_the_plan_for_a_new_server_says_what_it_cannot_test_and_that_dns_leads_e
     done = play("site", nodes, "--check", "--skip-tags", "preflight", plans={"*": {"services": create}}, swarm_checks=checks, **WEB)
     assert "Not tested yet: whether the registries have the images" in done.text, done.output
     assert "which is no host of the swarm. Correct its DNS record" in done.text
+
+
+def test_a_warning_of_the_plan_and_of_the_module_has_the_name_of_the_service(play, monkeypatch):
+    answers = conftest.answers
+    warned = {"changed": True, "warnings": ["services[0] (web): it has start-first, but no health check."]}
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "services": warned})
+    plans = {"m1": {"services": {**conftest.CHANGED, "warnings": ["services[0] (web): its tasks wait for a node."]}}}
+    done = play("service", {"m1": Node("manager")}, service="web", plans=plans, services_wait_timeout=9, **WEB)
+    assert done.text.count("service web: its tasks wait for a node.") == 1, done.output
+    assert done.text.count("service web: it has start-first") == 1, done.output
+    assert "services[0]" not in done.output
+    assert done.of("services")["m1"]["_timeout_name"] == "services_wait_timeout"

@@ -97,7 +97,7 @@ def test_five_mistakes_in_five_areas_are_reported_by_one_run_that_changes_nothin
         "shop.yml:1: swarm_netwroks: unknown variable. Did you mean swarm_networks?",
         "shop.yml:6: swarm_services[0].replica: unknown option. Did you mean replicas?",
         "shop.yml:9: swarm_secrets[1].digest: 'sometimes' is not valid. Use true or false.",
-        "shop.yml:11: configs[0] (web): the config has no content. Set `content`.",
+        "shop.yml:11: config web: the config has no content. Set `content`.",
         "w1: firewall: SSH would be blocked. Add the client to the peers.",
     ]
     assert [message for message in expected if message not in done.text] == [], done.output

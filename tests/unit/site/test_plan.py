@@ -156,7 +156,7 @@ NODES = [
         ({"id": "id-w1", "availability": "drain"}, ["drain node w1"], []),
         ({"id": "", "labels": {"zone": "a"}}, ["update node w1: labels (zone added)"], []),
         ({"id": "id-m1", "role": "worker"}, ["demote node m1"], ["node m1: it is the last manager. Promote another node first."]),
-        ({"id": "id-w1", "role": "boss"}, [], ["nodes[0] (w1).role: 'boss' is not valid. Use one of worker, manager."]),
+        ({"id": "id-w1", "role": "boss"}, [], ["node w1.role: 'boss' is not valid. Use one of worker, manager."]),
     ],
     ids=["unchanged", "drained", "new host", "last manager", "invalid value"],
 )

@@ -55,7 +55,46 @@ def test_a_source_that_passes_is_not_named(rules, source):
     assert note.endswith("outside clients of 9000/tcp.")
 
 
-@pytest.mark.parametrize("rules", ["-A DOCKER-USER -j RETURN", "-A DOCKER-USER -p tcp -m conntrack --ctorigdstport 25 -j DROP"])
+@pytest.mark.parametrize(
+    "rules",
+    [
+        f"{PRIVATE}-A DOCKER-USER -s 172.16.0.0/12 -j RETURN\n{DROP}",
+        "-A DOCKER-USER ! -s 203.0.113.5/32 -i eth0 -j DROP",
+        "-A DOCKER-USER -i eth0 -m iprange ! --src-range 203.0.113.1-203.0.113.3 -j DROP",
+        "-A DOCKER-USER -i eth0 -p tcp -m multiport --dports 8000,9000 -j REJECT --reject-with tcp-reset",
+        "-A DOCKER-USER -i eth+ -m state --state NEW -j DROP",
+        '-A DOCKER-USER -o docker_gwbridge -m comment --comment "no clients" -j DROP',
+        "-A DOCKER-USER -g own\n-A own -p tcp -m tcp --dport 443 -j RETURN\n-A own -j LOG\n-A own -j DROP",
+    ],
+    ids=["private subnets", "one client", "a range", "ports", "any card", "the bridge", "a chain"],
+)
+def test_no_port_is_called_open_behind_a_common_rule(rules):
+    listed, other = notes(rules)
+    assert listed.endswith("drops the IPv4 packets of 198.51.100.0/24, which swarm_published allows for 8000/tcp.")
+    assert other.endswith("outside clients of 9000/tcp.")
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        "-A DOCKER-USER -m set ! --match-set office src -j DROP",
+        "-A DOCKER-USER -m set --match-set office src -j RETURN\n-A DOCKER-USER -j DROP",
+    ],
+)
+def test_a_set_of_allowed_clients_closes_a_port_but_can_have_the_listed_source(rules):
+    (note,) = notes(rules)
+    assert note.endswith("outside clients of 9000/tcp.")
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        "-A DOCKER-USER -j RETURN",
+        "-A DOCKER-USER -p tcp -m conntrack --ctorigdstport 25 -j DROP",
+        "-A DOCKER-USER -m iprange --src-range 203.0.113.1-203.0.113.3 -j DROP",
+        "-A DOCKER-USER -m set --match-set banned src -j DROP",
+    ],
+)
 def test_other_rules_leave_the_port_open(rules):
     assert notes(rules) == ["Any client can reach 9000/tcp. To limit the clients, set swarm_published."]
 
