@@ -131,6 +131,13 @@ def task_warnings(result: Mapping[str, Any]) -> list[str]:
         return []
 
 
+def warning_text(warning: Any) -> str:
+    """Return the text of one of the `warnings` in the result of a module. Empty if it is Ansible's own."""
+    with suppress(*CHANGED_INTERFACE):
+        return "".join(_warning_texts([warning]))
+    return ""
+
+
 def _deferred_warnings() -> list[Any]:
     # the class moved during 2.19
     deferred = getattr(display, "_DeferredWarningContext", None) or display._display_utils.DeferredWarningContext

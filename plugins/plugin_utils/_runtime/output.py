@@ -20,7 +20,7 @@ from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
-from .ansible_internals import extra_variables, handles_failure, short_error, task_warnings, without_origin
+from .ansible_internals import extra_variables, handles_failure, short_error, task_warnings, warning_text, without_origin
 from .messages import without_positions
 from .node_names import with_node_names
 
@@ -43,6 +43,8 @@ def readable(run_action: ActionRun) -> ActionRun:
             return run_action(action, tmp, task_vars)
         with with_node_names(action):
             result = run_action(action, tmp, task_vars)
+        if result.get("warnings"):
+            result["warnings"] = [_with_names(warning) for warning in result["warnings"]]
         for warning in task_warnings(result):
             warn(warning)
         if not result.get("failed") or getattr(action, "is_nested", False):
@@ -51,6 +53,13 @@ def readable(run_action: ActionRun) -> ActionRun:
         return _printed_once(action._task, result, task_vars or {})
 
     return run
+
+
+def _with_names(warning: Any) -> Any:
+    """Return the warning of a module with the names of its objects. Any other warning stays as Ansible has stored it."""
+    text = warning_text(warning)
+    named = without_positions(text)
+    return warning if named == text else named
 
 
 def _printed_once(task: Any, result: Json, variables: Json) -> Json:

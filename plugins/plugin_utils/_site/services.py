@@ -17,7 +17,7 @@ from .._stacks.request import load_stacks
 from .answers import compares, service_checks
 from .networks import absent, host_addresses, names, present, requested_ingress
 from .ports import listeners_option
-from .release_options import release_options
+from .release_options import release_options, timeout_option
 from .run import Run
 from .service_backups import backups_option
 from .variables import Variables
@@ -176,6 +176,7 @@ def services(run: Run) -> Json | None:
         **_references(run, "services"),
         **_tests(run),
         **release_options(run),
+        **timeout_option(run, "services"),
         **_backups(run),
         **listeners_option(run),
         **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
@@ -188,6 +189,7 @@ def stacks(run: Run) -> Json | None:
         return None
     options = {"stacks": run.own.stacks_list, "_host_addresses": host_addresses(run), **_tests(run)}
     options.update(release_options(run))
+    options.update(timeout_option(run, "stacks"))
     options.update(_backups(run))
     options.update(listeners_option(run))
     if run.check_mode or run.planning:

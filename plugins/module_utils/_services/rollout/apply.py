@@ -101,6 +101,7 @@ class ServicesWork(ManagerWork[Services]):
             pins=module.params["_pins"],
             only_possible=self.only_possible,
             wait_timeout=float(module.params["wait_timeout"]) if self.waits else None,
+            timeout_name=module.params["_timeout_name"],
             logins=Logins(self._credentials, resent_hosts),
             **planned_objects(planned),
         )

@@ -123,6 +123,7 @@ class RequestedServices:
     force: Mapping[str, int] = field(default_factory=dict)
     only_possible: bool = False
     wait_timeout: float | None = None
+    timeout_name: str = "wait_timeout"
     logins: Logins = field(default_factory=Logins)
     former: Mapping[str, Item] = field(default_factory=dict)
     planned_encryption: Mapping[str, bool] = field(default_factory=dict)
@@ -222,7 +223,7 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     draft.problems += ports_of_several_services(draft.after, present)
     draft.warnings += names_of_several_services(draft.after, draft.changed)
     draft.warnings += unreachable_by_traefik(draft.after, draft.changed)
-    draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout)
+    draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout, requested.timeout_name)
     draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
     unchanged = [draft.after[item.name] for item in present if item.name not in draft.changed and item.name not in draft.resent]
     draft.warnings += requested.logins.warnings(unchanged)

@@ -150,13 +150,16 @@ def _aliases(services: Mapping[str, Item]) -> dict[str, Aliases]:
     }
 
 
-def monitor_warnings(present: Iterable[Item], after: Mapping[str, Item], changed: Container[str], wait_timeout: float | None) -> list[str]:
+def monitor_warnings(
+    present: Iterable[Item], after: Mapping[str, Item], changed: Container[str], wait_timeout: float | None, timeout_name: str
+) -> list[str]:
     """Return warnings for services whose monitor time is longer than the wait: the run would fail although the new tasks run.
 
     `wait_timeout` is in seconds, None if the run does not wait.
     """
     if wait_timeout is None:
         return []
+    timeout = "swarm_wait_timeout, or the option wait_timeout of the module" if timeout_name == "wait_timeout" else timeout_name
     warnings = []
     for item in present:
         values = after[item.name].values
@@ -164,7 +167,7 @@ def monitor_warnings(present: Iterable[Item], after: Mapping[str, Item], changed
         if item.name in changed and values["mode"] not in JOBS and monitor >= wait_timeout * SECOND:
             warnings.append(
                 f"{item.where}: Docker monitors new tasks for {MONITOR.show(monitor)} (update_config.monitor), but the run waits only "
-                f"{wait_timeout:g} s and will fail. Raise swarm_wait_timeout, or the option wait_timeout of the module."
+                f"{wait_timeout:g} s and will fail. Raise {timeout}."
             )
     return warnings
 
