@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system import distribution
@@ -12,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.insta
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_system import denies_sockets, kernel_companions
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import Software, plan_upgrade
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor import notes
 
 DEBIAN = {"/etc/os-release": 'ID=debian\nVERSION_ID="13"\n'}
 ROCKY = {"/etc/os-release": 'ID=rocky\nID_LIKE="rhel centos fedora"\nVERSION_ID="10.1"\n'}
@@ -41,6 +44,17 @@ class Server:
 @pytest.mark.parametrize(("files", "packages"), [(APPARMOR, ["apparmor"]), ({**APPARMOR, "/sbin/apparmor_parser": ""}, []), ({}, [])])
 def test_apparmor_comes_with_docker_if_the_kernel_has_it(files, packages):
     assert kernel_companions(Server({**DEBIAN, **files}), "apt", "6.12.48") == packages
+
+
+def test_doctor_names_the_hosts_whose_containers_run_without_apparmor():
+    servers = {"bare": APPARMOR, "complete": {**APPARMOR, "/sbin/apparmor_parser": ""}, "selinux": {}}
+    hosts = []
+    for name, files in servers.items():
+        settings = {"lacks_apparmor": distribution.lacks_apparmor_parser(Server({**DEBIAN, **files}))}
+        hosts.append(SimpleNamespace(name=name, evidence={"settings": settings}))
+    (note,) = notes._unconfined(SimpleNamespace(active=hosts))
+    assert note.host == "bare"
+    assert "the package apparmor is missing" in note.text
 
 
 @pytest.mark.parametrize(("default", "releases"), [("", [OLD, NEW]), (NEW, [OLD, NEW]), (OLD, [OLD])])
