@@ -42,8 +42,14 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_in
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import LockState
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import UNCHECKED, UNREAD_HEALTH, readable, take
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import begin_operation, end_with_ansible, this_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import (
+    begin_operation,
+    describe_run,
+    end_with_ansible,
+    this_run,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.early_checks import is_settled, kept_baseline, kept_comparison
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import (
     compared_services,
     end_with_failed_checks,
@@ -55,14 +61,19 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.node_names im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.verification import resumed_note, unverified_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.check_waits import await_aloud
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import (
+    CHECKS,
+    CONNECTION_OPTIONS,
+    DEPLOY,
+    outcomes_of,
+    together,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 NOTE = "note"
 COMPARE = "compare"
 READ = "read"
 WHOLE_RUN = "run"
-CONNECTION_OPTIONS = ("docker_host", "timeout")
-"""`module_defaults` can set them."""
 
 
 class ActionModule(ActionBase):
@@ -126,6 +137,8 @@ class ActionModule(ActionBase):
             return {}
         if self._step == COMPARE and self._scope not in self._notes:
             return {}
+        if self._step == COMPARE and self._judges_release and is_settled(self._run, self._baseline()):
+            return {}
         request = self._request()
         if options.get("errand"):
             remote_check = RemoteCheck.read(options["errand"])
@@ -166,7 +179,9 @@ class ActionModule(ActionBase):
         urls_work = request.before is not None and not rules.worse_answers(request.before, urls)
         verifies = self._services_to_verify() if urls_work else []
         try:
-            results = self._await_services(replace(request, verifies=verifies)) if self._run.live_manager else CheckResults()
+            results = CheckResults()
+            if self._run.live_manager:
+                results = self._await_services(replace(request, verifies=verifies), self._early_results(request), is_last=urls_work)
         except SwarmError as error:
             if self._step == COMPARE:
                 raise
@@ -192,6 +207,12 @@ class ActionModule(ActionBase):
             # one verdict for all: a URL fails together with the service behind it, which can need a rollback
             return {"errands": remote_checks, "answers": show_answers(answers)}
         return self._judge(request, answers, verified=urls_work and results.verified)
+
+    def _early_results(self, request: Request) -> CheckResults | None:
+        """Return what the manager has answered together with the plan, or with the last change."""
+        if not self._judges_release:
+            return None
+        return kept_baseline(request) if self._step == NOTE else kept_comparison()
 
     def _collect(self, request: Request) -> Json:
         """Add the answers of the remote checks to the baseline, or judge them."""
@@ -238,7 +259,7 @@ class ActionModule(ActionBase):
         if failed:
             return self._fail(request, failed, replace(now, answers=answers))
         if not verified and self._services_to_verify():
-            self._ask_services(Request(ports=False, only_services=[], verifies=self._services_to_verify()))
+            self._ask_services(Request(ports=False, only_services=[], verifies=self._services_to_verify()), is_last=True)
         return {}
 
     def _fail(self, request: Request, failed: list[Answer], now: CheckResults) -> Json:
@@ -299,24 +320,37 @@ class ActionModule(ActionBase):
         result: Json = self._execute_module("meshwork.swarm.services", arguments, task_vars=self._variables)
         return result
 
-    def _await_services(self, request: Request) -> CheckResults:
-        """Run the module until nothing is worse or the time is over. It cannot print while it waits, so it runs several times."""
+    def _await_services(self, request: Request, early: CheckResults | None = None, is_last: bool = False) -> CheckResults:
+        """Run the module until nothing is worse or the time is over. It cannot print while it waits, so it runs several times.
+
+        The `early` results count as its first run.
+        """
         rounds: list[CheckResults] = []
 
         def ask(seconds: float) -> Sequence[Answer]:
-            # after a failure, one run of the module does not verify a release
-            verifies = [] if rounds else request.verifies
-            rounds.append(self._ask_services(replace(request, seconds=seconds, verifies=verifies)))
+            if rounds:
+                # after a failure, one run of the module does not verify a release
+                rounds.append(self._ask_services(replace(request, seconds=seconds, verifies=[])))
+            else:
+                rounds.append(early or self._ask_services(replace(request, seconds=seconds), is_last))
             return rounds[-1].answers
 
         await_aloud(ask, request.before, request.seconds)
         return rounds[-1]
 
-    def _ask_services(self, request: Request) -> CheckResults:
-        options = self._connection_options()
+    def _ask_services(self, request: Request, is_last: bool = False) -> CheckResults:
+        """Run the module. If the request `is_last` in a deploy and finds nothing worse, the same run releases the locks."""
+        options = {**self._connection_options(), "request": asdict(request)}
+        run = describe_run(self._variables)
         # the checks have headers
         with without_log(self):
-            result = execute_module(self, "meshwork.swarm._answers", {**options, "request": asdict(request)}, self._variables)
+            if "deploy" in run and self._run.host == self._run.live_manager:
+                # Ansible has packed this module already
+                unlocks = is_last and self._judges_release and not unchecked_services(self._run)
+                outer = execute_module(self, DEPLOY, {**together([(CHECKS, options)], unlocks), "_run": run}, self._variables)
+                (result,) = outcomes_of(outer, self._run.host)
+            else:
+                result = execute_module(self, "meshwork.swarm._answers", options, self._variables)
         if result.get("failed"):
             raise SwarmError(f"{self._run.host}: the ports and checks cannot be tested: {result.get('msg')}")
         return CheckResults.read(result["check_results"])

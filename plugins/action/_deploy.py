@@ -19,7 +19,14 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.compare impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.one_manager import needed_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import HOSTS_RESULT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.selection import HOSTS, SELECTION, select
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import decide, plan_host, read_host
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import (
+    FirstPlan,
+    decide,
+    leave_queue,
+    plan_host,
+    read_and_plan,
+    read_host,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import refusal
 
 
@@ -35,11 +42,16 @@ class ActionModule(ActionBase):
         """Return the results for the later tasks."""
         super().run(tmp, task_vars)
         variables = dict(task_vars or {})
+        self._first = FirstPlan()
+        result: Json = {}
         try:
             result = read_host(self, variables) if "read" in self._task.args else self._plan(variables)
         except SwarmError as error:
             return refusal(self, [str(error)])
         finally:
+            # the last task of the playbook knows a deploy only by the results of this one
+            if self._first.is_queued and "plan" not in result:
+                leave_queue(self, variables)
             self._remove_tmp_path(self._connection._shell.tmpdir)
         return {**result, "_ansible_verbose_override": True}
 
@@ -54,7 +66,7 @@ class ActionModule(ActionBase):
             return result
 
         variables[SELECTION] = selection
-        report = read_host(self, variables)
+        report, self._first = read_and_plan(self, variables)
         result.update(reports={host: report}, untried=selection["managers"][1:])
         if not report.get("membership", {}).get("live_manager"):
             return result
@@ -72,7 +84,7 @@ class ActionModule(ActionBase):
             return result
 
         variables.update({HOSTS_RESULT: compared, "live_manager_host": host, "live_manager_view": compared["view"]})
-        plan = plan_host(self, variables)
+        plan = plan_host(self, variables, self._first)
         if plan.get("failed"):
             raise SwarmError(plan["msg"])
         return {**result, "needed": needed, "compared": compared, "plan": plan}

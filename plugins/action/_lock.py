@@ -17,9 +17,9 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_lock import FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import DEPLOYS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import MODULE, LockState
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import MODULE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import describe_run, keeper_marker, lock_marker
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import describe_run, forget_locks, keeper_marker
 
 
 def end_reservation(run_id: str, path: str = FILE) -> str:
@@ -47,10 +47,8 @@ class ActionModule(ActionBase):
 
     def _release(self, variables: dict[str, Any]) -> bool:
         host = self._task.delegate_to or variables["inventory_hostname"]
-        lock_marker(host).unlink(missing_ok=True)
-        LockState().end()
         is_kept = keeper_marker(host).exists()
-        keeper_marker(host).unlink(missing_ok=True)
+        forget_locks(host)
         run = describe_run(variables)
         if "deploy" in run and host == variables.get("live_manager_host"):
             return self._run_module("meshwork.swarm._deploy", {"unlock": True, "_run": run}, variables)

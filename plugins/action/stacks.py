@@ -22,7 +22,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_in
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.messages import without_positions
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import COMMON, apply_stacks, load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import COMMON, ModuleRun, apply_stacks, load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, with_phase
 
 COLLECTION = "meshwork.swarm."
@@ -87,12 +88,21 @@ class ActionModule(ActionBase):
             return result
         common = {name: arguments[name] for name in COMMON}
 
-        def run_module(name: str, module_options: dict[str, Any]) -> dict[str, Any]:
+        modules = ModuleRuns(self, task_vars or {})
+
+        def complete(name: str, module_options: dict[str, Any]) -> ModuleRun:
             # the playbook has printed the warnings for all waves together
             warned = {"_warned": True} if name == "services" and plans is arguments["_plans"] else {}
-            return self._run_module(name, {**module_options, **common, **warned}, task_vars)
+            return name, {**module_options, **common, **warned}
 
-        result = apply_stacks(request, plans, not arguments["_only_changed"], run_module)
+        def run_module(name: str, module_options: dict[str, Any]) -> dict[str, Any]:
+            return modules.run(*complete(name, module_options))
+
+        def run_all(runs: Sequence[ModuleRun]) -> list[dict[str, Any]]:
+            return modules.run_all([complete(*run) for run in runs])
+
+        result = apply_stacks(request, plans, not arguments["_only_changed"], run_module, run_all)
+        self._remove_tmp_path(self._connection._shell.tmpdir)
         shown = ("changed", "steps", "diff", "failed", "unreachable", "msg", "_release")
         # Ansible has turned the warnings of modules into objects
         warnings = [without_positions(warning) if isinstance(warning, str) else warning for warning in result["warnings"]]
@@ -103,23 +113,6 @@ class ActionModule(ActionBase):
         """Return what renders the files. A role uses the variables of the manager, as its plan does."""
         in_role = task_vars.get("ansible_collection_name") == COLLECTION.rstrip(".")
         return current_run(self, task_vars).own.template if in_role else self._templar.template
-
-    def _run_module(self, name: str, arguments: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
-        """Run a module of the collection as a task does. In a terminal, the module `services` shows its progress."""
-        task = self._task.copy()
-        task.action, task.args = COLLECTION + name, arguments
-        plugin = self._shared_loader_obj.action_loader.get(
-            COLLECTION + ("services" if name == "services" else "run"),
-            task=task,
-            connection=self._connection,
-            play_context=self._play_context,
-            loader=self._loader,
-            templar=self._templar,
-            shared_loader_obj=self._shared_loader_obj,
-        )
-        plugin.is_nested = True
-        result: dict[str, Any] = plugin.run(task_vars=task_vars)
-        return result
 
 
 def _planned_result(plans: Mapping[str, Mapping[str, Any]], warnings: Sequence[str]) -> dict[str, Any]:

@@ -37,14 +37,12 @@ check_results:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send_checks import run_checks
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send_checks import options, run_checks
 
 
 def main() -> None:
     """Run the module."""
-    options = {**argument_spec(), "request": {"type": "dict", "default": {}}}
-    run_reading(AnsibleModule(argument_spec=options, supports_check_mode=True), run_checks)
+    run_reading(AnsibleModule(argument_spec=options(), supports_check_mode=True), run_checks)
 
 
 if __name__ == "__main__":

@@ -143,9 +143,14 @@ class CheckedStack:
         request = load_stacks({"stacks": [stack], "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 2, **self.options})
         self.plans = despite_elections(lambda: plan_modules(request.entries))
         assert [*request.problems, *(problem for plan in self.plans.values() for problem in plan["problems"])] == []
-        result = apply_stacks(request, self.plans, True, lambda name, options: self.run_module(name, self.engine, options))
+        result = apply_stacks(request, self.plans, True, lambda name, options: self.run_module(name, self.engine, options), self._run_all)
         self.settle()
         return {"failed": False, **result}
+
+    def _run_all(self, runs: list[tuple[str, Json]]) -> list[Json]:
+        """Run the modules inside of `_deploy`, as a playbook does."""
+        modules = [{"name": name, "options": options} for name, options in runs]
+        return self.run_module("_deploy", self.engine, {"modules": modules})["outcomes"] if modules else []
 
     def cancel(self, tag: str) -> None:
         """Kill a deploy at its first write after the update of web."""

@@ -2,19 +2,26 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_deploy`. Each of its three jobs imports only its own code."""
+"""The module `_deploy`. Each of its jobs imports only its own code."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import asdict, replace
 from functools import partial
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from .._base.core.errors import SwarmError
 from .._base.core.lock_holder import OPTION
-from .._base.core.table import Json
+from .._base.core.node_names import Identity
+from .._base.core.private import hide
+from .._base.core.read_inventory import HOSTS
+from .._base.core.table import Document, Json
 from .._base.engine.plain import reading_engine
+from .apply_modules import run_checks, run_modules
 from .apply_plans import LOCAL_ENGINE, plan_options, serve_plans
 
 
@@ -22,23 +29,78 @@ def deploy_options() -> Json:
     """Return the argument spec."""
     return {
         "read": {"type": "dict"},
+        "blanks": {"type": "dict"},
+        "baseline": {"type": "dict"},
+        "modules": {"type": "list", "elements": "dict", "default": []},
         "unlock": {"type": "bool"},
         **plan_options(),
     }
 
 
-def serve_deploy(params: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Read this host, release the locks, or plan. Returns the values of the module."""
+def serve_deploy(params: Mapping[str, Any], module: Any) -> Mapping[str, Any]:
+    """Read this host, plan, run other modules, or release the locks. Returns the values of the module."""
     if params["read"]:
-        from .._operations.swarm.read_info import info_options, read_info
-
-        with_defaults = ArgumentSpecValidator(info_options()).validate(params["read"])
-        return read_info(with_defaults.validated_parameters)
+        return _read(params)
+    if params["modules"]:
+        return run_modules(params["modules"], params[OPTION], bool(params["unlock"]), module)
     if params["unlock"]:
         from .apply_queue import unlock
 
         unlock(reading_engine(LOCAL_ENGINE), params[OPTION])
         return {}
+    return _plan(params)
+
+
+def _read(params: Mapping[str, Any]) -> Json:
+    """Return the report of this host. With the option `blanks`, it has what the manager has `_planned`, if it can plan alone."""
+    from .._operations.swarm.read_info import info_options, read_info
+    from .blanks import Blanks
+
+    with_defaults = ArgumentSpecValidator(info_options()).validate(params["read"])
+    report = dict(read_info(with_defaults.validated_parameters))
+    if not params["blanks"]:
+        return report
+    blanks = Blanks.read(params["blanks"])
+    # the controller repeats this with the report as it gets it
+    plans = blanks.filled(params["plans"], hide(report))
+    if not plans:
+        return report
+    membership = report["membership"]
+    HOSTS[blanks.host] = Identity(membership["node_id"], membership["hostname"], membership["node_addr"])
+    baseline = params["baseline"]
+    if baseline and blanks.selection:
+        (entry,) = [entry for entry in plans if entry["module"] == "services"]
+        deployed = [service["name"] for service in entry["options"]["services"]]
+        baseline = {**baseline, "request": {**baseline["request"], "deployed": deployed}}
+    # without a plan, the controller asks again, and reports the error
+    with suppress(SwarmError):
+        report["_planned"] = _plan({**params, "plans": plans, "baseline": baseline})
+    return report
+
+
+def _plan(params: Mapping[str, Any]) -> Json:
+    """Return the plans, and the baseline if the run will compare with one."""
     from .read_plans import deploy_module, plan_entries
 
-    return serve_plans(params, partial(plan_entries, module_of=deploy_module))
+    result = serve_plans(params, partial(plan_entries, module_of=deploy_module))
+    baseline = params["baseline"]
+    if not baseline or "plans" not in result or any(plan["problems"] for plan in result["plans"].values()):
+        return result
+    has_steps = any(plan["steps"] for plan in result["plans"].values())
+    if has_steps or baseline["without_steps"]:
+        result["baseline"] = _take_baseline(baseline["request"], has_steps)
+    return result
+
+
+def _take_baseline(given: Document, has_steps: bool) -> Json | None:
+    """Return the `check_results` with their `request`; None after an error."""
+    from .._services.http_checks.check_results import Request
+
+    request = Request.read(given)
+    if not has_steps:
+        request = request.without_changes()
+    outcome = run_checks({"request": asdict(request)})
+    if outcome.get("failed"):
+        return None
+    # the checks have headers
+    return {"request": asdict(replace(request, checks=())), "check_results": outcome["check_results"]}

@@ -60,10 +60,6 @@ def _workload_module(name: str) -> Module:
         from .._backups.schedules import apply as backups
 
         return backups.options(), backups.BackupsWork
-    if name == "_job_timers":
-        from .._backups.job_timers import apply as jobs
-
-        return jobs.options(), jobs.TimersWork
     return _swarm_module(name)
 
 

@@ -250,6 +250,10 @@ def deploy_module(name: str) -> Module:
         from .._services.rollout import apply as services
 
         return services.options(), services.ServicesWork
+    if name == "_job_timers":
+        from .._backups.job_timers import apply as jobs
+
+        return jobs.options(), jobs.TimersWork
     from .._services.secret_rotation import apply as secrets
     from .._services.secrets.model import CONFIG, SECRET
 

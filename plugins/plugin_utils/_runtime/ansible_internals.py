@@ -164,14 +164,16 @@ def extra_variables() -> Mapping[str, Any]:
 
 
 @contextmanager
-def without_log(action: Any) -> Iterator[None]:
+def without_log(action: Any, hides_output: bool = True) -> Iterator[None]:
     """Keep the options of a module, which contain secrets, out of each log at any verbosity.
 
-    The keyword no_log would also hide the result. The connection reads it from the play context.
+    The keyword no_log would also hide the result. The connection reads it from the play context. Unless this `hides_output`,
+    the connection still shows its errors, and from -vvv on the result.
     """
     task, context = action._task, action._play_context
     before = (task.no_log, context.no_log)
-    task.no_log = context.no_log = True
+    task.no_log = True
+    context.no_log = context.no_log or hides_output
     try:
         yield
     finally:

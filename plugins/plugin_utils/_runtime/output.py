@@ -47,7 +47,7 @@ def readable(run_action: ActionRun) -> ActionRun:
             result["warnings"] = [_with_names(warning) for warning in result["warnings"]]
         for warning in task_warnings(result):
             warn(warning)
-        if not result.get("failed") or getattr(action, "is_nested", False):
+        if not result.get("failed"):
             return result
         without_origin(action._task)
         return _printed_once(action._task, result, task_vars or {})

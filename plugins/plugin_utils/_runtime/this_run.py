@@ -112,6 +112,13 @@ def _start_keeper(action: Any, variables: Mapping[str, Any], host: str) -> None:
     Keeper(action, variables, {**describe_run(variables), "since": since}, lock_marker(host)).start()
 
 
+def forget_locks(host: str) -> None:
+    """End the keepers, and leave nothing on a host for the last task of the playbook to release."""
+    lock_marker(host).unlink(missing_ok=True)
+    LockState().end()
+    keeper_marker(host).unlink(missing_ok=True)
+
+
 def keeper_marker(host: str) -> Path:
     """Return the file that exists while this run renews the lock of the swarm through a host."""
     return Path(constants.DEFAULT_LOCAL_TMP, f"meshwork-kept-{quote(host, safe='')}")

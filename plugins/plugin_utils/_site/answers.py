@@ -72,16 +72,19 @@ def limited_ports(published: Iterable[Document] | None) -> list[int]:
 
 def first_request(run: Run, ports: bool) -> Request:
     """Return the request that compares nothing."""
+    request = whole_request(run, ports)
+    if run.selection and only_waits(run.result("site_plan").get("_includes", ())):
+        return request.without_changes()
+    return request
+
+
+def whole_request(run: Run, ports: bool) -> Request:
+    """Return the first request of a run that changes something."""
     limited = set()
     for host in run.site.groups.hosts:
         limited.update(limited_ports(run.site[host].value("firewall_published")))
-    request = Request(service_checks(run), ports, sorted(limited))
-    if not run.selection:
-        return request
-    deployed = list(defined_stacks(run))
-    if only_waits(run.result("site_plan").get("_includes", ())):
-        return replace(request, deployed=deployed, only_services=deployed, ports=False)
-    return replace(request, deployed=deployed)
+    deployed = list(defined_stacks(run)) if run.selection else None
+    return Request(service_checks(run), ports, sorted(limited), deployed=deployed)
 
 
 def with_comparison(run: Run, files: Sequence[Json]) -> list[Json]:

@@ -25,8 +25,9 @@ from .._stacks.failed_release import (
 from .answers import compares, settings
 from .run import Run
 
+SERVICES = {"role": "services", "tasks": "update"}
 STACKS = {"role": "stacks", "tasks": "stacks"}
-"""The file of tasks that deploys the stacks."""
+"""The files of tasks that deploy the services and the stacks."""
 
 
 def with_unchecked(run: Run, result: Json) -> Json:
@@ -40,8 +41,8 @@ def with_unchecked(run: Run, result: Json) -> Json:
         return result
     release = Release()
     release.add(read_release(result))
-    if run.result("site_phase")["role"] == "stacks":
-        release.add(_release_of_services(run))
+    if run.result("site_phase")["role"] == "stacks" and SERVICES in run.result("site_plan")["_includes"]:
+        release.add(release_of_files(run, [SERVICES]))
     staying = set(release.updated).difference(release.returned, release.failed)
     return {**result, "_unchecked": sorted(staying)} if staying else result
 
@@ -93,16 +94,16 @@ def _release_of(run: Run) -> Release:
     unchecked = unchecked_services(run)
     if unchecked:
         return Release(updated=unchecked)
-    release = _release_of_services(run)
-    if STACKS in run.result("site_plan")["_includes"]:
-        release.add(read_release(run.result("__stacks_result")))
-    return release
+    return release_of_files(run, run.result("site_plan")["_includes"])
 
 
-def _release_of_services(run: Run) -> Release:
+def release_of_files(run: Run, files: Sequence[Document]) -> Release:
+    """Return what these files of tasks did to services."""
     release = Release()
-    if {"role": "services", "tasks": "update"} in run.result("site_plan")["_includes"]:
+    if SERVICES in files:
         release.add(read_release(run.result("__services_result")))
+    if STACKS in files:
+        release.add(read_release(run.result("__stacks_result")))
     return release
 
 

@@ -10,14 +10,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._site.needs import NEW_NETWORK, Needs
 from . import networks
 from .jobs import has_schedules
 from .networks import names, present, stack_networks
-from .ports import new_ports
+from .ports import requested_ports
 from .run import Run
 from .selection import Running
-
-NEW_NETWORK = "a network is new"
 
 
 def needed_hosts(run: Run) -> Json:
@@ -46,38 +45,29 @@ def needed_hosts(run: Run) -> Json:
     return {"first": first, "kept": kept, "read": unread, "all": bool(reasons), "reason": " and ".join(reasons), "claims": claims}
 
 
-def _reasons(run: Run, manager: str, info: Mapping[str, Any]) -> Iterator[str]:
+def _reasons(run: Run, manager: str, info: Mapping[str, Any]) -> list[str]:
+    return [*inventory_reasons(run, manager), *deploy_needs(run, manager).unmet(info)]
+
+
+def inventory_reasons(run: Run, manager: str) -> Iterator[str]:
+    """Yield why a deploy needs the other hosts, whatever the swarm has."""
     own = run.site[manager]
     if own.source("swarm_images") and "images" not in run.skipped_tags:
         yield "swarm_images is set"
-    existing = names(info.get("networks", ()))
-    replaced = [network for network in stack_networks(own) if network.get("replace", "never") != "never"]
-    requested = names([*own.networks_list, *stack_networks(own)])
-    if replaced or any(name not in existing for name in requested):
+    if any(network.get("replace", "never") != "never" for network in stack_networks(own)):
         yield NEW_NETWORK
-    listed = {service["name"]: service for service in info.get("services", ())}
-    for service in present([*own.services_list, *own.stack_services]):
-        if _needs_other_mounts(service, listed.get(service["name"], {})):
-            yield "a service has new mounts"
     if len(run.site.groups.managers) > 1 and has_schedules(own):
         yield "each manager has the timer of a job"
-    if "_published" in info and new_ports(own, info):
-        yield "a published port is new"
-    if len(info.get("nodes", ())) < len(run.site.groups.hosts):
-        yield "the swarm has fewer nodes than the inventory"
 
 
-def _needs_other_mounts(requested: Mapping[str, Any], found: Mapping[str, Any]) -> bool:
-    """Return whether a task can need a volume or a folder that no task has needed on its node."""
-
-    def sources(service: Mapping[str, Any]) -> set[str]:
-        return {str(mount["source"]) for mount in service.get("mounts") or () if mount.get("source")}
-
-    def constraints(service: Mapping[str, Any]) -> set[str]:
-        return {"".join(constraint.split()) for constraint in (service.get("placement") or {}).get("constraints") or ()}
-
-    widens = constraints(found) - constraints(requested) and "placement" in requested and not requested.get("pinned")
-    return bool(sources(requested) - sources(found) or (sources(requested) and widens))
+def deploy_needs(run: Run, manager: str) -> Needs:
+    """Return what the swarm must have already, so that a deploy needs no other host."""
+    own = run.site[manager]
+    services = []
+    for service in present([*own.services_list, *own.stack_services]):
+        services.append({key: service[key] for key in ("name", "mounts", "placement", "pinned") if key in service})
+    ports = {name: port.mode for name, port in requested_ports(own).items()}
+    return Needs(names([*own.networks_list, *stack_networks(own)]), services, ports, len(run.site.groups.hosts))
 
 
 def swarm_networks(run: Run) -> Json | None:

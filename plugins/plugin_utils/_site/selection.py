@@ -19,6 +19,7 @@ from ansible.errors import AnsibleError
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._networks.definitions.address_plan import list_names
+from ...module_utils._site.running import RESTART, ROLLBACK, Entries, running_claims, running_entries
 from .._compose.options import stack_options
 from .._inventory.variables import VARIABLES, Parsed, parse_variable
 from .._stacks.kept_env import LAST_DEPLOY
@@ -26,7 +27,6 @@ from .claims import IDLE_SECONDS, deploy_ticket, queue_timeout
 from .last_deploy import RELEASES, WithLastDeploy
 from .networks import names, present
 from .run import Run
-from .running import RESTART, ROLLBACK, Entries, running_claims, running_entries
 from .service_backups import backups_option
 from .variables import OF_INVENTORY, Variables
 
@@ -136,8 +136,13 @@ class Running(Selected):
         releases = self.releases()
         if not releases:
             return Entries()
-        dumped = [backup["service"] for backup in backups_option(self, omits_restores=False).get("_backups", ()) if backup["dump"]]
-        return running_entries(self._selection, releases["services"], dumped)
+        return running_entries(self._selection, releases["services"], self.dumped)
+
+    @property
+    def dumped(self) -> list[str]:
+        """Return the services whose database a backup dumps."""
+        backups = backups_option(self, omits_restores=False).get("_backups", ())
+        return [backup["service"] for backup in backups if backup["dump"]]
 
 
 def limited(run: Run) -> Run:

@@ -35,9 +35,8 @@ class StackDeploy:
         self._unfinished = {step["item"] for step in services_plan.get("steps", ())}
         self._continuing: list[Stack] = []
 
-    def run(self, module: str, options: Json) -> None:
-        """Run one module, and add its result."""
-        outcome = self._run_module(module, options)
+    def add(self, outcome: Json) -> None:
+        """Add the result of one module."""
         release = read_release(outcome)
         self._release.add(release)
         self.result = {**merge_results(self.result, outcome), "_release": asdict(self._release)}
@@ -60,7 +59,7 @@ class StackDeploy:
             services = [service for service in options["services"] if service["name"] in names]
             if services and not self.result.get("unreachable"):
                 # the last wave must not mark a failed service as verified
-                self.run("services", {**options, "services": services, "_proved": []})
+                self.add(self._run_module("services", {**options, "services": services, "_proved": []}))
                 self._continuing = self._of_continuing(self._continuing)
 
     def _of_continuing(self, stacks: Sequence[Stack]) -> list[Stack]:

@@ -7,9 +7,10 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import starmap
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
@@ -35,6 +36,10 @@ COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
 FOR_SERVICES = ("_backups", "_listeners", "_checks", "_skip_checks", "_compare_tags", "_timeout_name", "supersede_updates")
 """Options that the playbooks have for the module `services`."""
+ModuleRun = tuple[str, Json]
+"""The name of a module, and its options."""
+RunAll = Callable[[Sequence[ModuleRun]], Iterable[Json]]
+"""Runs modules in their order, and returns their results up to the first failure."""
 
 
 @dataclass(frozen=True)
@@ -110,14 +115,20 @@ def waits_last(stacks: Sequence[Stack], plan: Mapping[str, Any], waits: bool) ->
     return found
 
 
-def apply_stacks(request: Request, plans: Mapping[str, Any], waits: bool, run_module: Callable[[str, Json], Json]) -> Json:
-    """Run the modules that have something to do, and return their results as one. See `waits_last` for `waits`."""
+def apply_stacks(
+    request: Request, plans: Mapping[str, Any], waits: bool, run_module: Callable[[str, Json], Json], run_all: RunAll | None = None
+) -> Json:
+    """Run the modules that have something to do, and return their results as one. See `waits_last` for `waits`.
+
+    With `run_all`, only the modules after a failure need `run_module`.
+    """
     services_plan = plans.get(f"{PREFIX}services", {})
     deploy = StackDeploy(request.stacks, request.warnings, services_plan, run_module)
     stacks = waits_last(periodic_jobs_last(request.stacks, services_plan), services_plan, waits)
     runs = _verified_together([(module, options) for module, options in module_runs(stacks, request.entries, plans) if options[module]])
-    for index, (module, options) in enumerate(runs):
-        deploy.run(module, options)
+    outcomes = run_all(runs) if run_all else starmap(run_module, runs)
+    for index, outcome in enumerate(outcomes):
+        deploy.add(outcome)
         if deploy.result.get("unreachable"):
             break
         if not deploy.errors:
@@ -125,7 +136,8 @@ def apply_stacks(request: Request, plans: Mapping[str, Any], waits: bool, run_mo
         later_waves = [options for module, options in runs[index + 1 :] if module == "services"]
         deploy.complete(with_replaced_secret(request.stacks, plans.get(f"{PREFIX}secrets", {})), later_waves)
         result = deploy.end()
-        if module == "services":
+        failed_module, _options = runs[index]
+        if failed_module == "services":
             for kind, removal in old_objects(request.stacks, plans):
                 names = ", ".join(entry["name"] for entry in removal[kind])
                 result["msg"] += f"\nIn spite of keep_previous, the old contents of these {kind} can still be in use: {names}."

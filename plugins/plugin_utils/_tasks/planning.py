@@ -6,9 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
+from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
@@ -17,19 +20,38 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
-from .._runtime.this_run import describe_run, end_with_ansible, lock_marker
+from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
 from .._site.compare import read_options
-from .._site.host_plans import explained, requested_plans
+from .._site.early_checks import baseline_option, keep_baseline
+from .._site.first_plan import assumed_results, blanks_of
+from .._site.host_plans import HostPlans, explained, requested_plans
+from .._site.node_names import identities
 from .._site.review import compared_kinds
-from .._site.run import Run
+from .._site.run import HOSTS_RESULT, Run
+from .._site.selection import SELECTION
+from .module_runs import DEPLOY
 from .task import current_run, refusal
 
-DEPLOY = "meshwork.swarm._deploy"
 HOST_PLAN = "meshwork.swarm.host_plan"
-OF_DEPLOY = ("images", "volumes", "networks", "secrets", "configs", "services")
+OF_DEPLOY = ("images", "volumes", "networks", "secrets", "configs", "services", "_job_timers")
 """The module `_deploy` can plan these, with much less source than `host_plan`."""
 CRASHED = "The plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a secret."""
+RESULTS_IN_LOG = 3
+"""From this verbosity on, a connection prints the result of each module."""
+
+
+@dataclass(frozen=True)
+class FirstPlan:
+    """The `result` that a manager returned with its report, and the `entries` that it planned. Both are empty if it only read."""
+
+    entries: Sequence[Json] = ()
+    result: Json = field(default_factory=dict)
+
+    @property
+    def is_queued(self) -> bool:
+        """Whether the deploy has the locks, or a place in their queue."""
+        return bool(self.result.get("locked") or self.result.get("waits_for"))
 
 
 def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], Json]) -> Json:
@@ -45,32 +67,81 @@ def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], 
 
 def read_host(action: Any, variables: Mapping[str, Any]) -> Json:
     """Return what `cluster_info` returns on the host of the task, or the reason why it cannot."""
-    options = {**read_options(current_run(action, variables)), "offline": True}
     try:
-        result: Json = execute_module(action, DEPLOY, {"read": options}, variables)
+        result: Json = execute_module(action, DEPLOY, {"read": _read_options(action, variables)}, variables)
     except AnsibleError as error:
         # an error of ssh or sudo, which another manager need not have
         result = {"msg": str(error)}
-    if "membership" in result:
-        return result
+    return result if "membership" in result else _unread(action, result)
+
+
+def _read_options(action: Any, variables: Mapping[str, Any]) -> Json:
+    return {**read_options(current_run(action, variables)), "offline": True}
+
+
+def _unread(action: Any, result: Json) -> Json:
     message = str(result.get("module_stderr", "") + result.get("module_stdout", "") or result.get("msg"))
     become = action._connection.become
     return {"msg": message, "become_failed": bool(become and become.name in message)}
 
 
-def plan_host(action: Any, variables: Mapping[str, Any]) -> Json:
-    """Return the plans of the host of the task, and on the manager those of the swarm."""
+def read_and_plan(action: Any, variables: Mapping[str, Any]) -> tuple[Json, FirstPlan]:
+    """Return what `read_host` returns. If the host can plan the deploy alone, the same run of the module does so."""
+    assumed = {**variables, **assumed_results(variables["inventory_hostname"], variables[SELECTION])}
+    run = current_run(action, assumed, planning=True)
+    blanks = blanks_of(run)
+    is_logged = max(Display().verbosity, constants.LOG_VERBOSITY or 0) >= RESULTS_IN_LOG
+    if not blanks or is_logged:
+        return read_host(action, variables), FirstPlan()
+    requested = requested_plans(run)
+    if requested.problems or not requested.entries or not _is_small(requested.entries):
+        return read_host(action, variables), FirstPlan()
+
+    options = {**_plan_options(action, run, requested), "read": _read_options(action, variables), "blanks": asdict(blanks)}
+    if not action._task.check_mode:
+        options["_run"] = describe_run(variables)
+    assumed[HOSTS_RESULT] = {"hosts": {"identities": identities(run)}}
+    end_with_ansible()
+    try:
+        with without_log(action, hides_output=False):
+            report: Json = action._execute_module(DEPLOY, options, task_vars=assumed)
+    except AnsibleError as error:
+        return _unread(action, {"msg": str(error)}), FirstPlan()
+    if "membership" not in report:
+        # this one shows the error, or finds another Python
+        return read_host(action, variables), FirstPlan()
+    if "_planned" not in report:
+        return report, FirstPlan()
+    first = FirstPlan(blanks.filled(requested.entries, report), report.pop("_planned"))
+    if first.is_queued:
+        lock_marker(run.host).touch()
+    return report, first
+
+
+def leave_queue(action: Any, variables: Mapping[str, Any]) -> None:
+    """Release the locks of a first plan that the run does not use. After an error, they expire."""
+    forget_locks(variables["inventory_hostname"])
+    with suppress(AnsibleError):
+        execute_module(action, DEPLOY, {"unlock": True, "_run": describe_run(variables)}, variables)
+
+
+def plan_host(action: Any, variables: Mapping[str, Any], first: FirstPlan | None = None) -> Json:
+    """Return the plans of the host of the task, and on the manager those of the swarm. The `first` plan counts if it has their options."""
     run = current_run(action, variables, planning=True)
     requested = requested_plans(run)
-    options = {"plans": requested.entries, "_unlisted": compared_kinds(run)}
+    options = _plan_options(action, run, requested)
+    is_deploy = bool(run.selection) and run.host == run.live_manager
+    result = first.result if first and first.entries == requested.entries else {}
     if not requested.entries:
-        result: Json = {"plans": {}}
-    elif run.selection and run.host == run.live_manager and not (action._task.check_mode or requested.problems):
-        result = _plan_in_turn(action, run, options, variables)
-    else:
+        result = {"plans": {}}
+    elif is_deploy and not (action._task.check_mode or requested.problems):
+        result = _plan_in_turn(action, run, options, variables, result)
+    elif "plans" not in result:
         result = _plan(action, options, variables)
     if result.get("failed"):
         return refusal(action, [result.get("msg") or CRASHED])
+    if is_deploy:
+        keep_baseline(result.get("baseline"))
     return {
         "plans": explained(run, requested, result["plans"]),
         "mistakes": requested.problems,
@@ -79,11 +150,18 @@ def plan_host(action: Any, variables: Mapping[str, Any]) -> Json:
     }
 
 
-def _plan_in_turn(action: Any, run: Run, options: Json, variables: Mapping[str, Any]) -> Json:
+def _plan_options(action: Any, run: Run, requested: HostPlans) -> Json:
+    options: Json = {"plans": requested.entries, "_unlisted": compared_kinds(run)}
+    if run.selection and run.host == run.live_manager and _is_small(requested.entries) and not requested.problems:
+        options["baseline"] = baseline_option(replace(run, check_mode=bool(action._task.check_mode)))
+    return options
+
+
+def _plan_in_turn(action: Any, run: Run, options: Json, variables: Mapping[str, Any], first_result: Json) -> Json:
     """Plan a deploy after the earlier ones of the same objects have ended."""
     end_with_ansible()
     deploy = describe_run(variables)
-    result = _plan(action, {**options, "_run": deploy}, variables)
+    result = first_result or _plan(action, {**options, "_run": deploy}, variables)
     if "waits_for" in result:
         lock_marker(run.host).touch()
         Display().display(f"Waiting for another run: {result['waits_for']}")
@@ -96,8 +174,11 @@ def _plan_in_turn(action: Any, run: Run, options: Json, variables: Mapping[str, 
     return result
 
 
+def _is_small(entries: Sequence[Json]) -> bool:
+    return all(entry["module"] in OF_DEPLOY for entry in entries)
+
+
 def _plan(action: Any, options: Json, variables: Mapping[str, Any]) -> Json:
-    small = all(entry["module"] in OF_DEPLOY for entry in options["plans"])
     with without_log(action):
-        result: Json = execute_module(action, DEPLOY if small else HOST_PLAN, options, variables)
+        result: Json = execute_module(action, DEPLOY if _is_small(options["plans"]) else HOST_PLAN, options, variables)
     return result

@@ -14,6 +14,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.action import services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_runs
 
 LINES = [{"web": "web 0/2 running, 2 starting (node1)"}, {"web": "web 1/2 running, 1 starting (node1)"}, {"web": "web 2/2 running"}]
 DONE = {"changed": False, "steps": [], "diff": [], "services": ["as they are"], "ports": {}}
@@ -40,7 +41,7 @@ class Runs:
         self.shown: list[str] = []
         self._results = [dict(each) for each in results]
         monkeypatch.setattr(self.action, "_execute_module", self._run)
-        monkeypatch.setattr(services.Display, "display", lambda _display, line: self.shown.append(line))
+        monkeypatch.setattr(module_runs.Display, "display", lambda _display, line: self.shown.append(line))
 
     def _run(self, name: str, arguments: dict[str, Any], task_vars: Any, wrap_async: bool) -> dict[str, Any]:
         assert name == "meshwork.swarm.services"
@@ -76,7 +77,7 @@ def test_module_runs_until_it_has_finished_and_returns_one_result(monkeypatch: p
     }
     assert runs.shown == [each["web"] for each in LINES]
     assert [arguments["_progress"].get("lines") for arguments, _async in runs.options] == [None, LINES[0], LINES[1]]
-    assert runs.options[1][0]["_progress"] == {"lines": LINES[0], "until": 77.5, "kept": {"updated": ["web"]}, "pause": services.LOG_PAUSE}
+    assert runs.options[1][0]["_progress"] == {"lines": LINES[0], "until": 77.5, "kept": {"updated": ["web"]}, "pause": module_runs.PAUSE}
 
 
 def test_failure_keeps_the_steps_of_the_first_run(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -107,17 +108,17 @@ def test_progress_is_hidden(task: dict[str, Any], variables: dict[str, Any], mon
     assert runs.options == [({"services": []}, bool(task.get("async_val")))] and not runs.shown
 
 
-@pytest.mark.parametrize(("terminal", "pause"), [(True, services.TERMINAL_PAUSE), (False, services.LOG_PAUSE)])
-def test_progress_is_shown_more_often_in_a_terminal(terminal: bool, pause: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(services, "ON_TERMINAL", terminal)
+@pytest.mark.parametrize(("terminal", "pause"), [(True, 3), (False, 10)])
+def test_progress_begins_earlier_on_a_terminal(terminal: bool, pause: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(module_runs, "ON_TERMINAL", terminal)
     runs = Runs(monkeypatch, [unfinished(0), {**DONE, "progress": {"lines": LINES[2]}}])
     runs()
     assert runs.shown == [LINES[0]["web"], LINES[2]["web"]]
-    assert [arguments["_progress"]["pause"] for arguments, _async in runs.options] == [pause, pause]
+    assert [arguments["_progress"]["pause"] for arguments, _async in runs.options] == [pause, 10]
 
 
 def test_pipe_is_not_a_terminal() -> None:
-    program = "from ansible_collections.meshwork.swarm.plugins.action import services; print(services.ON_TERMINAL)"
+    program = "from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_runs; print(module_runs.ON_TERMINAL)"
     paths = [path for path in sys.path if path]
     done = subprocess.run(
         [sys.executable, "-c", f"import sys; sys.path[:0] = {paths!r}; {program}"], capture_output=True, text=True, check=True, timeout=60
@@ -132,7 +133,7 @@ def test_pipe_is_not_a_terminal() -> None:
 def test_logs_are_requested_with_verbosity_or_the_variable(
     monkeypatch: pytest.MonkeyPatch, verbosity: int, variables: dict[str, Any], requested: bool
 ) -> None:
-    monkeypatch.setattr(services.Display(), "verbosity", verbosity)
+    monkeypatch.setattr(module_runs.Display(), "verbosity", verbosity)
     runs = Runs(monkeypatch, [DONE])
     runs(**variables)
     assert runs.options[0][0].get("logs", False) == requested

@@ -39,31 +39,39 @@ import json, os, sys
 name = os.path.basename(sys.argv[1]).removeprefix("AnsiballZ_").removesuffix(".py")
 # modules with WANT_JSON get the path of their options; the modules of Ansible contain them
 options = json.load(open(sys.argv[2])) if len(sys.argv) > 2 else {{}}
-# this module does the jobs of others
-if name == "_deploy" and options.get("unlock"):
-    name = "_unlock"
-elif name == "_deploy" and "read" in options:
-    name, options = "cluster_info", options["read"]
-elif name == "_deploy":
-    name = "host_plan"
-with open({log!r}, "a") as log:
-    given = {{key: value for key, value in options.items() if not key.startswith(("_ansible", "_run", "_progress", "_inventory"))}}
-    log.write(json.dumps([{host!r}, name, given]) + "\\n")
 answers = json.load(open({answers!r}))
-answer = answers.get(name, {{}})
-if name == "_answers" and "health_of" in options["request"]:
-    answer = {{"health": "health check `true` has not passed: exit code 1"}}
-elif name == "_answers" and "failed" not in answer:
-    state = answer["port"][bool(options["request"]["before"])]
-    port = {{"name": "port 80/tcp of service web", "service": "web", "node": {host!r}, "state": state, "detail": "reset"}}
-    port["is_check"] = False
-    ports = [port] if options["request"]["ports"] else []
-    answer = {{"check_results": {{"answers": ports, "remote_checks": [], "fingerprints": {{"web": "1"}}, "warnings": []}}}}
-if name == "host_plan" and "failed" not in answer:
-    empty = {{"steps": [], "problems": [], "warnings": [], "pending": [], "results": {{}}, "diff": []}}
-    answer = {{"plans": {{each["name"]: {{**empty, **answer.get(each["name"], answer["*"])}} for each in options["plans"]}}}}
-print(json.dumps({{"changed": False, **answer}}))
+with open({log!r} + ".runs", "a") as log:
+    log.write(json.dumps([{host!r}, name]) + "\\n")
+
+def run(name, options):
+    with open({log!r}, "a") as log:
+        given = {{key: value for key, value in options.items() if not key.startswith(("_ansible", "_run", "_progress", "_inventory"))}}
+        log.write(json.dumps([{host!r}, name, given]) + "\\n")
+    answer = answers.get(name, {{}})
+    if name == "cluster_info" and "_ports" in options.get("gather", ()) and "failed" not in answer:
+        answer = {{"_listeners": {{"programs": {{}}, "ssh": []}}, **answer}}
+    if name == "_answers" and "health_of" in options["request"]:
+        answer = {{"health": "health check `true` has not passed: exit code 1"}}
+    elif name == "_answers" and "failed" not in answer:
+        state = answer["port"][bool(options["request"]["before"])]
+        port = {{"name": "port 80/tcp of service web", "service": "web", "node": {host!r}, "state": state, "detail": "reset"}}
+        port["is_check"] = False
+        ports = [port] if options["request"]["ports"] else []
+        results = {{"answers": ports, "remote_checks": [], "fingerprints": {{"web": "1"}}, "warnings": []}}
+        answer = {{"check_results": {{**results, "verified": all(port["state"] == "passed" for port in ports)}}}}
+    if name == "host_plan" and "failed" not in answer:
+        empty = {{"steps": [], "problems": [], "warnings": [], "pending": [], "results": {{}}, "diff": []}}
+        answer = {{"plans": {{entry["name"]: {{**empty, **answer.get(entry["name"], answer["*"])}} for entry in options["plans"]}}}}
+    return {{"changed": False, **answer}}
+
+if name == "_deploy":
+    sys.path[:0] = {paths!r}
+    from simulated_deploy import serve
+    print(json.dumps(serve(options, run)))
+else:
+    print(json.dumps(run(name, options)))
 """
+PATHS = [str(CHECKOUT / ".build" / "collections"), str(Path(__file__).parent)]
 CHANGED = {"steps": [{"action": "update", "description": "apply what the inventory defines"}]}
 """A plan with a change."""
 
@@ -113,6 +121,8 @@ class Played:
     returncode: int
     output: str
     calls: Sequence[Called]
+    runs: Sequence[tuple[str, str]]
+    """The host and the module of each module run. A run of `_deploy` can have several `calls`."""
 
     @property
     def changes(self) -> list[tuple[str, str]]:
@@ -254,7 +264,7 @@ def inventory(nodes: Mapping[str, Node], groups: Mapping[str, Sequence[str]] | N
         hosts[name] = {"ansible_host": address(name, nodes), "ansible_python_interpreter": str(folder / f"python-{name}"), **connection}
         hosts[name].update(node.variables)
         program = folder / f"python-{name}"
-        program.write_text(PYTHON.format(python=sys.executable, log=str(log), host=name, answers=str(folder / f"{name}.json")))
+        program.write_text(PYTHON.format(python=sys.executable, log=str(log), host=name, answers=str(folder / f"{name}.json"), paths=PATHS))
         program.chmod(0o755)
     named = groups or {
         "swarm_managers": [name for name, node in nodes.items() if node.role == "manager"],
@@ -295,6 +305,7 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
     ) -> Played:
         log = tmp_path / "log"
         log.write_text("")
+        log.with_suffix(".runs").write_text("")
         (tmp_path / "hosts.json").write_text(json.dumps({parent: inventory(nodes, groups, tmp_path, log)}))
         for name in nodes:
             (tmp_path / f"{name}.json").write_text(json.dumps(answers(name, nodes, listing or {}, plans or {})))
@@ -302,6 +313,7 @@ def play(tmp_path: Path, ansible: Ansible) -> Play:
         command = ["-i", str(tmp_path / "hosts.json"), "-e", json.dumps(variables), name, *arguments]
         done = ansible.play(command, tmp_path, {"ANSIBLE_REMOTE_TEMP": str(tmp_path / "remote")})
         calls = [Called(*json.loads(line)) for line in log.read_text().splitlines()]
-        return Played(done.returncode, done.output, calls)
+        runs = [tuple(json.loads(line)) for line in log.with_suffix(".runs").read_text().splitlines()]
+        return Played(done.returncode, done.output, calls, runs)
 
     return run

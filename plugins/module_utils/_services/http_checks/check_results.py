@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
@@ -100,6 +100,10 @@ class Request:
             values["remote_check"] = RemoteCheck.read(values["remote_check"])
         values["logs_for"] = read_answers(values.get("logs_for", ()))
         return cls(**values)
+
+    def without_changes(self) -> Request:
+        """Return the request of a deploy that changes nothing. It only sends the checks of its own services."""
+        return replace(self, only_services=self.deployed, ports=False)
 
     def changed_by_others(self, now: CheckResults) -> set[str]:
         """Return the services that another run has created, changed or removed since the baseline of a deploy."""

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.table import Document, Json
-from ..._base.engine.client import Engine
+from ..._base.engine.client import Engine, argument_spec
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import forget_releases, note_broken
@@ -25,6 +25,11 @@ from .targets import Swarm, Target, check_targets, failing_task, port_targets
 
 MOST_LOGS = 5
 REMOTE = "Ports and checks are not tested, because docker_host is a remote Engine."
+
+
+def options() -> Json:
+    """Return the argument spec of the module."""
+    return {**argument_spec(), "request": {"type": "dict", "default": {}}}
 
 
 def run_checks(module: Any) -> Json:

@@ -360,6 +360,10 @@ class ServicesWork(ManagerWork[Services]):
 
     def progress_lines(self) -> Mapping[str, str]:
         shown = self.watch.lines if self.watch else {}
+        left = [service for service in self.waiting.found if not service.done]
+        # the next run of the module would start after the end of the wait
+        if left and all(service.is_nearly_done for service in left):
+            return shown
         return {service.name: service.line for service in self.waiting.found if not service.done or service.name in shown}
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:

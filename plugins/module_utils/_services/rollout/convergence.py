@@ -45,6 +45,8 @@ STOPPED_UPDATES = frozenset({"paused", "rollback_paused"})
 SECOND = 10**9
 STARTS_WITHIN = 5.0
 """Seconds within which Docker starts an update that replaces tasks."""
+LAST_SECONDS = 5.0
+"""The default monitor time. Progress within it is not worth another run of the module."""
 LONG_DELAY = 300 * SECOND
 """A run does not wait for the next attempt of a periodic job with such a delay."""
 SHOWN_TASKS = 10
@@ -126,6 +128,13 @@ class Progress:
     def done(self) -> bool:
         """Whether all tasks run. If they do, an update that was stopped earlier does not matter."""
         return self.running == self.requested and self.updating not in IN_PROGRESS and not self.closed
+
+    @property
+    def is_nearly_done(self) -> bool:
+        """Whether all new tasks run, and only the last seconds of their monitor time are left."""
+        if self.closed or self.old or self.stopped or self.failure:
+            return False
+        return 0 < self.running + self.monitored == self.requested and self.monitor_left <= LAST_SECONDS
 
     @property
     def stopped(self) -> bool:

@@ -11,9 +11,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ...module_utils._base.core.table import Document, Json
-from ...module_utils._networks.definitions.address_plan import list_names
-from ...module_utils._services.spec.schedule import SCHEDULE_LABEL
+from .._base.core.table import Document, Json
+from .._networks.definitions.address_plan import list_names
+from .._services.spec.schedule import SCHEDULE_LABEL
 
 RESTART, ROLLBACK = "restart", "rollback"
 

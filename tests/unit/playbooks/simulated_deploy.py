@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `_deploy` of a simulated host. It does the jobs of other modules, and `run` logs and answers each of them."""
+
+from __future__ import annotations
+
+
+def serve(options, run):
+    """Return the result for these options."""
+    if "read" in options:
+        return _read(options, run)
+    if "modules" in options:
+        return _run_modules(options, run)
+    if options.get("unlock"):
+        return run("_unlock", options)
+    return _plan(options, run)
+
+
+def _read(options, run):
+    report = run("cluster_info", options["read"])
+    if "blanks" not in options or "membership" not in report:
+        return report
+    from ansible_collections.meshwork.swarm.plugins.module_utils._site.blanks import Blanks
+
+    blanks = Blanks.read(options["blanks"])
+    plans = blanks.filled(options["plans"], report)
+    if not plans:
+        return report
+    if blanks.selection and options["baseline"]:
+        options["baseline"]["request"]["deployed"] = [service["name"] for service in plans[0]["options"]["services"]]
+    planned = _plan({**options, "plans": plans}, run)
+    return report if planned.get("failed") else {**report, "_planned": planned}
+
+
+def _plan(options, run):
+    result = run("host_plan", options)
+    plans = result.get("plans", {}).values()
+    has_steps = any(plan["steps"] for plan in plans)
+    result["locked"] = has_steps and "_run" in options
+    baseline = options.get("baseline")
+    if not baseline or any(plan["problems"] for plan in plans) or not (has_steps or baseline["without_steps"]):
+        return result
+    request = baseline["request"]
+    if not has_steps:
+        request.update(only_services=request["deployed"], ports=False)
+    checked = run("_answers", {"request": request})
+    if checked.get("failed"):
+        return result
+    return {**result, "baseline": {"request": {**request, "checks": []}, "check_results": checked["check_results"]}}
+
+
+def _run_modules(options, run):
+    outcomes = []
+    for module in options["modules"]:
+        outcome = run(module["name"], {**module["options"], "_inventory": options.get("_inventory")})
+        outcomes.append(outcome)
+        is_unverified = module["name"] == "_answers" and not outcome.get("check_results", {}).get("verified")
+        if outcome.get("failed") or is_unverified:
+            return {"outcomes": outcomes}
+    if options["unlock"]:
+        run("_unlock", {})
+    return {"outcomes": outcomes, "unlocked": options["unlock"]}

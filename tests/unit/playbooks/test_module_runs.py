@@ -1,0 +1,110 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Each module run costs a second or two. A deploy that needs only its manager has few, all of one module."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+from fakes.releases import http_server
+
+from . import conftest
+from .conftest import CHANGED, Node
+from .test_week import LISTING
+
+HOSTS = {"m1": Node("manager"), "m2": Node("manager"), "w1": Node()}
+ONE_RUN = [("m1", "_deploy")]
+WEB = {"service": "web", "swarm_services": [{"name": "web", "image": "web:1"}]}
+UNCHANGED = {"*": {"*": {}}}
+RELEASE = ["cluster_info", "host_plan", "_answers", "services", "_answers", "_unlock"]
+
+
+@pytest.fixture
+def shop(tmp_path, monkeypatch):
+    """The variables of a stack with two waves. The real action plugin of stacks runs, if this fixture comes before `play`."""
+    monkeypatch.setattr(conftest, "STUBBED", ("images",))
+    services = {"api": {"image": "api:${TAG}"}, "web": {"image": "web:${TAG}", "depends_on": {"api": {"condition": "service_started"}}}}
+    (tmp_path / "compose.yml").write_text(yaml.safe_dump({"services": services}))
+    return {"name": "shop", "files": [str(tmp_path / "compose.yml")], "env": {"TAG": "2"}}
+
+
+def plans_with(steps):
+    return {"*": {"*": {}, "stack_services": steps, "services": steps}}
+
+
+def modules(done):
+    return [call.module for call in done.calls]
+
+
+STEPS = {"steps": [{**CHANGED["steps"][0], "item": "service shop_web", "call": "", "impact": ""}]}
+
+
+@pytest.mark.daily
+def test_a_stack_takes_two_runs_for_all_its_waves(shop, play):
+    done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[shop])
+    assert done.returncode == 0, done.output
+    assert modules(done) == ["cluster_info", "host_plan", "_answers", "services", "services", "_answers", "_unlock"]
+    assert done.runs == ONE_RUN * 2
+
+
+def test_an_unchanged_stack_takes_one_run(shop, play):
+    done = play("stack", HOSTS, listing=LISTING, plans=UNCHANGED, stack="shop", swarm_stacks=[shop])
+    assert done.returncode == 0, done.output
+    assert done.runs == ONE_RUN
+
+
+def test_a_variable_of_the_last_deploy_takes_one_more_run(shop, play):
+    done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[{**shop, "keep_env": ["TAG"]}])
+    assert done.returncode == 0, done.output
+    assert modules(done).count("host_plan") == 1
+    assert done.of("services")["m1"]["services"][0]["image"] == "web:3"
+    assert done.runs == ONE_RUN * 3
+
+
+@pytest.mark.parametrize(("playbook", "variables"), [("service", WEB), ("restart", {"stack": "shop"}), ("rollback", {"stack": "shop"})])
+def test_a_change_of_services_takes_two_runs(play, playbook, variables):
+    done = play(playbook, HOSTS, listing=LISTING, **variables)
+    assert done.returncode == 0, done.output
+    assert modules(done) == RELEASE
+    assert done.runs == ONE_RUN * 2
+
+
+def test_a_secret_that_does_not_change_takes_no_run(play):
+    services = [{"name": "web", "image": "web:1", "secrets": [{"source": "key"}]}]
+    plans = {"*": {"secrets": {"results": {"secrets": [{"name": "key", "object": "key-1"}]}}}}
+    done = play("service", HOSTS, plans=plans, service="web", swarm_services=services, swarm_secrets=[{"name": "key", "content": "abc"}])
+    assert done.returncode == 0, done.output
+    assert done.runs == ONE_RUN * 2
+
+
+def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
+    answers = conftest.answers
+    passed = {"name": "check web:80/", "service": "web", "node": "m1", "state": "passed"}
+    checked = {"failed": False, "check_results": {"answers": [passed], "remote_checks": [], "fingerprints": {"web": "1"}}}
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "_answers": checked})
+    done = play("service", HOSTS, plans=UNCHANGED, swarm_checks=[{"service": "web", "port": 80}], **WEB)
+    assert done.returncode == 0, done.output
+    assert modules(done) == ["cluster_info", "host_plan", "_answers"]
+    assert done.runs == ONE_RUN
+
+
+def test_a_release_is_verified_only_after_the_controller_has_asked_its_urls(play):
+    with http_server() as server:
+        server.status = lambda: 200
+        done = play("service", HOSTS, swarm_checks=[{"url": f"http://127.0.0.1:{server.server_port}/"}], **WEB)
+    assert done.returncode == 0, done.output
+    assert modules(done) == RELEASE
+    assert done.runs == ONE_RUN * 3
+
+
+def test_check_mode_takes_one_run_and_sends_no_check(play):
+    done = play("service", HOSTS, "--check", **WEB)
+    assert modules(done) == ["cluster_info", "host_plan"], done.output
+    assert done.runs == ONE_RUN
+
+
+def test_a_deploy_that_needs_other_hosts_takes_no_lock_before_it_has_read_them(shop, play):
+    done = play("stack", HOSTS, plans=UNCHANGED, stack="shop", swarm_stacks=[shop])
+    assert modules(done)[:3] == ["cluster_info"] * 3, done.output
