@@ -23,7 +23,7 @@ description:
   - The wait ends early if the tasks can never run, for example because no node can get the image, or if they fail again and again
     (O(services[].failure_timeout)).
   - After a change of the published ports, the module tests the TCP ports of the routing mesh from this manager.
-  - The module shows the progress of each service, such as C(web 3/5 running), in a log only every 10 seconds. To hide
+  - The module shows the progress of each service, such as C(web 3/5 running), at most every 10 seconds. To hide
     it, set the variable C(swarm_progress) to V(false). There is no progress in check mode, with C(async) and with C(no_log).
   - The swarm passes the credentials in O(registries) to the nodes that pull an image, as with
     C(docker service create --with-registry-auth). Docker never returns credentials, so a label of the service has their salted digest.

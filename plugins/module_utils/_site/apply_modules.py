@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
@@ -82,11 +83,11 @@ def run_modules(modules: Sequence[Document], run: Document | None, unlocks: bool
     After the last one, a deploy that `unlocks` releases its locks, unless the checks have left something to the controller.
     Raises no SwarmError, after which the caller could apply all steps again.
     """
-    started = reconcile.monotonic()
+    started = time.monotonic()
     outcomes: list[Json] = []
     for module in modules:
         if module["name"] != CHECKS:
-            options = _with_shorter_pause(module["options"], reconcile.monotonic() - started)
+            options = _with_shorter_pause(module["options"], time.monotonic() - started)
             inherited = {"_ansible_check_mode": outer.check_mode, "_ansible_no_log": outer.no_log}
             outcome = _run_changes(module["name"], {**options, **inherited})
             is_complete = "until" not in outcome.get("progress", {})

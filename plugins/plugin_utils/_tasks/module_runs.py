@@ -105,7 +105,7 @@ class ModuleRuns:
     def _execute(self, runs: Sequence[ModuleRun], progress: Json, ending: Ending) -> list[Json]:
         """Start one module run, and return the results of the first few `runs`. The first one continues the wait in `progress`."""
         locking = this_run(self._action, self._variables)
-        complete = []
+        complete: list[ModuleRun] = []
         for name, options in runs:
             if name == "services":
                 options = self._with_output(options, {} if complete else progress)

@@ -20,8 +20,9 @@ import pytest
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
-LIMITS = {"_deploy": (239, 1_284_000), "services": (165, 928_000), "_answers": (64, 275_900)}
-"""The most files and bytes for each module that the deploy of a new image runs. The bytes are a tenth more than those of 1.5.0."""
+LIMITS = {"_deploy": (265, 1_400_000), "services": (168, 928_000), "_answers": (64, 275_900)}
+"""The most files and bytes of each module. A deploy runs only `_deploy`, up to three times. In all, that is less than 1.5.0 sent in its
+six runs. The roles use the other two, whose bytes are a tenth more than those of 1.5.0."""
 
 
 @functools.cache

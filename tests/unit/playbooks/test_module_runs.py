@@ -25,7 +25,8 @@ RELEASE = ["cluster_info", "host_plan", "_answers", "services", "_answers", "_un
 def shop(tmp_path, monkeypatch):
     """The variables of a stack with two waves. The real action plugin of stacks runs, if this fixture comes before `play`."""
     monkeypatch.setattr(conftest, "STUBBED", ("images",))
-    services = {"api": {"image": "api:${TAG}"}, "web": {"image": "web:${TAG}", "depends_on": {"api": {"condition": "service_started"}}}}
+    web = {"image": "web:${TAG}", "depends_on": {"migrate": {"condition": "service_completed_successfully"}}}
+    services = {"migrate": {"image": "migrate:${TAG}"}, "web": web}
     (tmp_path / "compose.yml").write_text(yaml.safe_dump({"services": services}))
     return {"name": "shop", "files": [str(tmp_path / "compose.yml")], "env": {"TAG": "2"}}
 

@@ -1,0 +1,129 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `_deploy` does several jobs in one run, on a simulated Engine with a real HTTP server."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import apply_lock
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import NoLeader
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import plain
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import NAME as LOCK
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
+from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_queue
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.blanks import Blanks
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.needs import Needs
+from fakes.releases import CheckedStack, http_server
+
+RUN = {"id": "ci/1", "user": "job@ci", "command": "stack shop", "playbook": True, "deploy": {"claims": ["stack shop"], "seconds": 300}}
+BASELINE = {"request": asdict(Request(ports=False, deployed=["shop_web"])), "without_steps": True}
+
+
+@pytest.fixture
+def shop(run_module, tmp_path, monkeypatch):
+    monkeypatch.setattr(apply_lock, "FILE", str(tmp_path / "lock"))
+    monkeypatch.setattr(plain, "_listens", lambda *_arguments: False)
+    monkeypatch.setattr(read_info, "read_listeners", lambda: {"programs": {}, "ssh": []})
+    with http_server() as server:
+        stack = CheckedStack(run_module, server, tmp_path)
+        assert not stack.deploy("1")["failed"]
+        yield stack
+
+
+def web(tag, **options):
+    entry = {"name": "shop_web", "stack": "shop", "image": f"web:{tag}", "check_image": False, "on_failure": "rollback"}
+    return {"services": [entry], "wait_timeout": 30, **options}
+
+
+def first_run(shop, options, blanks):
+    plans = [{"name": "services", "module": "services", "options": options}]
+    reading = {"gather": ["networks", "nodes", "services", "_ports", "_releases"]}
+    arguments = {"read": reading, "plans": plans, "blanks": asdict(blanks), "baseline": BASELINE, "_run": RUN}
+    return shop.run_module("_deploy", shop.engine, arguments)
+
+
+def release(shop, *modules, run=RUN):
+    """Plan the release of the tag 2, and run these modules before the comparison."""
+    baseline = first_run(shop, web(2), Blanks("m1", 0, Needs()))["_planned"]["baseline"]["check_results"]
+    comparison = ("_answers", {"request": {"ports": False, "before": baseline, "seconds": 1}})
+    runs = [(name, {**options, "_run": run}) for name, options in modules]
+    listed = [{"name": name, "options": options} for name, options in (*runs, comparison)]
+    return shop.run_module("_deploy", shop.engine, {"modules": listed, "unlock": True, "_run": run})
+
+
+def test_one_run_reads_plans_locks_and_takes_the_baseline(shop):
+    report = first_run(shop, web(2), Blanks("m1", 0, Needs(networks=["shop_default"], nodes=1)))
+    planned = report["_planned"]
+    assert report["membership"]["live_manager"]
+    assert [step["item"] for step in planned["plans"]["services"]["steps"]] == ["service shop_web"]
+    assert [answer["state"] for answer in planned["baseline"]["check_results"]["answers"]] == ["passed"]
+    assert shop.configs() == (LOCK,)
+    assert shop.running() == {"web": "1"}
+
+
+@pytest.mark.parametrize("needs", [Needs(networks=["new"]), Needs(nodes=2), Needs(ports={"1/tcp": "ingress"})], ids=str)
+def test_a_manager_that_needs_other_hosts_plans_nothing_and_takes_no_lock(shop, needs):
+    assert "_planned" not in first_run(shop, web(2), Blanks("m1", 0, needs))
+    assert shop.configs() == ()
+
+
+def test_the_manager_chooses_the_services_of_a_restart(shop):
+    blanks = Blanks("m1", 0, Needs(), {"action": "restart", "kind": "stack", "names": ["shop"]})
+    planned = first_run(shop, {"services": []}, blanks)["_planned"]
+    assert [step["item"] for step in planned["plans"]["services"]["steps"]] == ["service shop_web"]
+    assert planned["baseline"]["request"]["deployed"] == ["shop_web"]
+
+
+def test_one_run_updates_verifies_and_unlocks(shop):
+    result = release(shop, ("services", web(2, _noted=[])))
+    assert result["outcomes"][0]["_release"]["unverified"] == ["shop_web"]
+    assert result["unlocked"]
+    assert shop.running() == {"web": "2"}
+    assert shop.configs() == ()
+
+
+def test_no_module_runs_after_a_failure_and_the_lock_stays_for_the_rescue(shop):
+    result = release(shop, ("services", web("crash")), ("services", web(2)))
+    assert [outcome["failed"] for outcome in result["outcomes"]] == [True]
+    assert LOCK in shop.configs()
+
+
+def test_a_check_that_fails_keeps_the_record_and_the_lock(shop):
+    result = release(shop, ("services", web("bad", _noted=[], _skip_checks=True)))
+    assert not result["outcomes"][-1]["check_results"]["verified"]
+    assert len(shop.configs()) == 2
+
+
+def test_the_run_ends_for_progress_before_the_next_module(shop):
+    result = release(shop, ("services", web("stuck", _progress={"pause": 1})), ("services", web(2)))
+    (outcome,) = result["outcomes"]
+    assert "until" in outcome["progress"]
+    assert LOCK in shop.configs()
+
+
+def test_a_run_that_has_lost_its_lock_verifies_nothing(shop):
+    result = release(shop, ("services", web(1)), run={**RUN, "id": "ci/2", "lock": "held"})
+    assert len(result["outcomes"]) == 1
+    assert not result.get("unlocked")
+
+
+def test_an_election_at_the_release_of_the_locks_repeats_no_step(shop, monkeypatch):
+    def without_leader(_engine, _run):
+        raise NoLeader("unlock", 503, "The swarm does not have a leader")
+
+    monkeypatch.setattr(apply_queue, "unlock", without_leader)
+    result = release(shop, ("services", {"services": [{"name": "shop_web", "stack": "shop", "force": True}]}))
+    assert not result["unlocked"]
+    assert shop.document()["Spec"]["TaskTemplate"]["ForceUpdate"] == 1
+
+
+def test_the_secret_of_one_module_is_masked_only_in_its_own_result(shop):
+    secrets = {"secrets": [{"name": "shop_key", "content": "shop"}]}
+    first, second, _checks = release(shop, ("secrets", secrets), ("services", web(2)))["outcomes"]
+    assert [step["item"] for step in first["steps"]] == ["secret ********_key"]
+    assert second["_release"]["updated"] == ["shop_web"]
