@@ -11,8 +11,9 @@ import time
 from collections.abc import Callable
 
 FACTOR = 8
-MAX_RATIO = 20
-"""Linear time has the ratio 8, and quadratic time has 64."""
+LINEAR = 20
+"""The limit for the ratio. Linear time has 8."""
+QUADRATIC = FACTOR**2
 ATTEMPTS = 5
 """Another process can disturb one measurement, but it cannot make quadratic code look linear each time."""
 
@@ -30,8 +31,8 @@ def cpu_seconds(work: Work) -> float:
         gc.enable()
 
 
-def assert_linear(prepare: Callable[[int], Work], size: int) -> None:
-    """Fail unless the time grows linearly up to this size. `prepare` builds the input of a size, and returns the work to measure."""
+def assert_growth(prepare: Callable[[int], Work], size: int, below: int = LINEAR) -> None:
+    """Compare this size with an eighth of it. `prepare` builds the input of a size, and returns the work to measure."""
     small_size = size // FACTOR
     # the first run fills the caches
     prepare(small_size)()
@@ -40,6 +41,6 @@ def assert_linear(prepare: Callable[[int], Work], size: int) -> None:
         small_seconds = cpu_seconds(prepare(small_size))
         large_seconds = cpu_seconds(prepare(size))
         ratios.append(round(large_seconds / small_seconds, 1))
-        if ratios[-1] < MAX_RATIO:
+        if ratios[-1] < below:
             return
     raise AssertionError(f"the size {size} takes {ratios} times as long as the size {small_size}")

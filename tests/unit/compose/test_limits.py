@@ -12,7 +12,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from fakes.growth import assert_linear
+from fakes.growth import assert_growth
 from fakes.large_stacks import SHAPES
 from fakes.stack_folder import load_folder, write_files
 
@@ -103,4 +103,4 @@ def test_time_is_linear(tmp_path: Path, shape: str, number: int) -> None:
 
         return load
 
-    assert_linear(prepare, 8 * number)
+    assert_growth(prepare, 8 * number)

@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
-from fakes.growth import assert_linear
+from fakes.growth import assert_growth
 
 APPLIED = Path(__file__).parent / "nft" / "applied.json"
 WEB = {"port": 8080, "protocol": "tcp", "sources": ["peers", "10.0.0.0/8", "fd00::/8"]}
@@ -93,4 +93,4 @@ def test_the_number_of_programs_does_not_grow_with_the_hosts(new_host: Any, opti
 
 @pytest.mark.parametrize("backend", SET_UP)
 def test_the_time_of_a_plan_is_linear(new_host: Any, options: dict[str, Any], backend: str) -> None:
-    assert_linear(lambda hosts: join_one_more(new_host(), options, backend, hosts), HOSTS)
+    assert_growth(lambda hosts: join_one_more(new_host(), options, backend, hosts), HOSTS)

@@ -26,7 +26,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.p
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render
-from fakes.growth import assert_linear
+from fakes.growth import assert_growth
 
 from ..hosts.settings.test_plan import BARE, desired
 
@@ -86,4 +86,4 @@ def plan_and_render(hosts: int) -> None:
 
 def test_the_time_to_plan_a_site_is_linear(request: pytest.FixtureRequest) -> None:
     hosts = HOSTS if request.config.getoption("--full-size") else HOSTS // 10
-    assert_linear(lambda size: partial(plan_and_render, size), hosts)
+    assert_growth(lambda size: partial(plan_and_render, size), hosts)

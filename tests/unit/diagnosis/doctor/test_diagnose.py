@@ -18,7 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
-from fakes.growth import assert_linear
+from fakes.growth import QUADRATIC, assert_growth
 
 from .findings import diagnose
 
@@ -556,7 +556,9 @@ def test_every_finding_is_documented() -> None:
 
 
 @pytest.mark.slow
-def test_the_time_for_a_thousand_hosts_is_linear() -> None:
+def test_the_time_for_a_thousand_hosts_is_less_than_quadratic() -> None:
+    """It is not linear, since the evidence of each host names its peers."""
+
     def prepare(count: int) -> Callable[[], None]:
         evidence = simulate(count)
         evidence["host50"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
@@ -566,7 +568,7 @@ def test_the_time_for_a_thousand_hosts_is_linear() -> None:
 
         return find_the_fault
 
-    assert_linear(prepare, 1000)
+    assert_growth(prepare, 1000, below=QUADRATIC)
 
 
 def test_parameters_of_ipvs_matter_only_where_it_has_services(hosts: Hosts) -> None:

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.filter.deprecated_swarm_view import swarm_view
-from fakes.growth import assert_linear
+from fakes.growth import assert_growth
 
 from .test_compare_hosts import healthy, listed
 
@@ -123,7 +123,7 @@ def test_the_time_to_compare_200_hosts_is_linear() -> None:
 
         return compare
 
-    assert_linear(prepare, 200)
+    assert_growth(prepare, 200)
 
 
 def test_the_error_of_a_manager_that_cannot_be_read_is_in_the_messages() -> None:
