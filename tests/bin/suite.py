@@ -81,7 +81,7 @@ def daily() -> list[list[Phase]]:
 
 def slow() -> list[list[Phase]]:
     """The phases of ``check``, in two lists that run at the same time."""
-    return [[make("unit-playbooks"), make("unit-newest")], [make("lint"), make("sanity"), make("docs"), make("galaxy-import")]]
+    return [[make("unit-playbooks")], [make("lint"), make("sanity"), make("unit-newest"), make("docs"), make("galaxy-import")]]
 
 
 def everything() -> list[Phase]:
