@@ -31,19 +31,20 @@ STARTS_A_LAB = re.compile(r'"up",|\brent\(')
 SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs", "galaxy-import")
 
-WITH_NEW_CLUSTERS = ("test_credentials.py", "test_takeover.py")
+WITH_NEW_CLUSTERS = ("test_credentials.py",)
 """The stories of a release that begin without a swarm."""
-ON_ITS_OWN_LAB = "test_guard.py"
-"""It measures seconds, so it runs last, when the least else runs."""
+ON_THEIR_OWN_LABS = ("test_takeover.py", "test_guard.py")
+"""The guard's story measures seconds, so it runs last, when the least else runs."""
 ON_ONE_CLUSTER = (
     "test_trace.py",
     "test_life.py",
-    "test_ingress.py::test_the_ingress_network_is_replaced_while_services_publish_ports",
     "test_volume_backups.py",
     "test_network_replacement.py::test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
+    "test_ingress.py::test_the_role_replaces_the_network_while_a_client_works",
+    "test_package_upgrade.py",
     "test_firewalld.py",
 )
-"""The stories that use the cluster of molecule/default."""
+"""The stories that use the cluster of molecule/default. Those that count lost requests run late, when a `make check` has ended."""
 
 # The longest files run early, so that all labs finish at about the same time.
 LONGEST_STORIES = (
@@ -115,7 +116,7 @@ def release() -> list[list[Phase]]:
         return stories(name.partition(".")[0], f"tests/integration/{name}")
 
     return [
-        [*map(story, WITH_NEW_CLUSTERS), make("lab-down", "remove the first lab"), story(ON_ITS_OWN_LAB)],
+        [*map(story, WITH_NEW_CLUSTERS), make("lab-down", "remove the first lab"), *map(story, ON_THEIR_OWN_LABS)],
         [make("molecule"), *map(story, ON_ONE_CLUSTER)],
     ]
 

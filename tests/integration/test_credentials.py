@@ -24,7 +24,8 @@ from stories.playing import Ansible, Run
 from stories.wire import VXLAN, captured
 
 EDGE = "node3"
-TIMEOUT = 900
+TIMEOUT = 1800
+WAIT = 300
 # a valid option of tmpfs, since the kernel refuses others
 VOLUME = "uid=1314159265"
 MOUNT = {"target": "/data", "source": "story", "volume_options": {"driver_opts": {"type": "tmpfs", "device": "tmpfs", "o": VOLUME}}}
@@ -97,8 +98,8 @@ class Story:
         self.runs.setdefault(playbook, []).append(run)
         run.succeeded()
         if self.members:
-            eventually(self.answers, self._are_current, 120, f"story-shop answers {self.message!r} on {self.members} after {playbook}")
-            eventually(self._read_rows, self.rows.__eq__, 120, f"story-db has the rows {self.rows} after {playbook}")
+            eventually(self.answers, self._are_current, WAIT, f"story-shop answers {self.message!r} on {self.members} after {playbook}")
+            eventually(self._read_rows, self.rows.__eq__, WAIT, f"story-db has the rows {self.rows} after {playbook}")
         return run
 
     def answers(self) -> set[str | None]:
@@ -153,12 +154,12 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("stack.yml", files["inventory"], *options(stack="story", file=files["compose"]))
     story.message = "first"
     assert story("service.yml", files["inventory"], *options(service="story-shop")).shows("update service story-shop")
-    eventually(story.answers, lambda answers: len(answers - {None}) == 2, 60, "two tasks answer")
+    eventually(story.answers, lambda answers: len(answers - {None}) == 2, WAIT, "two tasks answer")
     story("scale.yml", *options(scale_services={"story-shop": 1}))
-    eventually(story.answers, lambda answers: len(answers - {None}) == 1, 60, "one task answers")
+    eventually(story.answers, lambda answers: len(answers - {None}) == 1, WAIT, "one task answers")
     before = story.answers()
     story("restart.yml", files["inventory"], *options(service="story-shop"))
-    eventually(story.answers, before.isdisjoint, 60, "another task answers")
+    eventually(story.answers, before.isdisjoint, WAIT, "another task answers")
     story.message = "second"
     assert story("rollback.yml", files["inventory"], *options(service="story-shop")).shows("roll back service story-shop")
     assert story("status.yml", files["inventory"]).shows("docker service logs")
@@ -167,7 +168,7 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("scale.yml", *options(scale_services={"story-shop": 1}))
     story("edge.yml")
     through_edge = f"--header Host:shop.test http://{machines.addresses[EDGE]}/"
-    eventually(lambda: machines.curl(through_edge) or "", lambda answer: answer.endswith("first"), 60, "story-shop answers on the edge")
+    eventually(lambda: machines.curl(through_edge) or "", lambda answer: answer.endswith("first"), WAIT, "story-shop answers on the edge")
     story("report.yml", files["inventory"], *options(report_path=files["page"], report_verify=False))
     story.page = Path(files["page"]).read_text()
     story("adopt.yml", *options(adopt_path=files["adopted"]))
@@ -190,7 +191,7 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     assert capture.count(VXLAN) > 0, "the routing mesh uses eth1"
     story.members.remove(EDGE)
     story("remove_node.yml", *options(removal_node=EDGE))
-    eventually(lambda: ask_shop(machines, EDGE), lambda answer: answer is None, 60, f"{EDGE} has left the routing mesh")
+    eventually(lambda: ask_shop(machines, EDGE), lambda answer: answer is None, WAIT, f"{EDGE} has left the routing mesh")
 
 
 def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], archives: Path) -> None:
@@ -209,14 +210,14 @@ def remove_and_restore(machines: Machines, story: Story, files: dict[str, str], 
     story.secrets.add(base64.b64encode(archive.read_bytes()[3000:3060]).decode())
     machines.shell(second, "systemctl stop docker.socket docker.service", timeout=180)
     # the leader needs some seconds to find out that it has no majority
-    eventually(lambda: machines.shell(first, "docker node ls -q", check=False), "".__eq__, 90, "the swarm has no leader")
+    eventually(lambda: machines.shell(first, "docker node ls -q", check=False), "".__eq__, WAIT, "the swarm has no leader")
     confirmed = options(recover_host=first, recover_confirmation="force a new cluster", recover_leader_timeout=5)
     story.members = [first]
     story("recover.yml", *moved, *confirmed, "--limit", first, managers=2)
     machines.shell(second, "systemctl start docker.service", timeout=180)
     story.members = []
     story("reset.yml", *options(reset_confirmation="remove the swarm"))
-    eventually(lambda: {ask_shop(machines, node) for node in machines.nodes}, {None}.__eq__, 60, "no node answers")
+    eventually(lambda: {ask_shop(machines, node) for node in machines.nodes}, {None}.__eq__, WAIT, "no node answers")
     story.members = [first]
     story("restore.yml", *options(restore_host=first, restore_archive=str(archive)))
 

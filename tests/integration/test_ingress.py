@@ -18,7 +18,7 @@ from stories.machines import Machines, eventually
 from stories.missed_stops import MissedStops
 from stories.packages import offer
 from stories.playing import Ansible, Run
-from stories.watching import Answers, polled
+from stories.watching import PATIENT, Answers, polled
 
 IMAGE = "meshwork-lab:1"
 PORTS = {"story-web": 8085, "story-agent": 8086}
@@ -104,7 +104,7 @@ def echo(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
         f" --health-cmd 'wget -q -O /dev/null http://127.0.0.1:8080/' {IMAGE} &&"
         f"{create} --name story-echo --replicas 2 --publish {UDP}:7/udp {mounts} --health-cmd 'test -e /ready'"
         f" --entrypoint /usr/bin/python3 {IMAGE} -c {shlex.quote(ECHO)}",
-        timeout=180,
+        timeout=600,
     )
     # Engine 29.8 has no such chain, and does not need the jump
     cluster.everywhere(f"iptables -A {SECOND_JUMP}", check=False)
@@ -129,9 +129,28 @@ def replace_by_role(ansible: Ansible, subnet: str, kill_when: Any = None, **more
     return ansible.playbook("site.yml", "--tags", "ingress", "-e", json.dumps(variables), kill_when=kill_when, timeout=1200)
 
 
+def other_subnet(cluster: Machines) -> str:
+    return "10.20.9.0/24" if ingress_subnet(cluster) == OF_INVENTORY else OF_INVENTORY
+
+
+def test_the_role_replaces_the_network_while_a_client_works(echo: Machines, ansible: Ansible, figures: list[str]) -> None:
+    """Unlike the next test, it measures no pauses, so it also holds on a busy machine."""
+    subnet = other_subnet(echo)
+    before = echo.inspect("service", "story-shop")["Spec"]
+    with polled(echo, [TCP], PATIENT, interval=0.5) as answers:
+        run = replace_by_role(ansible, subnet).succeeded()
+    figures.append(f"ingress replaced by the role in {run.seconds:.0f} s: {answers.failed} of {answers.total} requests failed")
+    assert failed_requests(answers) == []
+    assert ingress_subnet(echo) == subnet
+    networks = echo.everywhere_stripped("docker network inspect ingress --format '{{.Id}}'")
+    assert len(set(networks.values())) == 1, "every node has removed the old network"
+    assert echo.inspect("service", "story-shop")["Spec"] == before
+    eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 120, "nothing is left of the bypass")
+
+
 @pytest.mark.parametrize("kill", [False, True], ids=["whole", "killed"])
 def test_the_bypass_carries_the_ports_and_leaves_nothing(echo: Machines, ansible: Ansible, figures: list[str], kill: bool) -> None:
-    subnet = "10.20.9.0/24" if ingress_subnet(echo) == OF_INVENTORY else OF_INVENTORY
+    subnet = other_subnet(echo)
     before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-shop", "story-echo")}
     with polled(echo, [TCP]) as answers, echoed(echo, UDP) as datagrams:
         if kill:

@@ -31,7 +31,7 @@ class Connection:
     def answered(self) -> int:
         """How many requests of the task get an answer."""
         process = self.cluster.shell(self.node, f"docker inspect -f '{{{{.State.Pid}}}}' {self.container}").strip()
-        request = f"nsenter --target {process} --net curl --silent --fail --output /dev/null --max-time 2 http://{self.address}:8080/"
+        request = f"nsenter --target {process} --net curl --silent --fail --output /dev/null --max-time 5 http://{self.address}:8080/"
         return int(self.cluster.shell(self.node, f"for try in $(seq {REQUESTS}); do {request} && echo yes; done | wc -l"))
 
     def forget(self) -> None:

@@ -162,7 +162,7 @@ def test_a_release_needs_a_clean_commit(monkeypatch):
 
 
 def test_the_stories_of_a_release_exist():
-    for story in (*suite.WITH_NEW_CLUSTERS, suite.ON_ITS_OWN_LAB, *suite.ON_ONE_CLUSTER):
+    for story in (*suite.WITH_NEW_CLUSTERS, *suite.ON_THEIR_OWN_LABS, *suite.ON_ONE_CLUSTER):
         file, _colons, test = story.partition("::")
         assert f"def {test or 'test_'}" in (suite.STORIES / file).read_text()
 

@@ -47,6 +47,6 @@ class Release:
         (folder / "story_results.py").symlink_to(CALLBACKS / "story_results.py")
         self.ansible.environment.update(ANSIBLE_COLLECTIONS_PATH=str(folder), ANSIBLE_CALLBACK_PLUGINS=str(folder))
 
-    def playbook(self, name: str, **variables: object) -> Run:
+    def playbook(self, name: str, interrupt_at: str = "", **variables: object) -> Run:
         path = os.path.relpath(self.folder / "playbooks" / name, CHECKOUT / "playbooks")
-        return self.ansible.playbook(path, "-e", json.dumps({**self._variables, **variables}))
+        return self.ansible.playbook(path, "-e", json.dumps({**self._variables, **variables}), interrupt_at=interrupt_at)

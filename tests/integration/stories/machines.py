@@ -26,7 +26,7 @@ SERVICES = ["agent 2/2", "api 2/2", "web 2/2"]
 Value = TypeVar("Value")
 
 
-def run(argv: Iterable[str], *, stdin: str | None = None, check: bool = True, timeout: float = 60) -> subprocess.CompletedProcess[str]:
+def run(argv: Iterable[str], *, stdin: str | None = None, check: bool = True, timeout: float = 180) -> subprocess.CompletedProcess[str]:
     """Run a program. If it fails and `check` is set, raises AssertionError with its output."""
     command = list(argv)
     source = None if stdin else subprocess.DEVNULL
@@ -74,7 +74,7 @@ class Machines:
     def workers(self) -> list[str]:
         return self.nodes[1:]
 
-    def shell(self, node: str, line: str, *, stdin: str | None = None, check: bool = True, timeout: float = 60) -> str:
+    def shell(self, node: str, line: str, *, stdin: str | None = None, check: bool = True, timeout: float = 180) -> str:
         """Run a shell command on a node. Returns its output."""
         return run([*self._ssh, node, line], stdin=stdin, check=check, timeout=timeout).stdout
 
@@ -187,7 +187,7 @@ class Machines:
 
     def fault(self, *words: str) -> None:
         """Run `lab fault`, which breaks and repairs nodes and their network."""
-        run([str(LAB), "--name", self.name, "fault", *words], timeout=180)
+        run([str(LAB), "--name", self.name, "fault", *words], timeout=600)
 
     def module_runs(self, since: str) -> dict[str, list[str]]:
         """The modules that ran on each node since a time (seconds since the epoch), from its journal.

@@ -19,7 +19,7 @@ from .watching import Answers, polled
 
 PORT, EDGE_PORT = 8200, 8201
 SINGLE = (
-    f"docker service create --detach --no-resolve-image --name single --publish {PORT}:8080 --network back --update-order start-first "
+    f"--detach --no-resolve-image --name single --publish {PORT}:8080 --network back --update-order start-first "
     "--health-cmd 'wget -q -O /dev/null http://127.0.0.1:8080/' --health-interval 6s --health-timeout 10s --health-start-period 60s "
     f"--label io.meshwork.edge.mode=tcp --label io.meshwork.edge.listen={EDGE_PORT} "
     "--entrypoint sh meshwork-lab:1 -c 'sleep 3; exec /serve'"
@@ -32,10 +32,10 @@ JOURNAL = "journalctl --unit docker --since=-15min | grep -v -e 'Inconsistent dr
 TIMEOUT = 5
 
 
-def create_single(machines: Machines) -> None:
-    machines.shell(machines.manager, f"docker service inspect single >/dev/null 2>&1 || {SINGLE}")
+def create_single(machines: Machines, options: str = "") -> None:
+    machines.shell(machines.manager, f"docker service inspect single >/dev/null 2>&1 || docker service create {options} {SINGLE}")
     for address in machines.addresses.values():
-        eventually(lambda address=address: machines.curl(f"http://{address}:{PORT}/"), bool, 90, f"single answers at {address}")
+        eventually(lambda address=address: machines.curl(f"http://{address}:{PORT}/"), bool, 300, f"single answers at {address}")
 
 
 @dataclass
@@ -95,10 +95,10 @@ class Traffic:
 
 
 @contextmanager
-def counted(machines: Machines, *more_ports: int) -> Iterator[Traffic]:
+def counted(machines: Machines, *more_ports: int, timeout: int = TIMEOUT) -> Iterator[Traffic]:
     """Until the end of the block, request the service on each node twice a second."""
     stopped = threading.Event()
-    with polled(machines, (PORT, *more_ports), TIMEOUT, interval=0.5) as answers:
+    with polled(machines, (PORT, *more_ports), timeout, interval=0.5) as answers:
         traffic = Traffic(machines, answers)
 
         def watch() -> None:

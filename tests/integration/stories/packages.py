@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -138,3 +139,19 @@ def newer_packages(folder: Path, status: Path, suite: str, *names: str) -> None:
         for package in Path(work, "archives").glob("*.deb"):
             shutil.copy(package, folder / package.name.replace("%", "_"))
     (folder / "Packages").write_text(_entries(folder, sorted(folder.glob("*.deb"))))
+
+
+def next_package(folder: Path, status: Path, name: str, installed: str) -> str:
+    """Create a flat apt repository in `folder` with Debian's own package in a version above `installed`. Return this version."""
+    version = f"{installed}+story1"
+    with tempfile.TemporaryDirectory() as work:
+        # the installed version can be a security update, which is in another suite
+        newer_packages(Path(work), status, "trixie", "--reinstall", "--allow-downgrades", f"{name}/trixie")
+        (archive,) = Path(work).glob(f"{name}_*.deb")
+        content = Path(work, "content")
+        run(["dpkg-deb", "--raw-extract", str(archive), str(content)], timeout=300)
+        control = content / "DEBIAN" / "control"
+        control.write_text(re.sub(r"(?m)^Version: .*", f"Version: {version}", control.read_text()))
+        run(["dpkg-deb", "--root-owner-group", "-Zzstd", "-z1", "--build", str(content), str(folder)], timeout=300)
+    (folder / "Packages").write_text(_entries(folder, sorted(folder.glob("*.deb"))))
+    return version

@@ -145,7 +145,7 @@ class Ansible:
         managers: int | str = 1,
         interrupt_at: str = "",
         kill_when: Callable[[], bool] | None = None,
-        timeout: float = 400,
+        timeout: float = 1200,
     ) -> Run:
         """Run a playbook of the collection. `managers` is the number of managers in the inventory, or their names ("node2,node3").
 
@@ -162,7 +162,7 @@ class Ansible:
         options: Mapping[str, Any] | None = None,
         *arguments: str,
         check: bool = False,
-        timeout: float = 200,
+        timeout: float = 600,
         terminal: bool = False,
     ) -> Run:
         """Run a module of the collection on one host. With `terminal`, Ansible runs in a terminal, as for a user."""

@@ -15,6 +15,8 @@ from dataclasses import dataclass, field
 from .machines import Machines
 
 INTERVAL = 0.2
+PATIENT = 30
+"""The timeout of a client that counts lost requests on a busy machine, where an answer can be late."""
 
 
 @dataclass
