@@ -69,12 +69,12 @@ outcomes:
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply import deploy_options, serve_deploy
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_modules import OuterModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_modules import OuterModule as AnsibleModule
 
 
 def main() -> None:
     """Run the module."""
-    module = OuterModule(argument_spec=deploy_options(), supports_check_mode=True)
+    module = AnsibleModule(argument_spec=deploy_options(), supports_check_mode=True)
     # the options of other modules can contain secrets, which must not be in the result
     params = module.params
     module.params = {}

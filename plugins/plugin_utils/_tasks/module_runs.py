@@ -41,7 +41,7 @@ ON_TERMINAL = sys.stdout.isatty()
 """Read when Ansible loads this file. The worker processes, which run the tasks, have no terminal."""
 PAUSE = 10
 """Seconds between two updates of the progress. Each costs the manager a second or two of CPU time."""
-TERMINAL_PAUSE = 3
+TERMINAL_PAUSE = 1
 """Seconds until the first update on a terminal."""
 
 

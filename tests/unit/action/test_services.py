@@ -108,7 +108,7 @@ def test_progress_is_hidden(task: dict[str, Any], variables: dict[str, Any], mon
     assert runs.options == [({"services": []}, bool(task.get("async_val")))] and not runs.shown
 
 
-@pytest.mark.parametrize(("terminal", "pause"), [(True, 3), (False, 10)])
+@pytest.mark.parametrize(("terminal", "pause"), [(True, 1), (False, 10)])
 def test_progress_begins_earlier_on_a_terminal(terminal: bool, pause: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module_runs, "ON_TERMINAL", terminal)
     runs = Runs(monkeypatch, [unfinished(0), {**DONE, "progress": {"lines": LINES[2]}}])

@@ -361,8 +361,10 @@ class ServicesWork(ManagerWork[Services]):
     def progress_lines(self) -> Mapping[str, str]:
         shown = self.watch.lines if self.watch else {}
         left = [service for service in self.waiting.found if not service.done]
+        # with the shortest pause, the user waits for a first line
+        can_be_silent = self.watch is not None and self.watch.pause > Watch.pause
         # the next run of the module would start after the end of the wait
-        if left and all(service.is_nearly_done for service in left):
+        if can_be_silent and left and all(service.is_nearly_done for service in left):
             return shown
         return {service.name: service.line for service in self.waiting.found if not service.done or service.name in shown}
 
