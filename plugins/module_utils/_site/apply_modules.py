@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -62,17 +62,19 @@ class _InnerModule(reconcile.AnsibleModule):
     def _ended(self, result: Document) -> _Ended:
         outcome = self._returned(result)
         del outcome["invocation"]
-        return _Ended(_masked(outcome, self.no_log_values))
+        # one secret can contain another
+        secrets = sorted(filter(None, self.no_log_values), key=len, reverse=True)
+        return _Ended(_masked(outcome, secrets))
 
 
-def _masked(value: Any, secrets: Collection[str]) -> Any:
+def _masked(value: Any, secrets: Sequence[str]) -> Any:
     """Return a result without the values of the options with `no_log`."""
     if isinstance(value, Mapping):
         return {name: _masked(item, secrets) for name, item in value.items()}
     if isinstance(value, (list, tuple)):
         return [_masked(item, secrets) for item in value]
     if isinstance(value, str):
-        for secret in sorted(filter(None, secrets), key=len, reverse=True):
+        for secret in secrets:
             value = value.replace(secret, MASK)
     return value
 
