@@ -17,9 +17,7 @@ from .routes import MAIN, read_routes
 # systemd-resolved writes its own address to the first file. The second has the real nameservers, and Docker then reads it, too.
 _RESOLVERS = (Path("/etc/resolv.conf"), Path("/run/systemd/resolve/resolv.conf"))
 _VXLAN_PORT = 4789
-# linux/in.h: the socket module has them only since Python 3.14
-IP_MTU_DISCOVER, IP_MTU = 10, 14
-IP_PMTUDISC_PROBE = 3
+IP_MTU = 14
 
 
 def interfaces() -> dict[str, tuple[str, ...]]:

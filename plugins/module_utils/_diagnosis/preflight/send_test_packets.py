@@ -17,9 +17,10 @@ from contextlib import suppress
 from typing import Any
 
 from ..._base.kernel import netlink
-from ..._base.kernel.host_network import IP_MTU, IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
+from ..._base.kernel.host_network import IP_MTU
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..._networks.connectivity.packets import UNUSED_SPI
+from ..._networks.connectivity.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
 from .peers import DENIED, ESP, GOSSIP_UDP, NO_PORTS, expected, read_peers
 from .read_arrivals import BUFFER_FOR_A_HOST, LENGTH, SO_RCVBUFFORCE, UNUSED_VNI, Arrival, open_capture, open_esp, parse
 

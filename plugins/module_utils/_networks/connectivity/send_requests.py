@@ -14,7 +14,6 @@ import struct
 from collections.abc import Mapping
 from contextlib import suppress
 
-from ..._base.kernel.host_network import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
 from ..._base.kernel.namespaces import Namespace
 from . import dns
 from .results import ANSWERED, CONNECTED, NO_ANSWER, REFUSED, RESET, TIMED_OUT, ConnectAnswer, PingAnswer
@@ -23,7 +22,9 @@ from .send_loop import Request
 EMBEDDED_DNS = ("127.0.0.11", 53)
 RESEND_SECONDS, IDLE_SECONDS = 1.0, 0.5
 DEADLINE = "not finished before the deadline"
-# linux/in.h: the socket module has it only since Python 3.14
+# linux/in.h: the socket module has them only since Python 3.14
+IP_MTU_DISCOVER = 10
+IP_PMTUDISC_PROBE = 3
 IP_RECVERR = 11
 ICMP_ECHO = 8
 ICMP_ECHO_REPLY = 0
