@@ -13,9 +13,11 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import IO, Any
 
+from ..._base.core.node_names import describe_hostname
+from ..._base.core.read_inventory import HOSTS
 from .apply_files import private_file, save
 from .apply_programs import Container, Ended, Programs, Result
 from .apply_sftp import sftp_options
@@ -161,7 +163,8 @@ class Backup:
         """List its snapshots, beginning with the oldest."""
         name = self.settings.restore_from or self.name
         documents = json.loads(self.restic("snapshots", "--no-lock", "--json", "--tag", f"backup={name}"))
-        return sorted(map(read_snapshot, documents or ()), key=lambda snapshot: snapshot.time)
+        snapshots = sorted(map(read_snapshot, documents or ()), key=lambda snapshot: snapshot.time)
+        return [replace(snapshot, host_in_inventory=describe_hostname(HOSTS, snapshot.host)) for snapshot in snapshots]
 
     @contextmanager
     def pausing(self, tasks: Sequence[Container]) -> Iterator[None]:

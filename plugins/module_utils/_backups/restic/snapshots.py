@@ -56,10 +56,16 @@ class Snapshot:
     host: str
     paths: tuple[str, ...]
     tags: Mapping[str, str]
+    host_in_inventory: str = ""
+    """How messages call `host`, which is a hostname."""
 
     def __str__(self) -> str:
         swarm = f" in swarm {self.swarm[:8]}" if self.swarm else ""
-        return f"{self.short_id} of {self.local_time} from {self.host}{swarm}"
+        return f"{self.short_id} of {self.local_time} from {self.shown_host}{swarm}"
+
+    @property
+    def shown_host(self) -> str:
+        return self.host_in_inventory or self.host
 
     @property
     def short_id(self) -> str:

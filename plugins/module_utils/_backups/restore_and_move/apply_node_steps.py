@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-import os
 from dataclasses import asdict
 from typing import Any
 
 from ..._base.core.lock_holder import run_option
 from ..._base.core.plan import Plan, Step
+from ..._base.core.read_inventory import own_name
 from ..._base.core.reconcile import run, run_reading
 from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
@@ -45,7 +45,7 @@ READING = ("read", "plan", "check", "check_lost_node")
 def _result(module: Any) -> Json:
     """Run a step of a restore, an undo or a move. Raises SwarmError."""
     steps = {**OF_SWITCHES, **OF_PURPOSE[module.params["purpose"]]}
-    where = os.uname().nodename
+    where = own_name()
     if module.params["request"]:
         where = f"backup {module.params['request']['backup']} on {where}"
     with reported(where):

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-import os
 import time
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
+from ..._base.core.read_inventory import own_name
 from ..._base.core.table import Json
 from ..restic.apply_state import Backup
 from ..restic.model import Failed
@@ -26,7 +26,7 @@ def read_snapshots(module: Any) -> Json:
     lines = []
     ranks = {}
     for name in module.params["backups"]:
-        with reported(f"backup {name} on {os.uname().nodename}"):
+        with reported(f"backup {name} on {own_name()}"):
             backup = Backup.named(name, REPOSITORY_SECONDS)
             snapshots = backup.snapshots()
             lines += table(name, snapshots, swarm_id(backup.programs))
@@ -55,7 +55,7 @@ def table(backup: str, snapshots: Sequence[Snapshot], swarm: str) -> list[str]:
     if not snapshots:
         return [f"Backup {backup} has no snapshot in the repository that this host sees."]
     lines = [f"Backup {backup}:"]
-    width = max(len(snapshot.host) for snapshot in snapshots)
+    width = max(len(snapshot.shown_host) for snapshot in snapshots)
     for snapshot in snapshots:
         notes = [f"origin {snapshot.origin[:8]}"]
         if snapshot.swarm:
@@ -66,5 +66,5 @@ def table(backup: str, snapshots: Sequence[Snapshot], swarm: str) -> list[str]:
             notes.append("manual")
         if snapshot.is_incomplete:
             notes.append("incomplete")
-        lines.append(f"  {snapshot.short_id}  {snapshot.local_time}  {snapshot.host:{width}}  {', '.join(notes)}")
+        lines.append(f"  {snapshot.short_id}  {snapshot.local_time}  {snapshot.shown_host:{width}}  {', '.join(notes)}")
     return lines

@@ -58,6 +58,12 @@ def read_identities(option: Mapping[str, Iterable[str]]) -> dict[str, Identity]:
     return hosts
 
 
+def describe_hostname(hosts: Mapping[str, Identity], hostname: str) -> str:
+    """Return the name in the inventory together with a hostname. If no host or several hosts have it, return only the hostname."""
+    names = [name for name, host in hosts.items() if host.hostname == hostname]
+    return with_hostname(names[0], hostname) if len(names) == 1 else hostname
+
+
 def with_hostname(name: str, hostname: str) -> str:
     """Return the name of a node for a message in which a docker command, a constraint or a label needs its hostname."""
     return name if name == hostname else f"{name} ({hostname})"

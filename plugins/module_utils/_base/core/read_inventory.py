@@ -6,9 +6,10 @@
 
 from __future__ import annotations
 
+import os
 from typing import Any
 
-from .node_names import OPTION, Identity, read_identities
+from .node_names import OPTION, Identity, describe_hostname, read_identities
 
 HOSTS: dict[str, Identity] = {}
 """By their names. A process runs one module. It is empty for the task of a user, whose messages have the hostnames."""
@@ -18,3 +19,8 @@ def take_hosts(params: dict[str, Any]) -> None:
     """Move the hosts out of the options of a module, before Ansible validates and logs these."""
     HOSTS.clear()
     HOSTS.update(read_identities(params.pop(OPTION, {})))
+
+
+def own_name() -> str:
+    """Return how messages call this host."""
+    return describe_hostname(HOSTS, os.uname().nodename)
