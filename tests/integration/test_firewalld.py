@@ -80,8 +80,8 @@ def test_the_role_restores_rules_of_docker_after_a_reload_of_firewalld(
     assert before[0] > 0 and before[1] == 0, before
     running = processes(cluster)
 
-    # test_guard.py has the same reload with the guard
-    cluster.shell(member, "systemctl stop meshwork-swarm-guard; firewall-cmd --reload", timeout=120)
+    # test_guard.py has the same reload with the guard. One that is only stopped would restore the encryption at its next start
+    cluster.shell(member, "systemctl disable --now meshwork-swarm-guard; firewall-cmd --reload", timeout=600)
     if int(cluster.engine_versions()[0].partition(".")[0]) >= RESTORING_ENGINE:
         lost = "removed: encryption"
         eventually(lambda: cluster.curl(address(cluster, member)), bool, 120, "Docker restores the rules of the mesh")
