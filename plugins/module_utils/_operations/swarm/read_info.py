@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..._base.core.errors import EngineUnreachable, MissingLibrary
+from ..._base.core.read_masking import mask_in_output
 from ..._base.engine import client
 from ..._base.engine.plain import reading_engine
 from ..._cluster.membership.read_interfaces import interfaces
@@ -18,14 +19,6 @@ from ..._networks.definitions.read_overlays import overlays, with_services
 from ..._services.spec.read_listeners import read_listeners, read_published
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
 from .read_data import read_bound_services, read_machine
-
-try:
-    from ansible.module_utils.secrets import register_secrets
-except ImportError:
-    HAS_MASKING = False
-else:
-    HAS_MASKING = True
-    """ansible-core 2.22 and newer mask registered secrets in all output of the run."""
 
 INTERFACES = "interfaces"
 ADDRESSES = "addresses"
@@ -80,8 +73,7 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
         cluster[RELEASES] = read_releases(engine, details="services" in gather)
     if params["_sources"] and engine.on_this_host:
         host["_machine"] = read_machine(engine, params["_sources"])
-    if HAS_MASKING:
-        register_secrets([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
+    mask_in_output([*cluster.get("join_tokens", {}).values(), cluster.get("unlock_key", "")])
     return {**cluster, **host}
 
 
