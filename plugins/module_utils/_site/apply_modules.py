@@ -15,6 +15,7 @@ from .._base.core import reconcile
 from .._base.core.apply_lock import this_process
 from .._base.core.errors import SwarmError
 from .._base.core.progress import Watch
+from .._base.core.read_masking import HAS_MASKING, mask_in_output
 from .._base.core.renames import renamed_options
 from .._base.core.table import Document, Json
 from .._base.engine.lock import SwarmLock
@@ -62,6 +63,10 @@ class _InnerModule(reconcile.AnsibleModule):
     def _ended(self, result: Document) -> _Ended:
         outcome = self._returned(result)
         del outcome["invocation"]
+        if HAS_MASKING:
+            # the result stays whole, also if a password is part of the name of a service
+            mask_in_output(self.no_log_values)
+            return _Ended(outcome)
         # one secret can contain another
         secrets = sorted(filter(None, self.no_log_values), key=len, reverse=True)
         return _Ended(_masked(outcome, secrets))
