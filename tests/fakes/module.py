@@ -15,8 +15,9 @@ from typing import Any
 import pytest
 from ansible.module_utils import basic
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import reconcile, renames, waiting
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import read_controller, reconcile, renames, waiting
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import apply as rollout
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import read_listeners
 
 MODULES = "ansible_collections.meshwork.swarm.plugins.modules."
@@ -81,10 +82,14 @@ class Runner:
         monkeypatch.setattr(basic.AnsibleModule, "warn", keep_warning)
         # the ports of this machine are not those of a simulated host, and their search reads each of its processes
         monkeypatch.setattr(read_listeners, "programs", dict)
+        # a signal must stop pytest. A module would take it as its own, and its test would fail with the result of an interrupted run
+        monkeypatch.setattr(read_controller, "SIGNALS", ())
         if not real_time:
             monkeypatch.setattr(reconcile.time, "sleep", self.clock.sleep)
             monkeypatch.setattr(reconcile, "monotonic", self.clock)
             monkeypatch.setattr(waiting, "monotonic", self.clock)
+            # failure_timeout and the monitor time pass only in the tests that set `clock` here
+            monkeypatch.setattr(rollout, "monotonic", lambda: 0.0)
         monkeypatch.setattr(basic.AnsibleModule, "exit_json", _end(failed=False))
         monkeypatch.setattr(basic.AnsibleModule, "fail_json", _end(failed=True))
         monkeypatch.setattr(reconcile, "with_old_results", lambda _plugin, result: result)

@@ -80,6 +80,28 @@ def test_a_secret_that_does_not_change_takes_no_run(play):
     assert done.runs == ONE_RUN * 2
 
 
+def test_a_changed_secret_has_its_own_runs_before_and_after_the_services(play, monkeypatch):
+    answers = conftest.answers
+    rotated = {"changed": True, "secrets": [{"name": "key", "object": "key-3", "old_objects": ["key"]}]}
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "secrets": rotated})
+    services = [{"name": "web", "image": "web:1", "secrets": [{"source": "key"}]}]
+    done = play("service", HOSTS, service="web", swarm_services=services, swarm_secrets=[{"name": "key", "content": "abc"}])
+    assert done.returncode == 0, done.output
+    assert [module for _host, module in done.runs] == ["_deploy", "secrets", "_deploy", "secrets", "_deploy"]
+
+
+@pytest.mark.parametrize(("shell", "runs"), [("4", 3), ("", 4)], ids=["new value", "value of the last deploy"])
+def test_the_runs_of_a_stack_with_a_url_and_keep_env(shop, play, monkeypatch, shell, runs):
+    monkeypatch.setenv("TAG", shell)
+    stack = {"stack": "shop", "swarm_stacks": [{**shop, "keep_env": ["TAG"]}]}
+    with http_server() as server:
+        server.status = lambda: 200
+        check = {"url": f"http://127.0.0.1:{server.server_port}/", "stack": "shop"}
+        done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), swarm_checks=[check], **stack)
+    assert done.returncode == 0, done.output
+    assert done.runs == ONE_RUN * runs
+
+
 def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
     answers = conftest.answers
     passed = {"name": "check web:80/", "service": "web", "node": "m1", "state": "passed"}
