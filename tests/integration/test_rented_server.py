@@ -33,8 +33,8 @@ def owner(tmp_path_factory, figures):
             outside.serving_s3(machines.netns, home / "bucket", TYPED["vault_s3_key_id"], TYPED["vault_s3_key"]),
             owning(machines, home, f"s3:{outside.S3}/backups", figures) as user,
         ):
-            # An emulated node needs many minutes to unpack an image.
-            user.edits("hosts.yml", "  vars:\n", "  vars:\n    swarm_wait_timeout: 1500\n")
+            # An emulated node needs many minutes to unpack an image, and half a minute to start a module.
+            user.edits("hosts.yml", "  vars:\n", "  vars:\n    swarm_wait_timeout: 1500\n    preflight_seconds: 120\n")
             yield user
     finally:
         run([str(LAB), "--name", NAME, "down"])

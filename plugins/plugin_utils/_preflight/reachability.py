@@ -36,12 +36,17 @@ def port_reachable(preflight: Preflight) -> Iterator[PreflightProblem]:
     lost: dict[tuple[str, str], list[str]] = {}
     misrouted: dict[str, PreflightProblem] = {}
     data_path = f"{preflight.data_path_port}/udp"
-    separated = _separated(preflight)
+    missed = _missed_each_other(preflight)
+    if missed:
+        yield _late_hosts(preflight, missed)
+    untested = missed | {(late, early) for early, late in missed}
+    separated = _separated(preflight) - untested
     if separated:
         yield _other_network(preflight, separated)
+    reported = separated | untested
     for sender in preflight.peers:
         for receiver in preflight.peers:
-            if sender is receiver or not {sender.name, receiver.name} <= preflight.facts.keys() or (sender, receiver) in separated:
+            if sender is receiver or not {sender.name, receiver.name} <= preflight.facts.keys() or (sender, receiver) in reported:
                 continue
             arrived, sent = preflight.facts[receiver.name]["arrived"], preflight.facts[sender.name]["sent"].get(receiver.name, {})
             for port, (source, address) in preflight.needed(sender, receiver).items():
@@ -80,14 +85,40 @@ def _lost_packets(preflight: Preflight, lost: dict[tuple[str, str], list[str]]) 
         yield PreflightProblem(text, f"Open {what} in both directions, in each firewall and security group between the hosts")
 
 
+def _is_silent(preflight: Preflight, sender: Peer, receiver: Peer) -> bool:
+    """Return whether packets must arrive from the sender, and none has."""
+    arrived = preflight.facts[receiver.name]["arrived"]
+    needed = preflight.needed(sender, receiver)
+    return bool(needed) and not any(port in arrived.get(source, {}) for port, (source, _address) in needed.items())
+
+
+def _missed_each_other(preflight: Preflight) -> set[tuple[Peer, Peer]]:
+    """Return the pairs of hosts of which the second began its test after the first had given up."""
+    found = set()
+    for early, late in preflight.pairs:
+        ended = preflight.facts[early.name].get("ended")
+        began = preflight.facts[late.name].get("began")
+        if ended and began and began > ended and _is_silent(preflight, late, early):
+            found.add((early, late))
+    return found
+
+
+def _late_hosts(preflight: Preflight, missed: set[tuple[Peer, Peer]]) -> PreflightProblem:
+    """Return the one problem of hosts that were too slow for the test, which then says nothing about firewalls."""
+    late = name_hosts(sorted({peer.name for _early, peer in missed}), len(preflight.peers))
+    early = name_hosts(sorted({peer.name for peer, _late in missed}), len(preflight.peers))
+    return PreflightProblem(
+        f"the ports are not tested, because {late} began the test after {early} had stopped waiting",
+        "Give a slow host more time, such as `preflight_seconds: 120`. If the clocks of these hosts differ, correct them first",
+    )
+
+
 def _separated(preflight: Preflight) -> set[tuple[Peer, Peer]]:
     """Return the senders and receivers between which no packet has arrived, if the run has chosen the address of a new one of them."""
     found = set()
     for sender, receiver in preflight.pairs:
         is_chosen = any(peer.name in preflight.chosen and not peer.member for peer in (sender, receiver))
-        arrived = preflight.facts[receiver.name]["arrived"]
-        needed = preflight.needed(sender, receiver)
-        if is_chosen and needed and not any(port in arrived.get(source, {}) for port, (source, _address) in needed.items()):
+        if is_chosen and _is_silent(preflight, sender, receiver):
             found.add((sender, receiver))
     return found
 

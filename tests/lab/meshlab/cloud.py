@@ -56,6 +56,8 @@ def command_line(lab: Lab, node: str, disk: Path, words: Sequence[str]) -> list[
     """Return the command line of QEMU. ``words`` are arguments for the kernel."""
     boot = Path(lab.images[lab.options.suite_of(node)]).parent
     kernel_words = ["root=/dev/vda", "rw", "console=ttyS0", "quiet", "systemd.show_status=0", "net.ifnames=0", "panic=-1", *words]
+    # The defences against speculative execution make each system call of an emulated processor slow.
+    kernel_words.append("mitigations=off")
     argv = ["qemu-system-x86_64", "-name", mark(lab), "-nodefaults", "-display", "none", "-serial", "stdio"]
     argv += ["-machine", "q35", *_processor(), "-m", str(lab.options.memory), "-device", "virtio-rng-pci"]
     argv += ["-kernel", str(boot / "vmlinuz"), "-initrd", str(boot / "initrd.img"), "-append", " ".join(kernel_words)]

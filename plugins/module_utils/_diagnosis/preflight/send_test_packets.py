@@ -52,7 +52,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
 
     The hosts start at different times. Each one captures before it sends, so its first test packet shows that it gets the next round.
     `sent` has the error of each port ("" for none) and the MTU and source of the route, by the name of the peer. `arrived` has the
-    size of the largest packet for each port, by the source address.
+    size of the largest packet for each port, by the source address. `began` and `ended` are times of the clock of this host.
     """
     peers, port = read_peers(params["peers"]), int(params["data_path_port"])
     own = next(peer for peer in peers if peer.name == params["own"])
@@ -71,6 +71,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
     sent: dict[str, dict[str, Any]] = {peer.name: {} for peer in others}
     arrived: dict[str, dict[str, int]] = {}
     rounds_since_all_answered = 0
+    began = time.time()
     deadline = time.monotonic() + float(params["seconds"])
     with open_capture({source for source, _name in missing}, sorted({MANAGEMENT_PORT, GOSSIP_PORT, port})) as capture:
         while outgoing and time.monotonic() < deadline:
@@ -88,7 +89,7 @@ def exchange_packets(params: Mapping[str, Any]) -> dict[str, Any]:
                 # The Engine of a member keeps calling the address of a node that has failed, and a new host can have this address.
                 if sender and (not sender.member or payload.startswith((VXLAN, ESP_HEADER))):
                     silent_peers.discard(sender)
-    return {"sent": sent, "arrived": arrived, "members": member_ports}
+    return {"sent": sent, "arrived": arrived, "members": member_ports, "began": began, "ended": time.time()}
 
 
 def _send_round(outgoing: list[tuple[str, str, str, str]], sent: dict[str, dict[str, Any]]) -> None:

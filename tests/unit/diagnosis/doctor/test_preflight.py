@@ -291,6 +291,24 @@ def test_chosen_addresses_without_a_common_network_are_one_problem(facts: Facts,
     assert line in problem
 
 
+@pytest.mark.parametrize("chosen", [(), ("node1", "node2", "node3")])
+def test_a_slow_host_is_no_closed_port(facts: Facts, chosen: tuple[str, ...]) -> None:
+    for host in facts.values():
+        host.update(began=1000.0, ended=1036.0)
+        host["arrived"].pop("10.0.0.1", None)
+    facts["node1"].update(began=1040.0, ended=1076.0, arrived={})
+    (problem,) = site_messages(run_checks(Preflight(PEERS, facts, chosen=chosen)))[0]
+    assert "node1 began the test after node2, node3 had stopped waiting" in problem
+    assert "`preflight_seconds: 120`" in problem
+
+
+def test_a_clock_that_is_ahead_is_no_slow_host(facts: Facts) -> None:
+    for host in facts.values():
+        host.update(began=1000.0, ended=1002.0)
+    facts["node1"].update(began=1040.0, ended=1042.0)
+    assert site_messages(run_checks(Preflight(PEERS, facts)))[0] == []
+
+
 def test_one_closed_port_does_not_question_a_chosen_address(facts: Facts) -> None:
     close_esp(facts)
     (problem,) = site_messages(run_checks(Preflight(PEERS, facts, networks=NETWORKS, chosen=list(facts))))[0]

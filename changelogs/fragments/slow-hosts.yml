@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - site, preflight - if a slow host begins the test of the ports after another one has stopped waiting, the run says so. Before, it blamed a firewall.
