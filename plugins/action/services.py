@@ -2,14 +2,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs the module `services`, shows its progress, and ends a release that has failed. The result is that of the module."""
+"""Runs the module `services`, shows its progress, and ends a release that has failed. The result is that of the module.
+
+In a deploy, the modules for secrets and configs run with it: see plugin_utils/_site/shared_run.py.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from functools import reduce
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.shared_run import SHARED
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import (
     end_failed_release,
     end_failed_restart,
@@ -19,8 +26,9 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_rele
     only_rolls_back,
     read_release,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import NOTHING_TO_DO, with_phase
 
 
 class ActionModule(ActionBase):
@@ -36,22 +44,40 @@ class ActionModule(ActionBase):
         end_with_ansible()
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
         modules = ModuleRuns(self, task_vars or {}, in_background)
-        (result,) = modules.run_all([("services", self._task.args)])
-        if result.get("failed") and "_release" in result:
-            result = self._end_failed_release(result, modules)
+        options = dict(self._task.args)
+        shared = options.pop(SHARED, {})
+        before = shared.get("before", {})
+        results = modules.run_all([*_runs_of(before), ("services", options), *_runs_of(shared.get("after", {}))])
+        # only the module services has a release, so no other failure rolls one back
+        if results[-1].get("failed") and "_release" in results[-1]:
+            results[-1] = _end_failed_release(results[-1], options, modules)
         if not in_background:
             self._remove_tmp_path(self._connection._shell.tmpdir)
-        return result
+        result = reduce(merge_results, results)
+        return {**result, "_contents": _results_by_kind(before, results)} if before else result
 
-    def _end_failed_release(self, result: dict[str, Any], modules: ModuleRuns) -> dict[str, Any]:
-        """Apply `rollback_all`, and add the services that stay on the new release to the message."""
 
-        def run_services(options: dict[str, Any]) -> dict[str, Any]:
-            return modules.run("services", {**self._task.args, **options, "exclusive": False})
+def _runs_of(options_by_kind: Mapping[str, Any]) -> list[ModuleRun]:
+    return [(kind, options) for kind, options in options_by_kind.items() if options]
 
-        if only_restarts(self._task.args["services"]):
-            return end_failed_restart(result)
-        if only_rolls_back(self._task.args["services"]):
-            return end_failed_rollback(result)
-        groups = listed_group(self._task.args["services"], read_release(result))
-        return end_failed_release(result, groups, run_services)
+
+def _results_by_kind(before: Mapping[str, Any], results: Sequence[dict[str, Any]]) -> dict[str, Any]:
+    """Return what the tasks for secrets and configs would have registered, if their modules had not run `before` the services."""
+    found = dict.fromkeys(before, NOTHING_TO_DO)
+    for (kind, _options), result in zip(_runs_of(before), results):
+        found[kind] = {name: result[name] for name in ("changed", "steps", kind) if name in result}
+    return found
+
+
+def _end_failed_release(result: dict[str, Any], options: Mapping[str, Any], modules: ModuleRuns) -> dict[str, Any]:
+    """Apply `rollback_all`, and add the services that stay on the new release to the message."""
+
+    def run_services(rollback: dict[str, Any]) -> dict[str, Any]:
+        return modules.run("services", {**options, **rollback, "exclusive": False})
+
+    if only_restarts(options["services"]):
+        return end_failed_restart(result)
+    if only_rolls_back(options["services"]):
+        return end_failed_rollback(result)
+    groups = listed_group(options["services"], read_release(result))
+    return end_failed_release(result, groups, run_services)

@@ -20,6 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.masking impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.read_dns import dns_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import host_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.untested import untested
@@ -73,7 +74,8 @@ class ActionModule(ActionBase):
             show_result(())
         if includes and (path or plan.unplanned):
             includes.append(RECORD)
-        return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, "_includes": includes, **_kept(run, plan)}
+        files = {"_includes": includes, SHARED: shared_files(run, includes)}
+        return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **_kept(run, plan)}
 
     def _record(self, run: Run, path: str) -> dict[str, Any]:
         """Record the plan as applied, after the last phase. A host that failed since the plan can lack its changes."""

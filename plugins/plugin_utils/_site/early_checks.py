@@ -20,14 +20,13 @@ from .._runtime.output import remember, take
 from . import answers as rules
 from .failed_checks import SERVICES, STACKS, release_of_files
 from .run import Run
-from .services import USERS, old_contents
+from .shared_run import SHARED
 from .verification import resumed_note, unverified_services
 
 BASELINE, COMPARISON = "baseline", "comparison"
 RELEASE_FILES = (SERVICES, STACKS, {**SERVICES, "tasks": "await"}, {**STACKS, "tasks": "await"})
 """Each of these files of tasks has one task that runs modules."""
 COMPARE_FILE = {"role": "checks", "tasks": "compare"}
-OLD_CONTENTS_FILE = {"role": "services", "tasks": "old_contents"}
 
 
 @dataclass(frozen=True)
@@ -65,14 +64,9 @@ def ending_of(run: Run) -> Ending:
 
 
 def _has_work(run: Run, files: Sequence[Document]) -> bool:
-    """Return whether these files of tasks run a module, apart from the comparison."""
-    for file in files:
-        if file == OLD_CONTENTS_FILE:
-            if any(old_contents(kind)(run) for kind in USERS):
-                return True
-        elif file != COMPARE_FILE and file["tasks"] != "applied":
-            return True
-    return False
+    """Return whether these files of tasks have module runs of their own, apart from the comparison."""
+    without_runs = [COMPARE_FILE, *run.result("site_plan")[SHARED]]
+    return any(file not in without_runs and file["tasks"] != "applied" for file in files)
 
 
 def is_settled(run: Run, baseline: CheckResults) -> bool:

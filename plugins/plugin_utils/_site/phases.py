@@ -34,6 +34,7 @@ from . import (
 )
 from .failed_checks import with_unchecked
 from .run import Run
+from .shared_run import with_shared
 
 
 @dataclass(frozen=True)
@@ -103,7 +104,10 @@ TASKS = {
     "absent_networks": _swarm(networks.absent_networks),
     **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
     "services": _swarm(
-        waits.without_waits("services", services.services), "services_list", "services_registries", refused=access.service_problems
+        with_shared(waits.without_waits("services", services.services)),
+        "services_list",
+        "services_registries",
+        refused=access.service_problems,
     ),
     "await_services": _swarm(waits.await_services),
     "await_stacks": _swarm(waits.await_stacks),

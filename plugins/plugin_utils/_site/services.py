@@ -103,7 +103,7 @@ def contents(kind: str) -> Options:
     def options(run: Run) -> Json | None:
         own, kept = run.own, present(run.own.value(f"services_{kind}"))
         users = [service for service in own.services_list if service.get("state") == "absent" or set(USERS[kind]) & set(service)]
-        if not kept or _unchanged_contents(run, kind):
+        if not kept or _has_nothing_to_do(_plan_of_deploy(run, kind)):
             return None
         later = sorted([*names(users), *_services_of_stacks(run)])
         return {kind: kept, "services_updated_later": later, **own.options("services", "wait_timeout")}
@@ -111,14 +111,15 @@ def contents(kind: str) -> Options:
     return options
 
 
-def _unchanged_contents(run: Run, kind: str) -> list[Json]:
-    """Return the secrets or configs from the plan of a deploy, if it has nothing to do for them. Its lock keeps that true."""
+def _plan_of_deploy(run: Run, kind: str) -> Json:
+    """Return the plan that a deploy has shown for secrets or configs; {} in any other run. Its lock keeps that plan true."""
     if not run.selection or run.planning:
-        return []
-    plan = run.result("__stacks_plan").get("plans", {}).get(kind)
-    if not plan or plan["steps"] or plan["pending"]:
-        return []
-    return list(plan["results"].get(kind, ()))
+        return {}
+    return dict(run.result("__stacks_plan").get("plans", {}).get(kind, {}))
+
+
+def _has_nothing_to_do(plan: Json) -> bool:
+    return bool(plan) and not plan["steps"] and not plan["pending"]
 
 
 def _services_of_stacks(run: Run) -> list[str]:
@@ -132,7 +133,8 @@ def old_contents(kind: str) -> Options:
     """Return the options that remove old objects which no rollback may use. In check mode, the services still use them."""
 
     def options(run: Run) -> Json | None:
-        found = _unchanged_contents(run, kind) or run.result(f"services_{kind}_result").get(kind, ())
+        results = _plan_of_deploy(run, kind).get("results") or run.result(f"services_{kind}_result")
+        found = results.get(kind, ())
         old: list[Json] = [{"name": content["name"], "state": "present"} for content in found if "old_objects" in content]
         if not old or run.check_mode:
             return None

@@ -80,14 +80,60 @@ def test_a_secret_that_does_not_change_takes_no_run(play):
     assert done.runs == ONE_RUN * 2
 
 
-def test_a_changed_secret_has_its_own_runs_before_and_after_the_services(play, monkeypatch):
+ROTATED = {"name": "key", "object": "key-3", "old_objects": ["key"]}
+WITH_CONTENTS = {
+    "plans": {"*": {"secrets": {**CHANGED, "results": {"secrets": [ROTATED]}}}},
+    "service": "web",
+    "swarm_services": [
+        {"name": "web", "image": "web:1", "secrets": [{"source": "key"}], "configs": [{"source": "page"}], "on_failure": "rollback_all"}
+    ],
+    "swarm_secrets": [{"name": "key", "content": "hunter2", "keep_previous": False}],
+    "swarm_configs": [{"name": "page", "content": "welcome"}],
+}
+
+
+def answer_with(monkeypatch, **results):
     answers = conftest.answers
-    rotated = {"changed": True, "secrets": [{"name": "key", "object": "key-3", "old_objects": ["key"]}]}
-    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "secrets": rotated})
-    services = [{"name": "web", "image": "web:1", "secrets": [{"source": "key"}]}]
-    done = play("service", HOSTS, service="web", swarm_services=services, swarm_secrets=[{"name": "key", "content": "abc"}])
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), **results})
+
+
+def test_changed_secrets_and_configs_and_their_old_objects_go_with_the_services(play, monkeypatch, tmp_path):
+    answer_with(monkeypatch, secrets={"changed": True, "secrets": [ROTATED]})
+    message = "{{ services_secrets_result.secrets[0].object }} {{ services_secrets_result.changed }} {{ services_configs_result.changed }}"
+    reading = {"hosts": "m1", "gather_facts": False, "tasks": [{"debug": {"msg": message}}]}
+    (tmp_path / "own.yml").write_text(yaml.safe_dump([{"import_playbook": "meshwork.swarm.service"}, reading]))
+    done = play(str(tmp_path / "own.yml"), HOSTS, "-vv", "--diff", **WITH_CONTENTS)
     assert done.returncode == 0, done.output
-    assert [module for _host, module in done.runs] == ["_deploy", "secrets", "_deploy", "secrets", "_deploy"]
+    assert modules(done)[3:] == ["secrets", "configs", "services", "secrets", "_answers", "_unlock"]
+    assert done.of("secrets")["m1"]["secrets"] == [{"name": "key", "state": "present", "keep_previous": False}]
+    assert done.runs == ONE_RUN * 2
+    assert "key-3 True False" in done.output
+    assert "hunter2" not in done.output
+
+
+def test_no_service_changes_after_a_secret_has_failed(play):
+    done = play("service", {"m1": Node("manager", refusing="secrets")}, **WITH_CONTENTS)
+    assert done.returncode == 2, done.output
+    assert "The host has refused." in done.text
+    assert modules(done)[3:] == ["secrets", "_unlock"]
+
+
+def test_a_failed_release_is_rolled_back_and_keeps_the_old_objects(play, monkeypatch):
+    answer_with(monkeypatch, services={"failed": True, "msg": "Timed out.", "_release": {"updated": ["web"], "failed": ["web"]}})
+    done = play("service", HOSTS, **WITH_CONTENTS)
+    assert done.returncode == 2, done.output
+    assert modules(done)[3:] == ["secrets", "configs", "services", "services", "_unlock"]
+    assert done.of("services")["m1"]["_roll_back"] == ["web"]
+    assert "_shared" not in done.of("services")["m1"]
+
+
+def test_an_old_object_that_cannot_be_removed_rolls_nothing_back(play, monkeypatch):
+    answer_with(monkeypatch, services={"changed": True, "_release": {"updated": ["web"]}})
+    plans = {"*": {"secrets": {"results": {"secrets": [ROTATED]}}}}
+    done = play("service", {"m1": Node("manager", refusing="secrets")}, **{**WITH_CONTENTS, "plans": plans})
+    assert done.returncode == 2, done.output
+    assert "The host has refused." in done.text
+    assert modules(done)[3:] == ["configs", "services", "secrets", "_answers", "_unlock"]
 
 
 @pytest.mark.parametrize(("shell", "runs"), [("4", 3), ("", 4)], ids=["new value", "value of the last deploy"])
@@ -103,10 +149,9 @@ def test_the_runs_of_a_stack_with_a_url_and_keep_env(shop, play, monkeypatch, sh
 
 
 def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
-    answers = conftest.answers
     passed = {"name": "check web:80/", "service": "web", "node": "m1", "state": "passed"}
     checked = {"failed": False, "check_results": {"answers": [passed], "remote_checks": [], "fingerprints": {"web": "1"}}}
-    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "_answers": checked})
+    answer_with(monkeypatch, _answers=checked)
     done = play("service", HOSTS, plans=UNCHANGED, swarm_checks=[{"service": "web", "port": 80}], **WEB)
     assert done.returncode == 0, done.output
     assert modules(done) == ["cluster_info", "host_plan", "_answers"]
