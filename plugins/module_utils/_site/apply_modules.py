@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import asdict
 from typing import Any
 
 from .._base.core import reconcile
@@ -148,11 +149,11 @@ def _with_shorter_pause(options: Document, elapsed: float) -> Document:
 
 
 def _with_releases(options: Document, outcomes: Sequence[Document]) -> Document:
-    """Let the checks also verify the releases of the earlier modules."""
-    verifies = list(options["request"].get("verifies", ()))
-    for outcome in outcomes:
-        verifies += outcome.get("_release", {}).get("unverified", ())
-    return {**options, "request": {**options["request"], "verifies": verifies}}
+    """Let the checks also cover the releases of the earlier modules."""
+    from .._services.http_checks.check_results import Request
+
+    request = Request.read(options["request"]).after_modules(outcomes)
+    return {**options, "request": asdict(request)}
 
 
 def _has_lock(run: Document | None) -> bool:

@@ -54,13 +54,16 @@ def ending_of(run: Run) -> Ending:
     note = run.result("__checks_notes").get("notes", {}).get("run")
     if COMPARE_FILE not in files or not rules.compares(run) or not note:
         return Ending(unlocks=unlocks)
-    baseline = resumed_note(run, CheckResults.read(note))
-    # The controller asks the URLs before a release counts as verified. Without services before the run, only its own ones are compared.
-    if rules.url_checks(run) or not baseline.fingerprints:
+    # the controller asks the URLs before a release counts as verified
+    if rules.url_checks(run):
         return Ending()
-    verifies = [*unverified_services(run), *release_of_files(run, files[:position]).unverified]
+    baseline = resumed_note(run, CheckResults.read(note))
+    earlier = release_of_files(run, files[:position])
     request = rules.comparing_request(run, baseline, removes_nodes=False)
-    return Ending(replace(request, verifies=verifies), unlocks)
+    # without services before the run, only its own ones are compared
+    if not baseline.fingerprints and request.only_services is None:
+        request = replace(request, only_services=earlier.created)
+    return Ending(replace(request, verifies=[*unverified_services(run), *earlier.unverified]), unlocks)
 
 
 def _has_work(run: Run, files: Sequence[Document]) -> bool:

@@ -26,7 +26,6 @@ from .._runtime.output import UNREAD_HEALTH, is_ours, remember
 from .._runtime.results import merge_results
 from .._runtime.this_run import COLLECTION, forget_locks, this_run
 from .._site.early_checks import RELEASE_FILES, Ending, ending_of, keep_comparison
-from .._stacks.failed_release import read_release
 from .._stacks.request import ModuleRun
 from .check_waits import FIRST_SECONDS
 from .task import current_run
@@ -174,10 +173,7 @@ class ModuleRuns:
 
 
 def _with_releases(ending: Ending, results: Sequence[Json]) -> Ending:
-    """Let the checks also verify the releases of the modules that have finished."""
+    """Let the checks also cover the releases of the modules that have finished."""
     if not ending.request:
         return ending
-    verifies = list(ending.request.verifies)
-    for result in results:
-        verifies += read_release(result).unverified
-    return replace(ending, request=replace(ending.request, verifies=verifies))
+    return replace(ending, request=ending.request.after_modules(results))

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
+
 
 def serve(options, run):
     """Return the result for these options."""
@@ -51,10 +53,19 @@ def _plan(options, run):
     return {**result, "baseline": {"request": {**request, "checks": []}, "check_results": checked["check_results"]}}
 
 
+def _after_modules(request, outcomes):
+    from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
+
+    return asdict(Request.read(request).after_modules(outcomes))
+
+
 def _run_modules(options, run):
     outcomes = []
     for module in options["modules"]:
-        outcome = run(module["name"], {**module["options"], "_inventory": options.get("_inventory")})
+        own = {**module["options"], "_inventory": options.get("_inventory")}
+        if module["name"] == "_answers" and outcomes:
+            own["request"] = _after_modules(own["request"], outcomes)
+        outcome = run(module["name"], own)
         outcomes.append(outcome)
         is_unverified = module["name"] == "_answers" and not outcome.get("check_results", {}).get("verified")
         if outcome.get("failed") or is_unverified:

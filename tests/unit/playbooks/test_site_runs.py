@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import pytest
+
+from . import conftest
 from .conftest import CHANGED, Node, Play, Played
 
 OBJECTS = {
@@ -20,7 +23,7 @@ def runs(done: Played, host: str) -> list[str]:
 
 
 def test_the_module_runs_of_a_first_site(play: Play) -> None:
-    """The simulated manager never becomes a live one, so the run that compares the ports at the end is missing here."""
+    """The simulated manager never becomes a live one, so the comparison of the ports after the services is missing here."""
     nodes = {"m1": Node("manager", swarm=""), "w1": Node(swarm=""), "w2": Node(swarm="")}
     on_each_host = {"*": {}, "host": CHANGED, "firewall": CHANGED}
     on_manager = {"cluster": {"steps": [{"action": "init", "description": "create a swarm"}]}, "networks": CHANGED, "services": CHANGED}
@@ -28,6 +31,17 @@ def test_the_module_runs_of_a_first_site(play: Play) -> None:
     assert done.returncode == 0, done.output
     assert runs(done, "w1") == runs(done, "w2") == [*OF_EACH_HOST, "membership", "cluster_info"]
     assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services"]
+
+
+def test_the_first_services_of_a_swarm_are_compared_in_their_own_module_run(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+    answers = conftest.answers
+    no_services = {"failed": False, "check_results": {"answers": [], "remote_checks": [], "fingerprints": {}, "verified": True}}
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "_answers": no_services})
+    done = play("site", {"m1": Node("manager")}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
+    assert done.returncode == 0, done.output
+    assert runs(done, "m1")[-2:] == ["services", "_answers"]
+    assert done.runs[-1] == ("m1", "_deploy")
+    assert done.of("_answers")["m1"]["request"]["only_services"] == []
 
 
 def test_a_converged_site_takes_two_module_runs_on_each_host_with_any_kind_of_object(play: Play) -> None:

@@ -11,11 +11,12 @@ from dataclasses import asdict
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import apply_lock
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import NoLeader
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.read_masking import HAS_MASKING
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import plain
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import NAME as LOCK
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import Request
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckResults, Request
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_queue
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.blanks import Blanks
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.needs import Needs
@@ -98,6 +99,22 @@ def test_a_check_that_fails_keeps_the_record_and_the_lock(shop):
     result = release(shop, ("services", web("bad", _noted=[], _skip_checks=True)))
     assert not result["outcomes"][-1]["check_results"]["verified"]
     assert len(shop.configs()) == 2
+
+
+@pytest.mark.parametrize(("is_new", "asked"), [(True, ["shop_web"]), (False, [])], ids=["created", "updated"])
+def test_after_a_baseline_without_services_the_checks_ask_only_the_created_ones(shop, is_new, asked):
+    options = web(2, _skip_checks=True)
+    if is_new:
+        shop.engine.do(Call("DELETE", f"/services/{shop.document()['ID']}"))
+        del options["services"][0]["stack"]
+    port = {"published_port": int(shop.web["ports"][0].partition(":")[0]), "target_port": 80}
+    options["services"][0].update(publish=[port], labels=shop.web["deploy"]["labels"])
+    request = asdict(Request(ports=False, before=CheckResults(), only_services=[]))
+    modules = [{"name": "services", "options": options}, {"name": "_answers", "options": {"request": request}}]
+    changed, *checks = shop.run_module("_deploy", shop.engine, {"modules": modules})["outcomes"]
+    assert not changed.get("failed"), changed["msg"]
+    (checked,) = checks
+    assert [answer["service"] for answer in checked["check_results"]["answers"]] == asked
 
 
 def test_the_run_ends_for_progress_before_the_next_module(shop):
