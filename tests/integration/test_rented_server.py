@@ -34,7 +34,8 @@ def owner(tmp_path_factory, figures):
             owning(machines, home, f"s3:{outside.S3}/backups", figures) as user,
         ):
             # An emulated node needs many minutes to unpack an image, and half a minute to start a module.
-            user.edits("hosts.yml", "  vars:\n", "  vars:\n    swarm_wait_timeout: 1500\n    preflight_seconds: 120\n")
+            for setting in ("swarm_wait_timeout: 1500", "preflight_seconds: 120", "ansible_timeout: 120"):
+                user.edits("hosts.yml", "  vars:\n", f"  vars:\n    {setting}\n")
             yield user
     finally:
         run([str(LAB), "--name", NAME, "down"])

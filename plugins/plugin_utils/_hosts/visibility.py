@@ -258,6 +258,11 @@ def _silent_managers(view: View) -> list[str]:
 def _no_manager_to_join(view: View) -> list[str]:
     if view.live or view.run.intersection(view.managers) or not view.new_hosts:
         return []
+    if not set(view.managers).intersection(view.excluded):
+        # the run has lost them, so it does not know whether there is a swarm
+        return [
+            f"{_names(view.new_hosts)}: no manager answers, so no host can join. Run again when Ansible reaches {_names(view.managers)}."
+        ]
     return [f"There is no swarm yet, and no manager is in this run. {_extend_limit(view.managers)}"]
 
 

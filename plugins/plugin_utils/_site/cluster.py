@@ -55,7 +55,8 @@ def states(run: Run) -> Json:
         hosts.append({"name": live, "info": run.info_of(live), "manager": True})
     missing = run.view["missing"]
     unseen = list(missing["join"])
-    if not own.cluster_allow_missing_managers:
+    # without a manager in the run, no new swarm is created anyway
+    if not unseen and not own.cluster_allow_missing_managers:
         unseen += missing["managers"]
     acting = run.site[run.hosts.manager or run.host]
     found = compare_states(hosts, live, own.cluster_ignored_states, bool(acting.cluster_unlock_key))

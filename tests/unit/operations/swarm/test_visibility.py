@@ -61,6 +61,13 @@ def test_the_node_of_a_host_that_has_just_left_is_not_hidden() -> None:
     assert seen(hosts)["hidden"] == []
 
 
+def test_a_manager_that_the_run_has_lost_is_not_blamed_on_a_limit() -> None:
+    hosts = [host(1), host(2, state="inactive", node_id="", node_addr="", managers=[])]
+    del hosts[0]["live_manager_info"]
+    view = swarm_view(hosts, ["node2"], ["node1", "node2"], ["node1"])
+    assert view["missing"]["join"] == ["node2: no manager answers, so no host can join. Run again when Ansible reaches node1."]
+
+
 def test_no_host_joins_while_the_firewall_of_a_running_node_cannot_change() -> None:
     """Ansible does not reach node3. Its node counts only while it is up."""
     hosts = [*swarm(), {**host(4, state="inactive", node_id="", node_addr="", managers=[]), "inventory_hostname": "node4"}]
