@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What version 1.6.0 stores. The boot unit of iptables differs from 1.5.0, and the new formats have their own samples.
+# What version 1.6.0-beta2 stores. The boot unit of iptables differs from 1.5.0, and the new formats have their own samples.
 # Never edit this file.
 # yamllint disable rule:line-length
 ---
