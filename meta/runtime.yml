@@ -127,6 +127,8 @@ plugin_routing:
       action_plugin: meshwork.swarm.read
     preflight_host:
       action_plugin: meshwork.swarm.read
+    probe:
+      action_plugin: meshwork.swarm.read
     configs:
       action_plugin: meshwork.swarm.run
     daemon_config:
@@ -160,6 +162,8 @@ plugin_routing:
     _udp_flows:
       action_plugin: meshwork.swarm.read
     _drain_impact:
+      action_plugin: meshwork.swarm.read
+    _maintenance_swarm:
       action_plugin: meshwork.swarm.read
     _node_addresses:
       action_plugin: meshwork.swarm.run

@@ -85,8 +85,8 @@ def test_a_second_node_sends_only_esp_also_after_a_flush(owner, tmp_path):
     second = "".join(line for line in WORKERS.splitlines(keepends=True) if "server3" not in line)
     owner.edits("hosts.yml", "  vars:\n", f"{second}  vars:\n")
     owner.edits("compose.yml", "replicas: 1", "replicas: 2")
-    for line in commands("Two more nodes"):
-        owner.types(line)
+    outputs = [owner.types(line) for line in commands("Two more nodes")]
+    assert HOSTNAME.findall("".join(outputs)) == []
     assert sorted(machines.tasks("app_web").values()) == ["ip-10-97-0-11", "ip-10-97-0-12"]
 
     with wire.captured(machines, tmp_path / "wire.pcap") as capture:
@@ -97,8 +97,12 @@ def test_a_second_node_sends_only_esp_also_after_a_flush(owner, tmp_path):
     assert capture.count(wire.VXLAN) == 0
     assert owner.rows()[3:] == [str(row) for row in range(10, 20)]
 
-    knock = f"nc -z -w 3 {machines.public_addresses['node2']} 7946; echo $?"
-    eventually(lambda: owner.types(knock).split()[-1], "1".__eq__, 60, "the port of the gossip is closed again")
+    def is_open(port):
+        connect = f"timeout 10 bash -c '</dev/tcp/{machines.public_addresses['node2']}/{port}'"
+        return owner.types(f"{connect} && echo open || echo closed").split()[-1] == "open"
+
+    assert is_open(22)
+    eventually(lambda: is_open(7946), lambda found: not found, 60, "the port of the gossip is closed again")
 
 
 def test_the_doctor_is_silent_after_a_reboot_of_the_flushed_node(owner):

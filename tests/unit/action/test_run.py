@@ -78,3 +78,12 @@ def test_every_module_that_changes_something_knows_its_run() -> None:
     # a module can read with some options, and change something with others
     changing = {name for name, text in texts.items() if "run_reading(" not in text or " run(module, " in text}
     assert routed | own == changing
+
+
+def test_every_module_that_names_nodes_gets_the_inventory() -> None:
+    """Only an action plugin sends it. Without one, a module calls a node by its hostname."""
+    routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
+    modules = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
+    actions = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")}
+    without_names = {"_count_packets", "_edge_host", "_engine_documents", "_maintenance_host", "_wait_for_tasks", "trace_probe"}
+    assert modules - actions - set(routing) == without_names

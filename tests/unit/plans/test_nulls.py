@@ -20,7 +20,7 @@ import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import routing
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import host_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import read as read_membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions import read_host_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge.read import read_bridge
@@ -123,7 +123,7 @@ def test_missing_values_cause_no_traceback(name: str, left_out: bool, monkeypatc
     # do not wait for an election
     monkeypatch.setattr(read_membership, "ELECTION", 0)
     monkeypatch.setattr(read_membership, "answering", tuple)
-    monkeypatch.setattr(routing, "routes", list)
+    monkeypatch.setattr(host_network, "read_routes", list)
     simulate_host(monkeypatch, module, {"eth0": ("10.97.0.11",)})
     seen: set[str] = set()
     failures = {}
