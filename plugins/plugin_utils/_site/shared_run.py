@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """In a deploy, the task of the services also runs the modules for secrets and configs, so that all of them take one module run.
 
-The lock of a deploy keeps its plan true. So the plan tells which old objects there will be, before the first module has run.
+The lock of a deploy keeps its plan true. So the plan lists which old objects there will be, before the first module has run.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds out whether Ansible masks secrets in its output, and tells it about ours."""
+"""Finds out whether Ansible masks secrets in its output, and registers ours."""
 
 from __future__ import annotations
 
