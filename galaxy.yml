@@ -1,7 +1,7 @@
 ---
 namespace: meshwork
 name: swarm
-version: 1.6.0-beta2
+version: 1.6.0
 readme: README.md
 authors:
   - The meshwork.swarm founders
