@@ -1277,6 +1277,9 @@ releases:
           ``NAME=VALUE``. It is now refused.
         - firewall - a repair by the guard keeps the rules and addresses that an administrator
           has added to the chains and sets of the role.
+        - firewall - a packet of an encrypted network could leave in cleartext at the
+          moment when its peer dropped out of the gossip. The guard now adds an IPsec
+          policy that drops such a packet.
         - firewall - an error in one address family or table no longer prevents the
           other repairs of the guard.
         - firewall - the guard no longer reads foreign sets, and a ban starts no check

@@ -318,6 +318,20 @@ def test_during_a_pause_the_doctor_and_the_role_see_a_later_mark(machines: Machi
     machines.everywhere(f"for mark in 2 3 4; do iptables -w -t mangle -S OUTPUT | grep 0x$mark/ | {DELETE_RULES}; done")
 
 
+def test_a_packet_without_a_policy_of_docker_is_dropped(machines: Machines, tmp_path: Path) -> None:
+    """Docker removes the policy for a node that drops out of the gossip, and only then its forwarding entry."""
+    node = machines.manager
+    ends = f"src {machines.addresses[node]} dst {machines.addresses[machines.workers[0]]}"
+    selector = f"{ends} proto udp dport 4789 dir out mark 0xd0c4e3"
+    (key,) = re.findall(r"proto esp spi \w+ reqid \d+", machines.shell(node, f"ip xfrm policy get {selector}"))
+    machines.shell(node, f"ip xfrm policy delete {selector}")
+    try:
+        assert count_packets(machines, tmp_path)[1] == 0
+    finally:
+        machines.shell(node, f"ip xfrm policy add {selector} tmpl {ends} {key} mode transport")
+    assert count_packets(machines, tmp_path)[0] > 0
+
+
 def test_the_commands_for_emergencies_with_iptables(machines: Machines) -> None:
     try_emergency_commands(machines, "iptables", f"ipset del meshwork-swarm-4 {client_address(machines)}")
 

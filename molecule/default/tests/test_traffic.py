@@ -49,12 +49,14 @@ def test_ipsec_between_the_hosts_of_the_encrypted_network(node: Host, manager: H
     members, own = with_tasks(manager, "back"), node.check_output("hostname")
     peers = {addresses[name] for name in members - {own}} if own in members else set()
     states = [line.split() for line in node.check_output("ip xfrm state list").splitlines() if line.startswith("src ")]
-    policies = [line for line in node.check_output("ip xfrm policy list").splitlines() if line.startswith("src ")]
+    policies = node.check_output("ip -oneline xfrm policy list action allow").splitlines()
     for peer in peers:
         assert sum(1 for state in states if state[3] == peer) == 1, "keys to send"
         assert sum(1 for state in states if state[1] == peer) == 3, "keys to receive"
     assert len(states) == 4 * len(peers)
     assert len(policies) == len(peers)
+    if peers:
+        assert node.check_output("ip xfrm policy list action block"), "the policy of the guard"
 
 
 def test_routing_mesh_answers_on_every_node(node: Host, addresses: Mapping[str, str]) -> None:

@@ -21,6 +21,7 @@ from .._base.kernel.netfilter import RulesWatch
 from .._base.system.host import Host
 from . import guard
 from .apply_guard_encryption import Encryption, kernel_can_mark
+from .apply_guard_policy import block_cleartext, remove_block
 from .iptables_chain import SETS
 from .read_lost_rules import StoredRules
 from .read_overlays import read_ends
@@ -101,13 +102,14 @@ def repair(host: Host, encryption: Encryption) -> Iterator[str]:
 
 
 def stop(host: Host, encryption: Encryption) -> Iterator[str]:
-    """Remove what only the guard keeps up to date. During a pause, its tables stay and keep the networks encrypted."""
+    """Remove what only the guard keeps up to date. During a pause, its tables and its policy stay, and keep the networks encrypted."""
     stored = StoredRules(host)
     for step in stored.fallback([]):
         host.do(step.call)
         yield step.description
     if not host.exists(guard.WANTED_LINK):
         yield from encryption.release(stored.saved)
+        remove_block(host)
 
 
 def _logged(priority: int, changes: Iterator[str], hint: str = "") -> bool:
@@ -163,7 +165,8 @@ def main() -> None:
         if schedule.is_due(fingerprint, time.monotonic()):
             marked = _logged(INFO, encryption.mark())
             complete = _logged(WARNING, repair(host, encryption), HINT)
-            schedule.checked(marked and complete, time.monotonic())
+            blocked = _logged(INFO, block_cleartext(host))
+            schedule.checked(marked and complete and blocked, time.monotonic())
         fcntl.flock(lock, fcntl.LOCK_UN)
     _logged(WARNING, stop(host, encryption))
 

@@ -57,10 +57,10 @@ def read_overlays() -> list[Overlay]:
     return found
 
 
-def read_ends() -> frozenset[tuple[str, str]]:
-    """Return the source and the destination of each IPsec policy of Docker. Empty if the kernel has no IPsec."""
+def read_ends(action: int = netlink.ALLOW) -> frozenset[tuple[str, str]]:
+    """Return the source and the destination of each IPsec policy with Docker's mark. Empty if the kernel has no IPsec."""
     try:
-        return frozenset((policy["from"], policy["to"]) for policy in netlink.ipsec_policies() if policy["mark"] == IPSEC_MARK)
+        return frozenset((policy["from"], policy["to"]) for policy in netlink.ipsec_policies(action) if policy["mark"] == IPSEC_MARK)
     except OSError:
         return frozenset()
 

@@ -48,6 +48,8 @@ FORWARDING = b"\x03"
 """BR_STATE_FORWARDING, in IFLA_BRPORT_STATE."""
 OUTGOING = 1
 """XFRM_POLICY_OUT."""
+ALLOW, BLOCK = 0, 1
+"""The actions of an IPsec policy."""
 SEEN_REPLY = 0x2
 MAX_FLOWS = 20000
 SYN_SENT = 1
@@ -158,11 +160,11 @@ def ipsec_states() -> list[dict[str, Any]]:
     return found
 
 
-def ipsec_policies() -> list[dict[str, Any]]:
-    """Return the outgoing IPsec policies (struct xfrm_userpolicy_info), each with its UDP `port`."""
+def ipsec_policies(action: int = ALLOW) -> list[dict[str, Any]]:
+    """Return the outgoing IPsec policies with this action (struct xfrm_userpolicy_info), each with its UDP `port`."""
     found = []
     for message in _dump(XFRM, GET_POLICY):
-        if message[160] != OUTGOING:
+        if message[160] != OUTGOING or message[161] != action:
             continue
         (family,) = struct.unpack_from("=H", message, 40)
         values = _attributes(message[168:])
