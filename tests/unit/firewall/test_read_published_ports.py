@@ -162,7 +162,7 @@ def node(host: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
     host.paths |= {SANDBOX, read_published_ports.GWBRIDGE}
     host.files |= {"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd\0"}
     host.mesh = without(MESH, "9000")
-    monkeypatch.setattr(netlink, "ipsec_policies", lambda: [{"mark": 0xD0C4E3, "from": "10.0.0.1", "to": "10.0.0.2"}])
+    monkeypatch.setattr(netlink, "ipsec_policies", lambda *_action: [{"mark": 0xD0C4E3, "from": "10.0.0.1", "to": "10.0.0.2"}])
     monkeypatch.setattr(read_published_ports, "read_encrypted_vnis", lambda: {4099})
     return host
 
