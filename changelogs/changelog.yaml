@@ -1309,6 +1309,8 @@ releases:
           because an interrupted move had stopped the service.
         - restore_volume - In a new swarm that has started empty while the old one
           still saves, the playbook asks for the ID of a snapshot.
+        - rollback playbook - after a failed or canceled deploy and its fix, the playbook
+          returns to the release before both, and no longer to the failed one.
         - services - the warning about a moved tag stayed after the tasks had pulled
           the new build.
         - services, stacks - A pin follows its node to a new hostname, also a pin

@@ -101,7 +101,7 @@ def end_failed_release(
             lines.append(f"The rollback has failed, too: {rollback.get('msg')}")
     reverted.returned += reverted.scheduled
     gone = {*release.returned, *release.failed, *reverted.returned, *reverted.removed}
-    staying = [name for name in (*release.updated, *release.created, *release.scheduled) if name not in gone]
+    staying = [name for name in (*release.updated, *release.created, *release.scheduled, *release.resumed) if name not in gone]
     lines += _outcome_lines(release, reverted, staying)
     # the earlier release is no help if it had the same fault
     is_worse = failing is None or bool(failing)

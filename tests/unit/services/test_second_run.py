@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.u
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_unlisted import with_unlisted
 from fakes import documents
 from fakes.releases import CheckedStack, http_server
+from fakes.week import run_on_running
 
 
 @pytest.fixture
@@ -73,6 +74,52 @@ def test_a_manual_rollback_is_not_undone(shop):
 def test_a_rollback_returns_to_the_last_release_that_works(shop, canceled, restored):
     shop.cancel(canceled)
     assert shop.deploy("bad2")["failed"] and shop.running() == {"web": restored}
+
+
+def roll_back(shop):
+    result = run_on_running(shop.run_module, shop.engine, "rollback", "stack", "shop")
+    assert not result["failed"], result["msg"]
+
+
+@pytest.mark.parametrize(("ending", "tag"), [("deploy", "bad"), ("cancel", "bad"), ("cancel", "2")])
+def test_the_playbook_rollback_skips_a_release_that_no_run_has_verified(new_shop, ending, tag):
+    new_shop.on_failure = "fail" if ending == "deploy" else "rollback"
+    new_shop.add_api()
+    new_shop.deploy("1")
+    getattr(new_shop, ending)(tag)
+    assert not new_shop.deploy("3")["failed"]
+    roll_back(new_shop)
+    assert new_shop.running() == {"api": "1", "web": "1"}
+
+
+@pytest.mark.parametrize("is_repeated", [True, False], ids=["verified by a retry", "its record is stale"])
+def test_the_playbook_rollback_returns_to_a_canceled_release_that_has_stayed(shop, is_repeated):
+    shop.cancel("2")
+    if is_repeated:
+        shop.deploy("2")
+    else:
+        shop.wait(days=2)
+    shop.deploy("3")
+    roll_back(shop)
+    assert shop.running() == {"web": "2"}
+
+
+def test_the_playbook_rollback_does_not_return_to_a_failed_first_release(new_shop):
+    assert new_shop.deploy("bad")["failed"]
+    new_shop.deploy("2")
+    roll_back(new_shop)
+    assert new_shop.running() == {"web": "2"}
+
+
+def test_the_retry_names_a_service_that_the_canceled_run_has_created(shop):
+    shop.on_failure = "rollback_all"
+    shop.add_api()
+    shop.services["api"]["healthcheck"] = {"test": ["CMD", "true"]}
+    shop.web["depends_on"] = {"api": {"condition": "service_healthy"}}
+    shop.cancel("bad")
+    assert shop.running()["api"] == "bad"
+    assert "These services stay on the new release: shop_api." in shop.deploy("bad")["msg"]
+    assert shop.running() == {"api": "bad", "web": "1"}
 
 
 def test_the_good_release_is_not_rolled_back_to_the_stuck_one(shop):

@@ -182,6 +182,72 @@ def test_an_interrupted_deploy_and_its_repetition_are_one_release(app):
     assert app.images() == RETURNED
 
 
+def deploy_broken(app, image, **given):
+    """Deploy an image of web that exits, so that Docker pauses its update."""
+    swarm = app.engine.managed()
+    swarm.failing[image] = 1
+    assert app.deploy(WEB_IMAGE=image, **given)["failed"]
+    swarm.services[app.service("web")["ID"]]["UpdateStatus"] = {"State": "paused"}
+
+
+@pytest.fixture
+def failed(app):
+    """Release 2 has run its job and updated the worker, and then web has failed and stayed."""
+    app.entry["keep_env"] = ["APP_IMAGE"]
+    app.services["web"].update(image="${WEB_IMAGE}", environment={"A": "first"})
+    app.services["web"]["depends_on"]["worker"] = {"condition": "service_started"}
+    app.env["WEB_IMAGE"] = "app:1"
+    assert not app.deploy()["failed"]
+    app.services["web"]["environment"] = {"A": "second"}
+    deploy_broken(app, "broken:1", APP_IMAGE="app:2")
+    assert app.images() == {"migrate": "app:2", "web": "broken:1", "worker": "app:2"}
+    return app
+
+
+@pytest.mark.parametrize("worker", ["app:2", "app:3"], ids=["one service is fixed", "all are new"])
+def test_a_rollback_does_not_return_to_a_failed_deploy(failed, worker):
+    assert not failed.deploy(APP_IMAGE=worker, WEB_IMAGE="app:3")["failed"]
+    result = failed.rollback()
+    assert not result["failed"], result["msg"]
+    assert failed.images() == {**RETURNED, "migrate": worker}
+    assert failed.container("web")["Env"] == ["A=first"]
+    assert not failed.rollback()["changed"]
+    assert not failed.deploy(WEB_IMAGE="app:1")["failed"]
+    assert failed.images()["worker"] == "app:1"
+
+
+def test_two_failed_deploys_are_no_release_either(failed):
+    deploy_broken(failed, "broken:2", APP_IMAGE="app:3")
+    failed.deploy(WEB_IMAGE="app:4")
+    failed.rollback("app_web")
+    failed.rollback()
+    assert failed.images() == {**RETURNED, "migrate": "app:3"}
+
+
+def test_the_fix_of_a_failed_deploy_is_a_release_of_its_own(failed):
+    failed.deploy(WEB_IMAGE="app:3")
+    failed.deploy(WEB_IMAGE="app:4")
+    failed.rollback()
+    assert failed.images() == {"migrate": "app:2", "web": "app:3", "worker": "app:2"}
+
+
+def test_a_rollback_changes_nothing_after_a_deploy_has_undone_the_failed_one(failed):
+    failed.services["web"]["environment"] = {"A": "first"}
+    failed.deploy(APP_IMAGE="app:1")
+    result = failed.rollback()
+    assert not result["changed"]
+    assert "undone a failed deploy" in result["warnings"][0]
+
+
+def test_a_failed_restart_does_not_make_its_release_a_failed_one(app):
+    app.deploy(APP_IMAGE="app:2")
+    app.restart("app_web")
+    app.engine.managed().services[app.service("web")["ID"]]["UpdateStatus"] = {"State": "paused"}
+    app.deploy(APP_IMAGE="app:3")
+    app.rollback()
+    assert app.images()["web"] == "app:2"
+
+
 def test_the_rollback_of_a_stack_completes_that_of_one_service(app):
     app.deploy(APP_IMAGE="app:2")
     assert "service app_worker: it stays on the last release." in " ".join(app.rollback("app_web")["warnings"])

@@ -249,6 +249,8 @@ class ServicesWork(ManagerWork[Services]):
             self.release.updated.append(step.name)
         elif not self._verification.has_returned(step.name):
             self.resumed.append(step.name)
+            if step.name in self._verification.records:
+                self.release.resumed.append(step.name)
 
     def _note_checks(self) -> list[Answer]:
         """Return the answers of the checks before the first step."""
@@ -270,7 +272,7 @@ class ServicesWork(ManagerWork[Services]):
         answers = self._note_checks()
         if not isinstance(step.call, NewCredentials):
             self._verification.record(step, answers, self._runs(step.name))
-        step = self._history.recorded(step)
+        step = self._history.recorded(step, self._verification.found_unverified)
         old_spec = self._specs.get(step.name, {})
         # an entry without an image adds no label to the service of another client
         has_image = any(item.name == step.name and "image" in item.values for item in self.requested.items)

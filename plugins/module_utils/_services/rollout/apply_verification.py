@@ -13,6 +13,7 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Step
+from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._base.engine.releases import content_of, list_releases, remove_releases, service_of, store_release
@@ -53,6 +54,7 @@ class Verification:
         self._judged = {item.name for item in items if params["wait"] and item.state == "present" and set(item.values) - {"replicas"}}
         removed = [item.name for item in items if item.state == "absent"]
         self._relevant = {*self._judged, *removed, *params["_roll_back"], *params["_proved"]}
+        self._stacks = {entry["stack"] for entry in params["services"] if entry["stack"]}
         self._noted = read_answers(params["_noted"] or ())
         self._baseline = Baseline(self._noted)
         self.is_compared = params["_noted"] is not None
@@ -62,6 +64,8 @@ class Verification:
         """The services whose record this run has written or taken over."""
         self.records: dict[str, Unverified] = {}
         """The records that count."""
+        self.found_unverified: dict[str, Document | None] = {}
+        """The last working spec of each service whose release was unverified before the first step."""
         self._stale: dict[str, str] = {}
         """Why the record of a service does not count."""
         self._network_names: Mapping[str, str] = {}
@@ -85,6 +89,22 @@ class Verification:
             self._configs.setdefault(service_of(config), []).append(config)
         for name in self._relevant.intersection(self._configs, self._services):
             self._read_record(name, clock)
+        # a service without ports and checks has no record, so only Docker knows that its update has failed
+        unfinished = {name: service.get("PreviousSpec") for name, service in self._services.items() if is_unfinished(service)}
+        recorded = {name: record.previous for name, record in self._records_of_stacks(clock).items()}
+        self.found_unverified = {**unfinished, **recorded}
+
+    def _records_of_stacks(self, clock: float | None) -> dict[str, Unverified]:
+        """Return the records that count. A run of the module has only one wave of a stack, so this adds those of the other waves."""
+        records = dict(self.records)
+        for name in set(self._configs).intersection(self._services).difference(self._relevant):
+            service = self._services[name]
+            if stack_of(service) not in self._stacks:
+                continue
+            record = self._stored(name)
+            if not why_stale(record, service, self._digest(service["Spec"]), self._age(name, clock)):
+                records[name] = record
+        return records
 
     def _read_record(self, name: str, clock: float | None) -> None:
         service = self._services[name]

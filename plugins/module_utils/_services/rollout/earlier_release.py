@@ -69,7 +69,7 @@ def find_rollback(names: Sequence[str], found: Services, sources: Mapping[str, S
             reason = "no update is recorded, so its earlier release is not known. Versions before 1.6.0 and the docker CLI record none"
             rollback.problems.append(Problem(subject, reason, DEPLOY_AGAIN))
             continue
-        deployed = [service for service in group if _is_on(service, last)]
+        deployed = [service for service in group if last.includes(record_of(service["Spec"]))]
         returning = [item for item in services if item.document in deployed and record_of(item.document["Spec"]).options]
         handled = []
         for item in returning:
@@ -84,12 +84,6 @@ def find_rollback(names: Sequence[str], found: Services, sources: Mapping[str, S
         else:
             rollback.warnings.append(f"{subject}: nothing is rolled back, because {_why_nothing(group, staying, last)}.")
     return rollback
-
-
-def _is_on(service: Document, last: Record) -> bool:
-    """Return whether a service still has the release of the last deploy."""
-    record = record_of(service["Spec"])
-    return record.number == last.number and not record.is_rolled_back
 
 
 def _why_it_stays(service: Document) -> str:
@@ -108,7 +102,8 @@ def _why_nothing(group: Sequence[Document], staying: Sequence[Document], last: R
     if last.is_rolled_back or has_returned or not staying:
         return f"its last deploy is already rolled back. To go further back, {DEPLOY_AGAIN}"
     names = ", ".join(sorted(service["Spec"]["Name"] for service in staying))
-    return f"its last deploy has only created services, or changed jobs or other services ({names}). To go further back, {DEPLOY_AGAIN}"
+    changes = f"created services, undone a failed deploy, or changed jobs or other services ({names})"
+    return f"its last deploy has only {changes}. To go further back, {DEPLOY_AGAIN}"
 
 
 def _add_scheduled_job(rollback: Rollback, job: Item, found: Services, sources: Sequence[Document]) -> bool:
@@ -233,7 +228,7 @@ def rolled_back_spec(spec: Document) -> Json:
     """Return the spec of a rollback with its record, which has no earlier release. So a second rollback changes nothing."""
     record = record_of(spec)
     values = {name: record.values_before.get(name) for name in record.used}
-    recorded = with_record(spec, Record(record.number, is_rolled_back=True, values=values, used=record.used))
+    recorded = with_record(spec, Record(record.number, is_rolled_back=True, values=values, used=record.used, since=record.since))
     # `docker stack deploy` keeps the image of a service if this label has the one of its file
     if IMAGE_LABEL in recorded["Labels"] and "image" in record.earlier:
         recorded["Labels"][IMAGE_LABEL] = image_of(spec)

@@ -65,11 +65,17 @@ class Record:
     """The variables of `keep_env`. None stands for the value of the inventory."""
     values_before: Mapping[str, str | None] = field(default_factory=dict)
     used: Sequence[str] = ()
+    since: int = 0
+    """The number of the first deploy of the release, if deploys before this one have failed or were canceled."""
 
     @property
     def options(self) -> list[str]:
         """The options that the release has changed."""
         return sorted({*self.earlier, *self.private})
+
+    def includes(self, other: Record) -> bool:
+        """Return whether another record is of the same release, and no rollback has undone it."""
+        return (self.since or self.number) <= other.number <= self.number and not other.is_rolled_back
 
 
 def record_of(spec: Document | None) -> Record:
@@ -142,8 +148,14 @@ def changed_options(before: Document, after: Document) -> list[str]:
     return changed
 
 
-def recorded_spec(before: Document | None, after: Document, deploy: Deploy | None, group: Sequence[Document]) -> Document:
-    """Return the spec of an update or a creation with its record. `group` has the `members` of the service before the step."""
+def recorded_spec(
+    before: Document | None, after: Document, deploy: Deploy | None, group: Sequence[Document], unverified: Mapping[str, Document | None]
+) -> Document:
+    """Return the spec of an update or a creation with its record. `group` has the `members` of the service before the step.
+
+    `unverified` has the last working spec of each service whose release no run has verified. A rollback must not return to such a release,
+    so it becomes a part of the new one.
+    """
     if before is None and deploy is None:
         return after
     own = record_of(before)
@@ -162,13 +174,32 @@ def recorded_spec(before: Document | None, after: Document, deploy: Deploy | Non
         return after
     record = Record(last.number + 1, deploy.id, values=deploy.values, values_before=kept_values(group), used=deploy.used)
     if continues:
-        record = replace(record, number=last.number, values_before=last.values_before)
-    if before is not None and options:
-        record = _with_changes(record, before, after, options)
+        record = replace(record, number=last.number, values_before=last.values_before, since=last.since)
+    elif _is_unverified(last, group, unverified):
+        record = replace(record, values_before=last.values_before, since=last.since or last.number)
+    has_never_worked = after["Name"] in unverified and unverified[after["Name"]] is None
+    if before is None or is_first or has_never_worked:
+        return with_record(after, record)
+
+    record = _with_earlier_values(record, before, options)
+    if record.since and record.includes(own) and result_of(before, own.options) == own.result:
+        record = _with_failed_deploy(record, own, after)
+    if record.options:
+        record = replace(record, result=result_of(after, record.options))
     return with_record(after, record)
 
 
-def _with_changes(record: Record, before: Document, after: Document, options: Sequence[str]) -> Record:
+def _is_unverified(last: Record, group: Sequence[Document], unverified: Mapping[str, Document | None]) -> bool:
+    """Return whether the last deploy has not passed. A failed restart or scale does not count, since it leaves the record as it is."""
+    for service in group:
+        name = service["Spec"]["Name"]
+        record = record_of(service["Spec"])
+        if name in unverified and last.includes(record) and record != record_of(unverified[name]):
+            return not last.is_rolled_back
+    return False
+
+
+def _with_earlier_values(record: Record, before: Document, options: Sequence[str]) -> Record:
     earlier = {}
     private = {}
     for option, value in shown_options(read(SERVICE, {"Spec": before}), options).items():
@@ -176,7 +207,17 @@ def _with_changes(record: Record, before: Document, after: Document, options: Se
             private[option] = digest(value)
         else:
             earlier[option] = value
-    return replace(record, earlier=earlier, private=private, result=result_of(after, options))
+    return replace(record, earlier=earlier, private=private)
+
+
+def _with_failed_deploy(record: Record, failed: Record, after: Document) -> Record:
+    """Return the record with the values before a failed deploy, except for the options that now have these values again."""
+    earlier = {option: value for option, value in record.earlier.items() if option not in failed.options}
+    private = {option: value for option, value in record.private.items() if option not in failed.options}
+    now = shown_options(read(SERVICE, {"Spec": after}), failed.options)
+    earlier.update({option: value for option, value in failed.earlier.items() if value != now[option]})
+    private.update({option: value for option, value in failed.private.items() if value != digest(now[option])})
+    return replace(record, earlier=earlier, private=private)
 
 
 def result_of(spec: Document, options: Sequence[str]) -> str:

@@ -79,15 +79,15 @@ class History:
                     problems[stack, variable] = Problem(f"stack {stack}", reason, "run the playbook again, or set the variable in the run")
         return list(problems.values())
 
-    def recorded(self, step: Step) -> Step:
-        """Return a step that creates or updates a service, with the record of its release."""
+    def recorded(self, step: Step, unverified: Mapping[str, Document | None]) -> Step:
+        """Return a step that creates or updates a service, with the record of its release. See `recorded_spec` for `unverified`."""
         after = step.call.body
         if step.name in self._rollback.values:
             spec: Document = rolled_back_spec(after)
         else:
             before = self._services[step.name]["Spec"] if step.action == "update" else None
             group = members(self._services.get(step.name, {"Spec": after}), self._services.values())
-            spec = recorded_spec(before, after, self._deploys.get(step.name), group)
+            spec = recorded_spec(before, after, self._deploys.get(step.name), group, unverified)
         return replace(step, call=replace(step.call, body=spec))
 
 

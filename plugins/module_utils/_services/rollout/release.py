@@ -23,6 +23,7 @@ class Release:
     version, by the run or by Docker. `failed` were not done when the run ended.
     `unverified` still have their record, which a later task removes after the verification.
     `scheduled` are the updated jobs with a schedule, which an update does not start.
+    `resumed` have the unverified release of an earlier run, and this run cannot roll it back.
     """
 
     updated: list[str] = field(default_factory=list)
@@ -33,6 +34,7 @@ class Release:
     failed: list[str] = field(default_factory=list)
     unverified: list[str] = field(default_factory=list)
     scheduled: list[str] = field(default_factory=list)
+    resumed: list[str] = field(default_factory=list)
 
     def note(self, step: Step) -> None:
         """Add the service that a step creates, updates or removes."""
