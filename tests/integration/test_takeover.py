@@ -155,6 +155,10 @@ def test_site_replaces_the_guard_and_no_task(swarm: Swarm, machines: Machines, t
 
 
 def test_rollback_returns_to_what_the_release_has_deployed(swarm: Swarm) -> None:
+    """A deploy that fails and stays is no release to return to."""
+    failed = swarm.play("service", service="shop", swarm_services=services("bad", failure_timeout=10))
+    assert failed.returncode, failed.output
+    swarm.await_shop("bad")
     swarm.play("service", service="shop", swarm_services=services("good-2")).succeeded()
     swarm.await_shop("good-2")
     swarm.play("rollback", service="shop").succeeded()

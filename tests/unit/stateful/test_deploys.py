@@ -39,8 +39,8 @@ class Releases(SwarmMachine):
         """The releases that runs of today have not verified, each with those before it. Only these may be rolled back later."""
         self.must_answer = ""
         """The unverified release that has replaced one that answered. No retry may accept its failure."""
-        self.replaced: dict[str, str] = {}
-        """The tag that each of our deploys has replaced."""
+        self.replaced: dict[str, set[str]] = {}
+        """The tags to which the playbook rollback may return from each of our deploys."""
         self.last_deploy = ""
         """The tag of the last deploy, if it has succeeded and no other release has followed."""
         self.message = ""
@@ -63,6 +63,15 @@ class Releases(SwarmMachine):
     def with_earlier_tags(self, tag: str) -> set[str]:
         """Return the tags to which the rollback of the next release can return."""
         return {tag, *self.unverified.get(tag, ())}
+
+    def last_releases(self) -> set[str]:
+        """Return the tags that can count as the release before a new deploy. One that has broken the service and has its record cannot."""
+        tag = self.tag()
+        if tag not in self.unverified or tag not in self.replaced:
+            return {tag}
+        if tag == self.must_answer and tag.startswith("bad") and self.shop.configs():
+            return self.replaced[tag]
+        return {tag, *self.replaced[tag]}
 
     def run_deploy(self, tag: str, interruption: Interruption | None) -> None:
         """Deploy a tag, and judge the run."""
@@ -141,7 +150,7 @@ class Releases(SwarmMachine):
     @rule(kind=KINDS, interruption=INTERRUPTIONS | AFTER_THE_UPDATE)
     def deploy(self, kind: str, interruption: Interruption | None) -> None:
         tag = f"{kind}{next(self.numbers)}"
-        self.replaced[tag] = self.tag()
+        self.replaced[tag] = self.last_releases()
         self.run_deploy(tag, interruption)
 
     @rule(interruption=INTERRUPTIONS)
@@ -170,11 +179,11 @@ class Releases(SwarmMachine):
     @rule(interruption=INTERRUPTIONS)
     def rollback(self, interruption: Interruption | None) -> None:
         tag = self.tag()
-        earlier = self.served_by(self.replaced.get(tag, tag))
+        earlier = [self.served_by(release) for release in self.replaced.get(tag, {tag})]
         outcome = self.run_playbook("rollback", interruption)
-        possible = [earlier, outcome.before.served]
+        possible = [*earlier, outcome.before.served]
         assert outcome.after.served in possible
-        assert broken_promises(outcome, [earlier] if tag == self.last_deploy else possible, possible) == []
+        assert broken_promises(outcome, earlier if tag == self.last_deploy else possible, possible) == []
         if self.tag() != tag:
             self.note_other_release()
         if self.tag() != tag and not outcome.succeeded:
