@@ -92,6 +92,18 @@ def test_the_playbook_rollback_skips_a_release_that_no_run_has_verified(new_shop
     assert new_shop.running() == {"api": "1", "web": "1"}
 
 
+def test_the_playbook_rollback_skips_a_release_that_has_failed_in_a_later_wave(new_shop):
+    new_shop.on_failure = "fail"
+    new_shop.add_api()
+    new_shop.services["api"]["healthcheck"] = {"test": ["CMD", "true"]}
+    new_shop.web["depends_on"] = {"api": {"condition": "service_healthy"}}
+    new_shop.deploy("1")
+    assert new_shop.deploy("bad")["failed"]
+    assert not new_shop.deploy("3")["failed"]
+    roll_back(new_shop)
+    assert new_shop.running() == {"api": "1", "web": "1"}
+
+
 @pytest.mark.parametrize("is_repeated", [True, False], ids=["verified by a retry", "its record is stale"])
 def test_the_playbook_rollback_returns_to_a_canceled_release_that_has_stayed(shop, is_repeated):
     shop.cancel("2")

@@ -54,7 +54,9 @@ class Verification:
         self._judged = {item.name for item in items if params["wait"] and item.state == "present" and set(item.values) - {"replicas"}}
         removed = [item.name for item in items if item.state == "absent"]
         self._relevant = {*self._judged, *removed, *params["_roll_back"], *params["_proved"]}
-        self._stacks = {entry["stack"] for entry in params["services"] if entry["stack"]}
+        # the entries of a Compose file have their stack in a label
+        labeled = {stack_of({"Spec": {"Labels": item.values.get("labels")}}) for item in items}
+        self._stacks = set(filter(None, [*labeled, *(entry["stack"] for entry in params["services"])]))
         self._noted = read_answers(params["_noted"] or ())
         self._baseline = Baseline(self._noted)
         self.is_compared = params["_noted"] is not None
