@@ -28,7 +28,11 @@ class Entries:
 
 
 def running_entries(selection: Mapping[str, Any], services: Sequence[Document], dumped: Collection[str] = ()) -> Entries:
-    """Return the entries for a selection. `services` are those of the swarm, and `dumped` names those whose database a backup dumps."""
+    """Return the entries for a selection. `services` are those of the swarm, and `dumped` names those whose database a backup dumps.
+
+    The selection has the `options` that the inventory adds to the entries, by "stack NAME" and "service NAME".
+    """
+    options = selection.get("options", {})
     kind, action = selection["kind"], selection["action"]
     key = "stack" if kind == "stack" else "name"
     entries = Entries(problems=unknown_names(kind, selection["names"], {service[key] for service in services}))
@@ -38,7 +42,8 @@ def running_entries(selection: Mapping[str, Any], services: Sequence[Document], 
             continue
         entry = {"name": name}
         if service["stack"]:
-            entry["stack"] = service["stack"]
+            entry.update(options.get(f"stack {service['stack']}", {}), stack=service["stack"])
+        entry.update(options.get(f"service {name}", {}))
         if service["is_job"] and kind == "service":
             entries.problems.append(f"service {name}: it is a job, and {action} runs no job. To run it again, see docs/jobs.md.")
         elif action == ROLLBACK:

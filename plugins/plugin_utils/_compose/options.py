@@ -13,6 +13,9 @@ from ...module_utils._base.core.errors import InvalidOption
 from ...module_utils._services.rollout.on_failure import POLICIES
 from .unsupported import DANGEROUS, DANGEROUS_VALUES
 
+DEPLOY_OPTIONS = ("failure_timeout", "check_image")
+"""The options of a stack or a service that decide how each run tests it. Docker does not store them."""
+
 
 def stack_options() -> dict[str, Any]:
     """Return the suboptions of `stacks`."""
@@ -44,7 +47,7 @@ def with_stack_options(services: Sequence[Mapping[str, Any]], entry: Mapping[str
     for name in pinned or ():
         if name not in names:
             raise InvalidOption(f"stack {entry['name']}: pinned", f"services of its active profiles: {', '.join(names)}", name)
-    shared = {option: entry[option] for option in ("failure_timeout", "check_image") if entry.get(option) is not None}
+    shared = {option: entry[option] for option in DEPLOY_OPTIONS if entry.get(option) is not None}
     completed = []
     for name, service in zip(names, services):
         options = {**service, **shared}

@@ -45,7 +45,7 @@ def blanks_of(run: Run) -> Blanks | None:
     own = run.own
     mtu = route_mtu(own.raw)
     if isinstance(own, Running):
-        selection = {key: run.selection[key] for key in ("action", "kind", "names")}
+        selection = {key: run.selection[key] for key in ("action", "kind", "names", "options")}
         return Blanks(run.host, mtu, Needs(), selection, own.dumped)
     if any(inventory_reasons(run, run.host)):
         return None

@@ -20,12 +20,13 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._networks.definitions.address_plan import list_names
 from ...module_utils._site.running import RESTART, ROLLBACK, Entries, running_claims, running_entries
-from .._compose.options import stack_options
+from .._compose.options import DEPLOY_OPTIONS, stack_options
 from .._inventory.variables import VARIABLES, Parsed, parse_variable
 from .._stacks.kept_env import LAST_DEPLOY
 from .claims import IDLE_SECONDS, deploy_ticket, queue_timeout
 from .last_deploy import RELEASES, WithLastDeploy
 from .networks import names, present
+from .partial_entries import partial_entries
 from .run import Run
 from .service_backups import backups_option
 from .variables import OF_INVENTORY, Variables
@@ -163,9 +164,9 @@ def select(run: Run) -> Json:
     """Return the names of the entries by kind, and the `managers` in the order in which the run tries them. Raises SwarmError."""
     kind = run.own.text(KIND)
     managers = sorted(run.site.groups.managers, key=lambda name: name not in run.active)
-    if kind in (RESTART, ROLLBACK):
-        return {**_select_running(run.own, kind), "managers": managers, "notes": [], "queue_timeout": queue_timeout(run.own)}
     whole = run.site[next(iter(managers), run.host)]
+    if kind in (RESTART, ROLLBACK):
+        return {**_select_running(run.own, kind), **_deploy_options(whole), "managers": managers, "queue_timeout": queue_timeout(run.own)}
     chosen = _chosen(run.own, kind)
     own = Selected(whole, {kind: chosen})
     warnings = [*_check(own, kind, chosen)]
@@ -187,6 +188,25 @@ def _select_running(own: Variables, action: str) -> Json:
     subject = f"the {action} of {_subject(kind, chosen)}"
     ticket = {"claims": running_claims(kind, chosen), "seconds": IDLE_SECONDS}
     return {"action": action, "kind": kind, "names": chosen, "subject": subject, "ticket": ticket}
+
+
+def _deploy_options(whole: Variables) -> Json:
+    """Return the `options` that a restart or a rollback takes from the inventory. A mistake is one of the `notes`, and stops neither."""
+    options = {}
+    notes = []
+    for kind in ("stack", "service"):
+        parsed = partial_entries(whole, f"{kind}s_list", ("name", *DEPLOY_OPTIONS))
+        # a template can build the list from values that only a deploy has
+        if not parsed.undefined:
+            notes += [f"{problem} This run continues without the value." for problem in parsed.problems]
+        for entry in parsed.value or ():
+            given = {option: entry[option] for option in DEPLOY_OPTIONS if entry.get(option) is not None}
+            if given.get("failure_timeout", 0) < 0:
+                notes.append(f"{kind} {entry.get('name')}: failure_timeout is negative. This run continues without the value.")
+                del given["failure_timeout"]
+            if given:
+                options[f"{kind} {entry.get('name')}"] = given
+    return {"options": options, "notes": notes}
 
 
 def named_objects(own: Variables) -> tuple[str, list[str]]:

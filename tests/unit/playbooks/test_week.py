@@ -50,6 +50,35 @@ def test_the_module_does_not_repeat_the_warnings_that_the_plan_of_a_rollback_has
     assert done.of("services")["m1"]["_warned"]
 
 
+@pytest.mark.parametrize("playbook", ["restart", "rollback"])
+def test_the_inventory_decides_how_the_running_services_are_tested(play: Play, playbook: str) -> None:
+    stacks = [{**SHOP, "failure_timeout": "{{ 60 * 3 }}", "check_image": False}]
+    services = [{"name": "other", "image": "{{ undefined }}", "failure_timeout": 0}]
+    done = play(playbook, {"m1": Node("manager")}, listing=LISTING, service="shop_web,other", swarm_stacks=stacks, swarm_services=services)
+    assert done.returncode == 0, done.output
+    assert done.runs == [("m1", "_deploy")] * 2
+    (plan,) = done.of("host_plan")["m1"]["plans"]
+    for entries in (plan["options"]["services"], done.of("services")["m1"]["services"]):
+        options = {entry["name"]: (entry.get("failure_timeout"), entry.get("check_image")) for entry in entries}
+        assert options == {"shop_web": (180, False), "other": (0, None)}
+    assert "WARNING" not in done.output
+
+
+def test_a_mistake_in_the_inventory_does_not_stop_a_rollback(play: Play) -> None:
+    inventory = {"swarm_stacks": [{**SHOP, "failure_timeout": "long"}], "swarm_services": [{"name": "other", "failure_timeout": -1}]}
+    done = play("rollback", {"m1": Node("manager")}, listing=LISTING, service="shop_web,other", **inventory)
+    assert done.returncode == 0, done.output
+    assert [entry.get("failure_timeout") for entry in done.of("services")["m1"]["services"]] == [None, None]
+    assert done.text.count("This run continues without the value.") == 2, done.output
+
+
+def test_a_rollback_needs_none_of_the_values_that_build_the_stacks(play: Play) -> None:
+    hosts = {"m1": Node("manager", variables={"swarm_stacks": "{{ stacks_of_the_pipeline }}"})}
+    done = play("rollback", hosts, listing=LISTING, stack="shop")
+    assert done.returncode == 0, done.output
+    assert "stacks_of_the_pipeline" not in done.output
+
+
 def test_a_rollback_of_an_unknown_service_changes_nothing(play: Play) -> None:
     done = play("rollback", {"m1": Node("manager")}, listing=LISTING, service="other,web")
     assert done.returncode == 2, done.output
