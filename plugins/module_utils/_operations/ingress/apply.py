@@ -22,8 +22,8 @@ from ..._networks.definitions.address_plan import HostAddresses, parse_host_addr
 from ..._networks.definitions.model import NETWORK, Networks, check_network, is_allocated
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.subnets import SWARM_POOLS
-from ..._services.rollout.convergence import Progress, unfinished
 from ..._services.rollout.port_change import for_all_tasks
+from ..._services.rollout.service_progress import Progress, unfinished
 from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
 from . import bypass

@@ -12,7 +12,7 @@ from ..._base.core.item import Item
 from ..._cluster.nodes.model import Nodes
 from ..._networks.definitions.model import Networks
 from ..._networks.definitions.pools import DefaultPools
-from ..._services.rollout.convergence import Progress
+from ..._services.rollout.service_progress import Progress
 
 
 @dataclass(frozen=True)

@@ -14,7 +14,7 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.table import differences
 from ..._networks.definitions.model import NETWORK, Networks, align_vnis
-from ..._services.rollout.convergence import Progress
+from ..._services.rollout.service_progress import Progress
 
 
 @dataclass(frozen=True)

@@ -41,7 +41,6 @@ from .apply_ports import VirtualIP
 from .apply_update import Preparation
 from .apply_verification import Verification
 from .apply_wait import Waiting
-from .convergence import Progress, not_started, unfinished
 from .health import overdue_warning
 from .impact import tasks_text
 from .old_objects import ContentRemoval
@@ -62,6 +61,7 @@ from .read_history import History
 from .read_options import failure_timeouts, options, planned_objects
 from .read_pulls import PullTests
 from .release import Release
+from .service_progress import Progress, not_started, unfinished
 from .unverified import CHECK, before_releases
 
 __all__ = ["ServicesWork", "options"]

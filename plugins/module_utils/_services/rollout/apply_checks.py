@@ -18,7 +18,7 @@ from ..http_checks.answers import Answer, Baseline, describe, read_answers, show
 from ..http_checks.model import Check, check_labels, collect_checks, secrets_of
 from ..http_checks.rounds import has_passed
 from ..http_checks.targets import Swarm, check_targets, failing_task
-from .convergence import Progress
+from .service_progress import Progress
 
 
 class CheckTests:

@@ -20,8 +20,8 @@ from ..http_checks.docker_health import health_check
 from ..spec.ports import ranges
 from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
 from .apply_checks import with_deadline
-from .convergence import Progress
 from .port_change import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
+from .service_progress import Progress
 
 ATTEMPTS = 5
 ALLOCATION_SECONDS = 20.0

@@ -23,9 +23,9 @@ from ..http_checks.model import check_labels
 from ..local_data.data_steps import safe_previous_spec
 from ..spec.model import is_job
 from ..spec.tasks import is_global
-from .convergence import Progress
 from .on_failure import ROLLBACK_ALL, ROLLBACKS
 from .read import ServiceList
+from .service_progress import Progress
 from .unverified import (
     Unverified,
     check_step,

@@ -17,9 +17,9 @@ from ..._base.engine.logs import read_log
 from ..http_checks.read_health import container_of, read_health
 from .apply_checks import CheckTests
 from .apply_ports import PortTests
-from .convergence import Progress, with_attempts
 from .failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_repeats
 from .read import ServiceList
+from .service_progress import Progress, with_attempts
 
 SHOWN_FAILURES = 5
 """For how many services the module reads a log and returns a report."""

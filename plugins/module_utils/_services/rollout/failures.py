@@ -14,8 +14,8 @@ from typing import Any
 from ..._base.core.table import dig
 from ..http_checks.health import Health
 from ..spec.tasks import stays_ended
-from .convergence import STOPPED_UPDATES, Progress
 from .impact import tasks_text
+from .service_progress import STOPPED_UPDATES, Progress
 
 FAILURE_TIMEOUT = 40
 """Without the option `failure_timeout`: after so many seconds, a port or a check has failed, and the progress names the option."""

@@ -19,8 +19,8 @@ from ..registries.pulls import with_earlier_build
 from ..spec.image_names import image_of
 from ..spec.model import JOBS, forced_updates, with_forced
 from ..spec.spec import has_placement, with_placement
-from .convergence import Progress
 from .port_change import PortChange, update_call
+from .service_progress import Progress
 
 ROLLED_BACK = "rolled-back:"
 """What the step of a rollback waits for, with the name of the service after it."""

@@ -22,7 +22,8 @@ from ..spec.model import forced_updates, is_job, with_forced
 from ..spec.ports import ranges, read_ports
 from ..spec.suspended_ports import has_suspended_ports, mesh_ports
 from ..spec.tasks import moved_tasks
-from .convergence import Progress, ingress_networks
+from .convergence import ingress_networks
+from .service_progress import Progress
 
 OPEN, REFUSED, SILENT = "open", "refused", "silent"
 Answers = Mapping[str, Mapping[int, str]]

@@ -29,10 +29,11 @@ from ..spec.references import config_names, secret_names, with_names
 from ..spec.schedule import between_runs, has_running_run
 from ..spec.scheduling import Candidates
 from ..spec.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
-from .convergence import Progress, progress, tasks_by_service
+from .convergence import progress, tasks_by_service
 from .health import is_overdue
 from .plan import RequestedServices, Services, lists_needed, updating
 from .port_change import has_old_ports, skipped_tasks
+from .service_progress import Progress
 from .stuck import is_stuck
 
 SLOW_STATES = ("pending", "preparing", "starting")

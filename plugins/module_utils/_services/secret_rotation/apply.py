@@ -19,9 +19,9 @@ from ..._base.core.table import argument_spec, check_api, dig, show
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._cluster.nodes.read import list_nodes
-from ..rollout.convergence import unfinished
 from ..rollout.old_objects import ContentRemoval
 from ..rollout.read import ServiceList
+from ..rollout.service_progress import unfinished
 from ..secrets.digest import SALT_BYTES
 from ..secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content
 from ..secrets.read import has_content, needs_comparison
