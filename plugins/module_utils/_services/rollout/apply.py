@@ -178,8 +178,8 @@ class ServicesWork(ManagerWork[Services]):
         warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
         plan = replace(plan, warnings=() if self._module.params["_warned"] else warnings)
         plan = with_taken_ports(plan, self.requested.items, self._listeners)
-        if self._tests_images and not plan.problems and not self.assumed:
-            plan = self._with_tested_images(plan)
+        if self.listed and self._tests_images and not plan.problems and not self.assumed:
+            plan = self._with_tested_images(plan, self.listed)
         changed = {step.name for step in plan.steps}
         changed.update(self.updated, self.created, self.rolled_back)
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
@@ -196,10 +196,10 @@ class ServicesWork(ManagerWork[Services]):
                 self.release.note(step)
         return replace(plan, steps=(*steps, *checks))
 
-    def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
+    def _with_tested_images(self, plan: Plan[Services], listed: ServiceList) -> Plan[Services]:
         """Return the plan with what the registries say about its images and credentials."""
         if self._pulls is None:
-            self._pulls = PullTests(self.engine, self.requested.logins, self.here)
+            self._pulls = PullTests(self.engine, listed, self.requested.logins, self.here)
         entries = [item for item in self.requested.items if item.state == "present" and item.name not in self._untested]
         return self._pulls.tested(plan, entries, self._module.params["_compare_tags"])
 

@@ -175,7 +175,8 @@ class ServiceList:
         return list_nodes(self._engine)
 
     @cached_property
-    def _candidates(self) -> Candidates:
+    def candidates(self) -> Candidates:
+        """The nodes, with what a placement can ask of them."""
         return Candidates(self._nodes)
 
     def _spaces(self) -> dict[str, NetworkSpace]:
@@ -245,7 +246,7 @@ class ServiceList:
     def _possible(self, found: Progress, document: Document) -> Progress:
         """Return the progress without the tasks that no active node can run now, because of constraints, host-mode ports or a maximum."""
         values = read_service(document).values
-        nodes = len(self._candidates.active(values))
+        nodes = len(self.candidates.active(values))
         in_host_mode = any(port.mode == "host" and port.published for port in values["publish"] or ())
         limit = 1 if in_host_mode else int(values["placement.replicas_max_per_node"] or 0)
         room = nodes * limit if limit or not nodes else found.requested
@@ -253,4 +254,4 @@ class ServiceList:
 
     def eligible_nodes(self, document: Document) -> int:
         """Return how many nodes can run a task of the service."""
-        return len(self._candidates.active(read(PLACEMENT, document)))
+        return len(self.candidates.active(read(PLACEMENT, document)))

@@ -19,7 +19,6 @@ from ..._base.core.reconcile import PARALLEL_STEPS
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
-from ..._cluster.nodes.read import list_nodes
 from ..registries.logins import Logins
 from ..registries.pulls import (
     Answer,
@@ -39,9 +38,9 @@ from ..registries.pulls import (
 )
 from ..registries.read_machines import read_machines
 from ..spec.image_names import familiar, image_of, registry_of, repository
-from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, same_template
 from .plan import Services
+from .read import ServiceList
 
 ANSWER_SECONDS = 5.0
 
@@ -49,8 +48,9 @@ ANSWER_SECONDS = 5.0
 class PullTests:
     """Tests the images of one run. It asks for each image once. `here` is the ID of this node."""
 
-    def __init__(self, engine: Engine, logins: Logins, here: str) -> None:
+    def __init__(self, engine: Engine, listed: ServiceList, logins: Logins, here: str) -> None:
         self._engine = engine
+        self._listed = listed
         self._logins = logins
         self._here = here
         self._answers: dict[str, Answer] = {}
@@ -97,7 +97,7 @@ class PullTests:
         """Return whether new constraints send a running task to another node."""
         if before.values["placement.constraints"] == after.values["placement.constraints"]:
             return False
-        suitable = {node.id for node in self._candidates.suitable(after.values)}
+        suitable = {node.id for node in self._listed.candidates.suitable(after.values)}
         return any(task.get("ServiceID") == before.id and is_running(task) and task["NodeID"] not in suitable for task in self._tasks)
 
     def _judge(self, pulls: Sequence[Pull], services: dict[str, Item]) -> tuple[list[Problem], list[str]]:
@@ -141,7 +141,7 @@ class PullTests:
 
     def _targets(self, service: Item, with_image: Collection[str] = ()) -> list[Target]:
         targets = []
-        for node in self._candidates.active(service.values):
+        for node in self._listed.candidates.active(service.values):
             platform = dig(node.document, ("Description", "Platform")) or {}
             machines = read_machines(platform, emulated=node.id == self._here and self._engine.on_this_host)
             targets.append(Target(node_name(node), machines, node.id in with_image, node.id == self._here))
@@ -229,7 +229,7 @@ class PullTests:
         on_a_node = bool(self._nodes_with(pull.image))
         if on_a_node or self._answers[pull.image].reply is Reply.SILENT:
             return Copies(on_a_node, only_here=False, from_registry=False)
-        nodes = [node.id for node in self._candidates.suitable(service.values)]
+        nodes = [node.id for node in self._listed.candidates.suitable(service.values)]
         return Copies(on_a_node, nodes == [self._here], self._came_from_registry(pull))
 
     def _came_from_registry(self, pull: Pull) -> bool:
@@ -259,7 +259,3 @@ class PullTests:
     @cached_property
     def _container_images(self) -> dict[str, str]:
         return {container["Id"]: container.get("ImageID", "") for container in self._engine.get("/containers/json") or ()}
-
-    @cached_property
-    def _candidates(self) -> Candidates:
-        return Candidates(list_nodes(self._engine))
