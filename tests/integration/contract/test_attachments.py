@@ -70,7 +70,7 @@ def identity(swarm: Subject, name: str) -> str:
 def attachment(swarm: Subject, network: str, name: str = NAME) -> Any:
     """The requested address and the aliases of a container on a network."""
     found = swarm.get(f"/containers/{identity(swarm, name)}/json")["NetworkSettings"]["Networks"].get(network)
-    return found and (found["IPAMConfig"], sorted(found["Aliases"]))
+    return found and (found["IPAMConfig"], sorted(found["Aliases"] or ()))
 
 
 def test_only_attachable_networks_take_containers(swarm: Subject, network: str) -> None:
