@@ -1175,188 +1175,27 @@ releases:
     release_date: '2026-12-30'
   1.6.0:
     changes:
-      breaking_changes:
-        - A plan that an earlier version saved differs from today's if it names a
-          node whose hostname is not its name in the inventory, or if a stack adds
-          a volume. Review a new plan then.
-        - A stack updates a periodic job last, unless a service waits for it.
-        - A variable such as ``{{ ansible_hostname | default('a') }}`` gets the fact.
-          Before, it got the default unless an earlier play had gathered facts.
-        - As ``-e check=true`` does, ``-e apply=false`` and ``-e mode=check`` stop
-          a run that would change something, unless your inventory or playbook uses
-          the variable. Before, the run applied its plan. Use ``--check``.
-        - If a release replaces a secret of a stack and a service fails, the run still
-          updates the services that do not depend on it. ``rollback_all`` then ignores
-          a failed job that no service waits for.
-        - If no task of a service became healthy within the timeout of a run, the
-          next run replaces its tasks. A service that writes data keeps them.
-        - The results in ``verify_report`` have the names of the inventory in place
-          of the hostnames.
-        - checks - A check or a port that has failed during a wait must pass three
-          times in a row. A single pass between failures no longer ends the wait.
-        - doctor - a checked certificate with less than 14 days and less than a fifth
-          of its lifetime left is the finding F149, also without ``validate_certs``.
-        - doctor - a rule in DOCKER-USER that drops a source of ``swarm_published``
-          is the finding F63.
-        - firewall - ``systemctl stop meshwork-swarm-guard`` now leaves the tables
-          that keep networks encrypted. ``systemctl disable --now meshwork-swarm-guard``
-          removes them.
-        - firewall - with iptables and ufw, a restart or reload of ``netfilter-persistent``
-          or ``iptables.service`` now removes the addresses that you have added to
-          the set of peers by hand. The first run updates the boot unit for this.
-        - playbooks - an extra variable that asks for a dry run or for fewer hosts,
-          such as ``check=true``, ``ansible_check_mode=true`` or ``target=swarm_workers``,
-          stops a run that would change something. Use ``--check`` or ``--limit``.
-        - playbooks - an inventory without hosts, or with wrong groups, ends the run
-          with the exit code 2. It was 4, which pipelines accept for an unreachable
-          host.
-        - reboot - on RHEL 10 and its relatives, the playbook refuses to boot a kernel
-          that lacks the modules of ``kernel-modules-extra``.
-        - reboot, upgrade - ``reboot_node`` or ``upgrade_node`` in the inventory stops
-          a run that would take further hosts. Set it with ``-e``.
-        - restore_volume - ``restore_volume_snapshot`` needs at least four characters
-          of an ID, and eight if all are digits. A place in the list could match an
-          ID by chance.
-        - services - an update that only scales or restarts a service no longer removes
-          the secrets and configs of its earlier release.
-        - services, stacks - The plan refuses to take the pin or the only node constraint
-          from a service with a volume while no task of it runs. Before a first pin,
-          it asks which copy counts if tasks have used the volume on several nodes.
-          The label ``meshwork.swarm.abandon`` answers both.
-        - services, stacks - The record of a canceled or failed release counts only
-          for one day, and only for the spec that its run wrote. After that, a run
-          removes it, and rolls nothing back.
-        - services, stacks - The rollback of an earlier run's release keeps the current
-          number of replicas, and the plan names its target.
-        - site - a tag of your own on ``import_playbook`` selects all areas. Before,
-          ``--tags`` with it compared and changed nothing.
-        - site - with ``--tags``, ``--skip-tags`` or ``--limit``, the summary names
-          what was compared. It no longer says that the hosts are as defined in the
-          inventory.
-        - stacks - a Compose file or an env file that ends with ``.j2`` is rendered
-          with the variables of the inventory. Before, it was read as it is.
-        - stacks - files in Ansible Vault and ``!vault`` values are decrypted. Before,
-          a secret or config got the encrypted text, and an encrypted ``env_file``
-          gave no variables. The first deploy replaces such a secret, and its plan
-          says so. A database can have the encrypted text as its password.
-        - undo_restore - The playbook reverts only the last entry in the history of
-          a service. After a move or the restore of another backup, it changes nothing
-          and names that entry. ``restore_volume_replaced`` still returns to a saved
-          copy.
       bugfixes:
-        - A timeout names ``swarm_wait_timeout`` if that variable set the time.
-        - An operation no longer runs without the lock of the swarm after one failed
-          read, as during an election. It tries for 60 s, and then fails. The playbooks
-          ``mend`` and ``readdress`` continue with a warning.
-        - Messages about a snapshot call its node by the name in the inventory, with
-          the hostname in parentheses.
-        - Progress reaches a pipe when it happens, without ``PYTHONUNBUFFERED``.
-        - The playbook ``rollback`` refuses a release that changed the password of
-          a database, since the earlier one would lock the application out.
-        - The problems and warnings of playbooks and roles name an object, such as
-          ``service web``, in place of its position in the options of a module.
-        - With ansible-pull, a run says that it needs SSH to the other nodes, and
-          no longer reports a running manager as lost.
-        - checks, adopt - on macOS, names are resolved in a new process, since the
-          resolver can abort a worker of Ansible.
-        - cluster - if ``swarm_address`` of a member is not an address of its host,
-          the run says so, and prints the line that corrects it. Before, it advised
-          the playbook ``readdress``, which refuses such an address. The same holds
-          for ``swarm_data_path_addr`` and ``swarm_listen_addr``.
-        - doctor - The fix of F125 also works for a pinned service.
-        - doctor - the fix of F125 has the hostnames, so it also works where they
-          differ from the names in the inventory.
-        - engine - on RHEL 10 and its relatives, the kernel that boots next also gets
-          ``kernel-modules-extra``.
-        - engine - the plan warns if the AppArmor profile of Debian's docker.io denies
-          Unix sockets with the kernel of the host.
-        - engine - the role installs ``apparmor`` with Docker if the kernel has it
-          enabled. Without it, containers ran unconfined. ``doctor`` has a hint for
-          existing hosts.
-        - exec - a command without its inner quotes ran without arguments of the form
-          ``NAME=VALUE``. It is now refused.
-        - firewall - a repair by the guard keeps the rules and addresses that an administrator
-          has added to the chains and sets of the role.
-        - firewall - a packet of an encrypted network could leave in cleartext at the
-          moment when its peer dropped out of the gossip. The guard now adds an IPsec
-          policy that drops such a packet.
-        - firewall - an error in one address family or table no longer prevents the
-          other repairs of the guard.
-        - firewall - the guard no longer reads foreign sets, and a ban starts no check
-          unless it is a rule in iptables-legacy.
-        - firewall - the guard now also restores Docker's rules for encrypted networks
-          if they were flushed while it was paused or restarted.
-        - firewall - with iptables-legacy, the units of the collection no longer run
-          beside ``firewall.service`` of geerlingguy.firewall at boot. Its script
-          could fail to get the lock and lose rules, such as the one for SSH.
-        - firewall, doctor - a rule in DOCKER-USER that allows only a range of addresses
-          or an ipset is named, too. The role no longer says that any client can reach
-          such a port.
-        - firewall, doctor - both name a rule in DOCKER-USER that drops clients of
-          a published port. The role no longer reports that any client can reach such
-          a port.
-        - host - if a file in modprobe.d blocks a kernel module, such as esp4, the
-          message names the file.
-        - inventories/one-server - the proxy uses the full name of the application,
-          so a second one takes none of its requests. An expired certificate fails
-          the check, the health check sends the public name as ``Host``, and PostgreSQL
-          has 256 MiB of shared memory.
-        - playbooks - the variable of a loop in the inventory turned off the check
-          of an extra variable with the same name.
-        - restore, images - an archive in Ansible Vault is sent from memory. Before,
-          its plain text passed through a temporary file on the controller.
-        - restore_volume - A check that fails on the restored data is no longer excused
-          because an interrupted move had stopped the service.
-        - restore_volume - In a new swarm that has started empty while the old one
-          still saves, the playbook asks for the ID of a snapshot.
-        - rollback playbook - after a failed or canceled deploy and its fix, the playbook
-          returns to the release before both, and no longer to the failed one.
-        - services - the warning about a moved tag stayed after the tasks had pulled
-          the new build.
-        - services, stacks - A pin follows its node to a new hostname, also a pin
-          of an earlier version.
-        - 'services, stacks - With ``on_failure: rollback_all``, and with the playbook
-          ``rollback``, a job with a schedule also returns to the earlier release.'
-        - services, stacks - the warning about a long ``update_config.monitor`` names
-          the timeout variable of the role, if you have set it.
-        - site - After ``restore_on_create``, a service of a stack starts only when
-          its ``depends_on`` allows it.
-        - site - if the default route of a host has an MTU below 1500, docker_gwbridge
-          gets this MTU before the host joins. For a member with a larger one, the
-          plan has a warning, and Docker does not restart.
-        - site - if the only manager stops answering before a host joins, the run
-          says so. Before, it advised ``--limit``.
-        - site, preflight - a wrong ``swarm_address``, or hosts that do not reach
-          each other at the chosen addresses, are one problem with the line to add.
-        - site, preflight - if a slow host begins the test of the ports after another
-          one has stopped waiting, the run says so. Before, it blamed a firewall.
-        - site, service - a warning of the plan about a service is not printed again
-          if the services are the first change of the run.
-        - undo_restore - The playbook no longer reports success while the service
-          has the restored data or a stale copy. This happened after an interrupted
-          move, after two moves, and with two backups of one service.
-        - verify - the table of nodes calls them by their names in the inventory,
-          as the results of the tests do.
-        - verify, reboot, upgrade - the results of the probes and the waits for a
-          node have the names of the inventory. Before, ``verify`` counted a node
-          twice if its hostname differed.
-        - volume_backups - the plan tests a new key for S3, so a wrong one stops ``site``
-          on a new host before it installs anything.
-        - volume_backups - the timers run ``/usr/bin/python3``, so they survive an
-          upgrade of the distribution. The next ``site`` rewrites their units.
-        - volume_backups - with ``selinux-enabled``, the scheduled drill can read
-          the secrets of its service.
-        - volume_backups - with restic 0.17 or later, ``site`` creates a missing S3
-          bucket. A wrong key is reported at the first answer of the server, also
-          by the timers and by ``doctor``.
+        - stacks - files in Ansible Vault and ``!vault`` values are decrypted. The
+          first deploy replaces a secret that has the encrypted text, which a database
+          can have as its password.
+        - playbooks - extra variables such as ``check=true`` or ``target=swarm_workers``
+          stop a run that would ignore them. An inventory without hosts ends with
+          the exit code 2.
+        - services, stacks - the record of a failed release counts only for one day,
+          and only for the spec that its run wrote.
+        - services, stacks - a pin follows its node to a new hostname, and the plan
+          refuses to take it from a stopped service with a volume.
+        - undo_restore - the playbook reverts only the last restore, and no longer
+          reports success on a stale copy.
+        - checks - a check that failed during a wait must pass three times in a row.
+        - site - docker_gwbridge of a new host gets the MTU of its default route.
+        - engine, reboot - on RHEL 10, the next kernel gets ``kernel-modules-extra``
+          before it boots.
+        - volume_backups - the timers survive an upgrade of the distribution.
       deprecated_features:
-        - The filters ``edge_routes``, ``host_addresses``, ``hosts_with_separate_data_path``,
-          ``local_network_problems``, ``peer_addresses``, ``preflight_peers``, ``readdress_plan``,
-          ``restart_plan``, ``service_images``, ``stack_networks``, ``swarm_members``,
-          ``swarm_states``, ``swarm_view``, ``used_ports`` and ``verify_report`` are
-          deprecated. No role uses them. They keep working in all versions 1.x.
-        - The role ``drain`` is deprecated. Use the role ``maintenance``. It keeps
-          working in all versions 1.x.
+        - The role ``drain`` and the 15 filters that no role uses are deprecated.
+          They keep working in all versions 1.x; see ``docs/upgrading.md``.
       major_changes:
         - The playbook ``restart`` replaces the tasks of a service or a stack, with
           its checks and the rule about data.
@@ -1364,107 +1203,32 @@ releases:
           release before it, and runs no job.
         - The playbook ``status`` shows the nodes, services, jobs, checks, certificates
           and backups on one screen.
-      minor_changes:
-        - A failed release names the services that it did not reach.
-        - A playbook prints a failure once, without internal keys and without list
-          positions such as ``services[0]``.
-        - A wait for a failing port or check prints what fails, and a failed release
-          ends with the checks that fail then.
-        - If a later version of ansible-core lacks the private interfaces that shorten
-          errors and repeat warnings, the roles use its plain output.
-        - The approved plan and the archive of the module ``images`` can be in Ansible
-          Vault.
-        - The messages of the roles and playbooks call a node by its name in the inventory.
-          Where a constraint or a label needs the hostname, it follows in parentheses.
-        - The new ``swarm_ignored_variables`` lists the variables of other roles.
-          A singular beside its correct plural is no longer reported as a typo.
-        - The plan warns about a job with a schedule that would still run under its
-          old name.
-        - The playbooks ``undo_restore``, ``drill``, ``list_snapshots``, ``stack``
-          and ``service`` warn about the extra variables of a related playbook, which
-          they ignore.
-        - The progress and the failure of a task that does not become healthy show
-          its health check and the last output.
-        - Variables can use facts. The playbooks gather them only if a variable of
-          the collection needs one.
-        - With ``--check``, the plan says what it cannot test yet. Before a first
-          deploy, it warns if the name of a checked URL leads to no host of the swarm.
-        - doctor - says that a backup was "validated" by a drill or a restore, where
-          it said "proved".
-        - doctor - shows the last result of each job with a schedule, and has the
-          findings F200 to F202 for it.
-        - edge - ``edge_addresses`` also takes the names that the nodes have in the
-          inventory. A key that is no node gets a warning.
-        - firewall - ``firewall_state`` with a value of geerlingguy.firewall is left
-          to that role. ``swarm_firewall_state`` is a second name for ours.
-        - firewall - each repair in the journal of the guard says what came back,
-          and how to pause the guard.
-        - firewall - the first run on a host reloads systemd once instead of twice.
-        - firewall - the run warns that the guard does not restore the rules of Docker's
-          own backend nftables.
-        - inventories/one-server - the new page "Every week" has recipes for logs,
-          restart, rollback, jobs, a second application, dumps and CI.
-        - inventories/one-server - the page generates the passwords. A new route needs
-          no restart of the proxy, a failed release returns all services, and the
-          image of the last deploy stays.
-        - preflight_host - the module sends and compiles less code.
-        - remove_node - the result says that the firewall rules and their guard stay
-          on the host.
-        - restore_volume, undo_restore, move_volume - a run that keeps the data of
-          an interrupted restore says that no check has confirmed this data.
-        - secrets, configs - the plan warns if a new content is still encrypted with
-          Ansible Vault.
         - services, stacks - a ``replicated-job`` with the label ``meshwork.swarm.schedule``
-          runs at a fixed time. The playbooks ``site``, ``stack`` and ``service``
-          install a systemd timer on each manager, and a deploy does not start the
-          job.
-        - services, stacks - a terminal gets the first progress after a second, and
-          then at most every 10 seconds, as a log does. Each update costs the manager
-          CPU time.
-        - services, stacks - the warning about a constraint with an unknown hostname
-          lists the hostnames of the nodes.
-        - site - a run with nothing to do, and a run with ``--check``, end with the
-          number of their warnings.
-        - site - each read of a host starts faster, because it reads the routes without
-          pyroute2. So the plan of a new host also sees the routes outside of the
-          main table, such as those of wg-quick and Tailscale, before pyroute2 is
-          installed.
-        - site - if ``ansible_host`` is an address behind NAT or a loopback address,
-          the run chooses the address for the swarm as it does for a DNS name, and
-          the plan shows it. It never chooses an address that several hosts have.
-        - site - the plan warns about a tag that no area has, and about a new peer
-          that ``--limit`` keeps from other nodes.
-        - site playbook - the checks of the first services of a swarm are sent in
-          the module run that creates them.
-        - stack, service, restart and rollback playbooks - a deploy that needs only
-          its manager takes two module runs in place of six, and one without a change
-          takes one. All waves of ``depends_on`` share a run, also in ``site``. The
-          secrets and configs of the services are part of that run.
-        - stacks - ``x-template`` renders the file of a secret or config, and ``x-decrypt``
-          can keep it encrypted.
-        - stacks - a variable of the environment that ``env`` hides with another value
-          gets a warning.
-        - stacks - the variables in the new option ``keep_env`` keep the value of
-          the last deploy unless the run sets them, such as the tag that a pipeline
-          deployed.
-        - volume_backups - a backup and a scheduled drill report their end to ``healthchecks_url``,
-          ``test_healthchecks_url`` and ``ntfy_url``. The variable ``swarm_job_notifications``
-          has the same for jobs.
-        - volume_backups - the program of the timers has a new layout on the hosts.
-          The first run updates each backup to install it, and timers keep working
-          meanwhile.
+          runs at a fixed time.
+      minor_changes:
+        - Variables can use facts, and ``swarm_ignored_variables`` lists the variables
+          of other roles.
+        - Messages and ``verify_report`` call a node by its name in the inventory.
+        - site - a host behind NAT needs no ``swarm_address``.
+        - stacks - ``keep_env`` keeps values of the last deploy, such as the tag that
+          a pipeline set.
+        - stacks - Compose files and env files that end with ``.j2`` are rendered,
+          and so are secrets and configs with ``x-template``.
+        - volume_backups - backups and drills report their end to Healthchecks and
+          ntfy. ``swarm_job_notifications`` does so for jobs.
       release_summary: Run ``site`` once after the upgrade. Files in Ansible Vault
         are decrypted, and a server behind NAT needs no setting. The new playbooks
         ``status``, ``restart`` and ``rollback`` and jobs with a schedule serve the
         ordinary day, and a deploy takes two module runs. ``docs/upgrading.md`` lists
         what behaves differently.
       security_fixes:
-        - firewall - a peer that a run has removed no longer returns with a saved
-          ipset or a saved ruleset of nftables.
-        - firewall - the guard restored Docker's marking rule before the rules of
-          a firewall script, so another mark caused lasting cleartext. The guard,
-          ``site`` and ``doctor`` now judge Docker's rules for encrypted networks
-          by their effect. The first two move a rule that is overruled.
+        - firewall - a peer that a run has removed no longer returns with saved rules.
+        - firewall - an encrypted network sent cleartext if another rule overruled
+          Docker's mark, or while its peer dropped out of the gossip.
+        - engine - the role installs ``apparmor`` if the kernel has it enabled. Without
+          it, containers ran unconfined.
+        - restore, images - the plain text of an archive in Ansible Vault no longer
+          passes through a temporary file.
     fragments:
       - ansible-habits.yml
       - backup-program.yml
