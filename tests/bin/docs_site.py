@@ -17,8 +17,8 @@ import sys
 from pathlib import Path
 
 import yaml
+from module_pages import CHECKOUT, PAGES, copy, public_plugins, run_antsibull
 
-CHECKOUT = Path(__file__).resolve().parents[2]
 BUILD = CHECKOUT / ".build" / "docs"
 SOURCE = BUILD / "source"
 README = CHECKOUT / "README.md"
@@ -26,43 +26,18 @@ LINK = re.compile(r"(?<!!)(\[[^\]]*\]\()([^):#]+)")
 """The text and the path of a link to a file of the checkout."""
 
 
-def is_internal(plugin: Path) -> bool:
-    return plugin.name.startswith("_") or 'short_description: "Internal' in plugin.read_text()
-
-
-def public_plugins() -> list[Path]:
-    found = [path for kind in ("modules", "filter", "lookup", "inventory") for path in CHECKOUT.glob(f"plugins/{kind}/*.py")]
-    return sorted(path for path in found if not is_internal(path))
-
-
 def pages() -> list[Path]:
     """First those that docs/README.md links, in its order."""
-    found = sorted([*CHECKOUT.glob("docs/*.md"), *CHECKOUT.glob("inventories/**/*.md")])
+    manual = [path for path in CHECKOUT.glob("docs/**/*.md") if not path.parent.with_suffix(".md").exists()]
+    found = sorted([*manual, *CHECKOUT.glob("inventories/**/*.md")])
     index = CHECKOUT / "docs" / "README.md"
     linked = [index, *((index.parent / link[2]).resolve() for link in LINK.finditer(index.read_text()))]
     return [*dict.fromkeys([*(path for path in linked if path in found), *found])]
 
 
-def copy(path: Path, folder: Path) -> None:
-    target = folder / path.relative_to(CHECKOUT)
-    target.parent.mkdir(parents=True, exist_ok=True)
-    shutil.copy(path, target)
-
-
 def write_reference() -> None:
-    """antsibull-docs renders all plugins that it finds, so it gets a copy of the collection with only the public ones."""
-    collection = BUILD / "collections" / "ansible_collections" / "meshwork" / "swarm"
-    shared = ("galaxy.yml", "plugins/doc_fragments/*.py", "plugins/*_utils/**/*.py", "roles/*/meta/*.yml")
-    for path in [*public_plugins(), *(path for pattern in shared for path in CHECKOUT.glob(pattern))]:
-        copy(path, collection)
-    runtime = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())
-    # the routes are those of internal plugins, and of action plugins
-    (collection / "meta").mkdir()
-    (collection / "meta" / "runtime.yml").write_text(yaml.safe_dump({"requires_ansible": runtime["requires_ansible"]}))
-    (SOURCE / "reference").mkdir(mode=0o755)
-    command = ["antsibull-docs", "collection", "--use-current", "--squash-hierarchy", "--fail-on-error", "--dest-dir", "reference"]
-    environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(BUILD / "collections")}
-    subprocess.run([*command, "meshwork.swarm"], cwd=SOURCE, env=environment, check=True, timeout=1800)
+    sources = [*public_plugins(), *CHECKOUT.glob("roles/*/meta/*.yml")]
+    run_antsibull(["collection", "--squash-hierarchy"], sources, SOURCE / "reference")
 
 
 def with_site_links(page: Path, on_site: set[Path], repository: str) -> str:
@@ -72,6 +47,8 @@ def with_site_links(page: Path, on_site: set[Path], repository: str) -> str:
         target = Path(os.path.normpath(page.parent / link[2]))
         if target == README:
             return link[1] + os.path.relpath(CHECKOUT / "index.md", page.parent)
+        if target.parent == PAGES:
+            return link[1] + os.path.relpath(CHECKOUT / "reference" / target.name, page.parent)
         return link[0] if target in on_site or not target.exists() else f"{link[1]}{repository}/tree/main/{target.relative_to(CHECKOUT)}"
 
     return LINK.sub(changed, page.read_text())
@@ -84,8 +61,8 @@ def toctree(caption: str, entries: list[str]) -> str:
 def write_pages() -> None:
     roles = sorted(CHECKOUT.glob("roles/*/README.md"))
     repository = yaml.safe_load((CHECKOUT / "galaxy.yml").read_text())["repository"]
-    on_site = {*pages(), *roles, *CHECKOUT.glob("docs/*/*.md")}
-    for path in [*on_site, *CHECKOUT.glob("docs/*.png")]:
+    on_site = {*pages(), *roles, *CHECKOUT.glob("docs/**/*.md")}
+    for path in [*on_site, *CHECKOUT.glob("docs/images/*")]:
         copy(path, SOURCE)
     for page in on_site:
         # the pages of a folder belong to the page with its name
@@ -101,7 +78,7 @@ def write_pages() -> None:
 
 
 def main() -> int:
-    for folder in ("source", "collections", "html"):
+    for folder in ("source", "html"):
         shutil.rmtree(BUILD / folder, ignore_errors=True)
     write_pages()
     write_reference()

@@ -9,7 +9,7 @@ import functools
 import re
 from pathlib import Path
 
-import docs_site
+import module_pages
 import pytest
 import yaml
 
@@ -180,4 +180,19 @@ def test_the_code_of_a_module_is_in_the_folder_of_its_name_or_the_architecture_n
     ],
 )
 def test_the_reference_has_only_public_plugins(plugin, public):
-    assert (CHECKOUT / "plugins" / f"{plugin}.py" in docs_site.public_plugins()) == public
+    assert (CHECKOUT / "plugins" / f"{plugin}.py" in module_pages.public_plugins()) == public
+
+
+def test_the_list_of_modules_links_a_page_for_each_public_one():
+    kinds = {"modules": "module", "inventory": "inventory"}
+    public = {f"{path.stem}_{kinds[path.parent.name]}.rst" for path in module_pages.public_plugins() if path.parent.name in kinds}
+    assert {target.name for target, _anchor in links(CHECKOUT / "docs" / "modules.md") if target.suffix == ".rst"} == public
+
+
+@pytest.mark.slow
+def test_the_pages_of_the_modules_are_current(tmp_path):
+    module_pages.write_pages(tmp_path)
+    generated = {page.name: page.read_text() for page in tmp_path.iterdir()}
+    committed = {page.name: page.read_text() for page in module_pages.PAGES.iterdir()}
+    outdated = [name for name in {*generated, *committed} if generated.get(name) != committed.get(name)]
+    assert outdated == [], "Run python tests/bin/module_pages.py"

@@ -45,7 +45,7 @@ def test_the_installation_works_when_copied(checkout: Path) -> None:
 
     installing = re.findall(r"^\$ (ansible-galaxy .*)$", README, re.MULTILINE)
     playing = re.findall(r"^\$ (ansible-playbook [^#\n]*)", README, re.MULTILINE)
-    assert len(installing) == 2 and len(playing) == 2
+    assert len(installing) == 2 and len(playing) == 3
     for command in installing:
         run(command, checkout)
     # only the development of the collection needs this folder
