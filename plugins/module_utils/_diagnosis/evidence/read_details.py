@@ -63,10 +63,10 @@ def read_details(host: Host, evidence: Shown) -> Shown:
         except (SwarmError, OSError) as error:
             evidence["unread"][f"{part} for the comparison of nodes"] = str(error)
     matches = [*ENGINE_OUTPUT, "+", *KERNEL_WARNINGS, "+", *UNIT_NOTICES]
-    return {"state": state, "errors": distinct_errors(lines(host, *JOURNAL, "--boot", *matches)), "answered": _answered(host)}
+    return {"state": state, "errors": distinct_errors(lines(host, *JOURNAL, "--boot", *matches)), "answered": _seconds_since_answer(host)}
 
 
-def _answered(host: Host) -> float | None:
+def _seconds_since_answer(host: Host) -> float | None:
     """Return the seconds since dockerd last got data from a manager. `ss` leaves out a time of 0."""
     listed = "\n".join(lines(host, "ss", "-Htinp", "state", "established", "dport", "=", ":2377"))
     connections = [

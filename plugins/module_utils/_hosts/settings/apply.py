@@ -137,7 +137,7 @@ def _file_actions(call: ChangeFile) -> tuple[Command | WriteFile | RemoveFile, .
 
 
 def build(module: Any) -> HostWork:
-    """Return the work of the module on this host."""
+    """Create the object that reads, plans and changes the kernel settings of this host."""
     return HostWork(module.params, Host(), module.check_mode)
 
 

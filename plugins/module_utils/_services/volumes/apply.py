@@ -21,7 +21,7 @@ from ..._base.engine import client
 from ..._cluster.membership.apply_manager import apply_call
 from .model import FOLDER, VOLUME, parse_users, parse_volumes
 from .plan import DEFAULT_MODE, RequestedVolumes, SetFolder, Volumes, plan_volumes
-from .read import read_holders, read_services, read_volumes, users_here
+from .read import read_holders, read_volume_users, read_volumes, users_here
 
 
 class VolumesWork(Reconciliation[Volumes]):
@@ -42,7 +42,7 @@ class VolumesWork(Reconciliation[Volumes]):
     def read(self) -> Volumes:
         found = read_volumes(self.engine, self.requested, self._installed)
         removes = any(item.state == "absent" and item.name in found.items for item in self.requested.volumes)
-        return replace(found, services=read_services(self.engine, self._info, self._site)) if removes else found
+        return replace(found, services=read_volume_users(self.engine, self._info, self._site)) if removes else found
 
     def plan(self, found: Volumes) -> Plan[Volumes]:
         return plan_volumes(self.requested, found)

@@ -94,7 +94,7 @@ def _ids(folders: Sequence[Item]) -> dict[tuple[str, str], int]:
     return found
 
 
-def read_services(engine: Engine, info: Mapping[str, Any], site: Mapping[str, Any]) -> tuple[User, ...] | None:
+def read_volume_users(engine: Engine, info: Mapping[str, Any], site: Mapping[str, Any]) -> tuple[User, ...] | None:
     """Read the services whose tasks could start on this host. A manager lists them, and a worker depends on the `site`."""
     swarm = info.get("Swarm") or {}
     if site.get("services") is not None:
