@@ -455,8 +455,10 @@ def task(document: Mapping[str, Any], slot: int, node_id: str, networks: Iterabl
 
 
 def with_status(document: Mapping[str, Any], tasks: Iterable[Mapping[str, Any]]) -> Json:
-    """A service with its ServiceStatus, as with ?status=true."""
+    """A service with its ServiceStatus, as with ?status=true. Of a job, only the current iteration counts."""
     own = [task for task in tasks if task["ServiceID"] == document["ID"]]
+    if "JobStatus" in document:
+        own = [task for task in own if _iteration(task) == _iteration(document["JobStatus"])]
     desired = [task for task in own if task["DesiredState"] in ("running", "complete") and task["Status"]["State"] != "complete"]
     running = [task for task in desired if task["Status"]["State"] == "running"]
     completed = [task for task in own if task["Status"]["State"] == "complete"]
