@@ -46,6 +46,7 @@ def options() -> dict[str, Any]:
         "_checks": {"type": "list", "elements": "dict", "default": []},
         "_noted": {"type": "list", "elements": "dict"},
         "_timeout_name": {"type": "str", "default": "wait_timeout"},
+        "allow_interruption": {"type": "bool"},
         "supersede_updates": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
         "docker_host": {"type": "str", "default": "unix:///var/run/docker.sock"},

@@ -128,6 +128,15 @@ options:
     elements: str
     default: []
     version_added: 1.5.0
+  allow_interruption:
+    description:
+      - Allow changes for which all tasks of a service must stop before the first new one starts. These are a port that moves from the
+        routing mesh to host mode, a new O(services[].endpoint_mode), and before Engine 29.5 a change of aliases.
+      - Without it, the module fails before its first change, unless the update of the service has such a gap anyway.
+      - If the new tasks fail, the module rolls the service back, except with O(services[].on_failure=pause) or
+        O(services[].update_config.failure_action=continue).
+    type: bool
+    version_added: 1.7.0
   supersede_updates:
     description:
       - What to do if a service must change while another update or rollback of it is in progress. With V(false), the module waits for its

@@ -204,6 +204,10 @@ options:
     type: str
     default: wait_timeout
     version_added: 1.5.0
+  allow_interruption:
+    description: Allow changes of ports and names that stop all tasks of a service, as in M(meshwork.swarm.services).
+    type: bool
+    version_added: 1.7.0
   supersede_updates:
     description: Replace an update that still makes progress, as in M(meshwork.swarm.services).
     type: bool

@@ -26,7 +26,7 @@ HOUSE = {
     "_networks": ("definitions", "connectivity", "attachments", "gwbridge"),
     "_services": (
         *("commands", "secrets", "http_checks", "spec", "registries", "local_data"),
-        *("rollout", "images", "volumes", "containers", "secret_rotation"),
+        *("endpoints", "rollout", "images", "volumes", "containers", "secret_rotation"),
     ),
     "_operations": ("network_replacement", "ingress", "swarm", "maintenance"),
     "_backups": ("restic", "schedules", "job_timers", "restore_and_move"),

@@ -16,7 +16,7 @@ from .run import Run
 
 def release_options(run: Run) -> Json:
     """Return the options for a release. If the comparison follows, they have what has answered before the run."""
-    options: Json = {"supersede_updates": True} if run.own.value("services_supersede_updates") else {}
+    options: Json = {name: True for name in ("supersede_updates", "allow_interruption") if run.own.value(f"services_{name}")}
     if run.planning:
         return options
     note = run.result("__checks_notes").get("notes", {}).get("run")

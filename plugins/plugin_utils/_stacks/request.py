@@ -34,7 +34,16 @@ from .waves import periodic_jobs_last, with_replaced_secret
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
-FOR_SERVICES = ("_backups", "_listeners", "_checks", "_skip_checks", "_compare_tags", "_timeout_name", "supersede_updates")
+FOR_SERVICES = (
+    "_backups",
+    "_listeners",
+    "_checks",
+    "_skip_checks",
+    "_compare_tags",
+    "_timeout_name",
+    "supersede_updates",
+    "allow_interruption",
+)
 """Options that the playbooks have for the module `services`."""
 ModuleRun = tuple[str, Json]
 """The name of a module, and its options."""

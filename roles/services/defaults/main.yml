@@ -5,5 +5,6 @@
 # meta/argument_specs.yml also has the variables whose defaults follow from the inventory.
 services_exclusive: false
 services_manager: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname, true) }}"
+services_allow_interruption: "{{ swarm_allow_interruption | default(false) }}"
 services_supersede_updates: false
 services_wait_timeout: "{{ swarm_wait_timeout | default(300) }}"

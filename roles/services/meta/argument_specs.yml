@@ -49,6 +49,11 @@ argument_specs:
       services_manager:
         description: The manager that makes the changes. The default is a live manager among the hosts of the play.
         type: str
+      services_allow_interruption:
+        description: Allow changes that stop all tasks of a service first, such as a port that moves to host mode. It also applies to stacks.
+        type: bool
+        default: false
+        version_added: 1.7.0
       services_supersede_updates:
         description: Replace an update that is still in progress, instead of waiting for its end.
         type: bool

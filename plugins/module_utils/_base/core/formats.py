@@ -19,6 +19,7 @@ KEY = "format_version"
 VERSIONS: Mapping[str, int] = {
     "availability": 1,
     "backup": 1,
+    "cutover": 1,
     "daemon-marker": 1,
     "floating": 1,
     "hold": 1,

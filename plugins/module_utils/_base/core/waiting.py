@@ -22,3 +22,8 @@ def look_until(look: Callable[[], Seen], holds: Callable[[Seen], bool], seconds:
         if holds(seen) or monotonic() >= until:
             return seen
         time.sleep(pause)
+
+
+def pause_for(seconds: float) -> None:
+    """Wait for something that cannot be read."""
+    time.sleep(seconds)

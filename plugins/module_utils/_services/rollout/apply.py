@@ -21,6 +21,8 @@ from ..._base.core.progress import Watch
 from ..._base.core.table import Document, check_api, dig, show
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork
+from ..endpoints.plan import Cutover
+from ..endpoints.port_order import PortRelease
 from ..http_checks.answers import Answer
 from ..registries.image_references import with_references
 from ..registries.logins import Logins, NewCredentials
@@ -37,6 +39,7 @@ from ..spec.ports import read_ports, show_ports
 from ..spec.read_listeners import known_listeners
 from ..spec.suspended_ports import mesh_ports
 from ..spec.taken_ports import with_taken_ports
+from .apply_cutovers import Cutovers
 from .apply_ports import VirtualIP
 from .apply_update import Preparation
 from .apply_verification import Verification
@@ -119,6 +122,7 @@ class ServicesWork(ManagerWork[Services]):
         self._tests_images = not (self.watch and self.watch.applied)
         self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
         super().__init__(module, "services")
+        self._cutovers = Cutovers(self.engine, module.params, self.watch.kept if self.watch else {})
         self._listeners = cache(partial(known_listeners, self.engine, module.params["_listeners"]))
         self.timeout_name = module.params["_timeout_name"]
         self._verification = Verification(self.engine, module.params, items, self.watch.kept if self.watch else {})
@@ -173,6 +177,7 @@ class ServicesWork(ManagerWork[Services]):
     def plan(self, found: Services) -> Plan[Services]:
         self.requested = self._history.with_reruns(self.requested, found)
         plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
+        plan = self._cutovers.planned(plan, self.listed)
         plan = self._history.explained(plan, has_begun=bool(self.updated))
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
         warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
@@ -188,7 +193,7 @@ class ServicesWork(ManagerWork[Services]):
         rollbacks = found_paused(found.items, self._progress(names), ways_back)
         requested = [name for name in self._module.params["_roll_back"] if name not in self.rolled_back]
         rollbacks += requested_rollbacks(found.items, self._progress(requested), requested, ways_back)
-        steps = (*plan.steps, *rollbacks)
+        steps = (*plan.steps, *self._cutovers.rollbacks(rollbacks, self.listed))
         released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
         checks = self._verification.steps([*released, *self.rolled_back])
         if self._checking:
@@ -207,7 +212,7 @@ class ServicesWork(ManagerWork[Services]):
         if self.listed is None:
             return []
         return [
-            self._verification.with_lost_nodes(service, self.listed)
+            self._verification.with_lost_nodes(self._cutovers.judged(service, self.listed), self.listed)
             for service in self.listed.progress(names, self.clock, self.only_possible)
         ]
 
@@ -224,6 +229,9 @@ class ServicesWork(ManagerWork[Services]):
         return {"awaited": awaited, "periodic": periodic, "unproved": {name: record.before for name, record in unverified.items()}}
 
     def apply(self, step: Step) -> None:
+        if isinstance(step.call, PortRelease):
+            self._cutovers.await_release(step.call)
+            return
         if isinstance(step.call, ContentRemoval):
             super().apply(step)
             return
@@ -236,7 +244,10 @@ class ServicesWork(ManagerWork[Services]):
             self.waiting.note_paused(self._progress([step.name])[0])
         preparation = Preparation(self.engine, self.listed, self.requested.logins, self._credentials, self._ids, self._broken)
         step_to_send = self._before_new_ports(preparation.with_safe_previous(step))
-        super().apply(preparation.with_credentials(step_to_send))
+        if isinstance(step.call, Cutover):
+            self._cutovers.apply(preparation.with_credentials(step_to_send), self._ids[step.name])
+        else:
+            super().apply(preparation.with_credentials(step_to_send))
         self.waiting.restart()
         self._record(step)
 
@@ -298,9 +309,9 @@ class ServicesWork(ManagerWork[Services]):
         if self.listed is None or step.action not in ("update", "rollback") or not step.name:
             return step
         service, renews = self.listed.by_id[self._ids[step.name]], isinstance(step.call, PortChange)
-        differs = bool(mesh_ports(step.call.body.get("EndpointSpec"))) != bool(mesh_ports(service["Spec"].get("EndpointSpec")))
+        old, new = (read_ports(mesh_ports(spec.get("EndpointSpec"))) for spec in (service["Spec"], step.call.body))
         # with a remote docker_host, the addresses of the nodes say nothing here
-        if (renews or differs) and step.action == "update" and self.waits and self.engine.on_this_host:
+        if (renews or old != new) and step.action == "update" and self.waits and self.engine.on_this_host:
             self.waiting.ports.begin(service, self.listed.addresses())
         return VirtualIP(self.engine, step, self.listed.mesh).renewed() if renews and self.listed.mesh else step
 
@@ -346,6 +357,7 @@ class ServicesWork(ManagerWork[Services]):
             left = unfinished(self.waiting.found, self._released)
         left += not_started(found.items, since, self.clock)
         if not left and not self._checking:
+            self._cutovers.complete(self.listed)
             self._verification.complete(names, self.clock)
         return left
 
@@ -371,9 +383,11 @@ class ServicesWork(ManagerWork[Services]):
         return {service.name: service.line for service in self.waiting.found if not service.done or service.name in shown}
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
+        policies = self._cutovers.policies(self.on_failure)
         steps, additions = plan_rollback(
-            found.items, self.waiting.found, self.on_failure, self.updated, self.created, self._verification.ways_back()
+            found.items, self.waiting.found, policies, self.updated, self.created, self._verification.ways_back()
         )
+        steps = self._cutovers.rollbacks(steps, self.listed, self.updated)
         returning = {step.name for step in steps}
         # a record that stays costs the next run only a check
         with suppress(SwarmError):

@@ -6,16 +6,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.errors import NotReady, OutOfSequence
-from ..._base.core.plan import Call, Step
-from ..._base.core.table import Document, Json, dig
+from ..._base.core.errors import NotReady
+from ..._base.core.plan import Step
+from ..._base.core.table import Document, dig
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._networks.connectivity.untested_ports import tested_ports
+from ..endpoints.apply import ServiceUpdates
 from ..http_checks.docker_health import health_check
 from ..spec.ports import ranges
 from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
@@ -23,7 +24,6 @@ from .apply_checks import with_deadline
 from .port_change import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
 from .service_progress import Progress
 
-ATTEMPTS = 5
 ALLOCATION_SECONDS = 20.0
 LISTEN_SECONDS = 10.0
 """How long a port that has never answered gets to do so, after the tasks run."""
@@ -35,49 +35,31 @@ class VirtualIP:
     """The virtual IP of a service on the ingress network `mesh`. Docker releases it with the last port, and then takes the next one."""
 
     def __init__(self, engine: Engine, step: Step, mesh: str) -> None:
-        self._engine, self._step, self._mesh = engine, step, mesh
+        self._updates = ServiceUpdates(engine, step.call.path.split("/")[2])
+        self._step, self._mesh = step, mesh
 
     def renewed(self) -> Step:
         """Renew the address, and return the step for the new version of the service. The tasks keep their ports in the meantime.
 
         The ports are restored before the step, so that a rollback returns to them. Raises OutOfSequence and NotReady.
         """
-        call, service = self._step.call, self._read()
-        if service["Version"]["Index"] != call.query["version"]:
-            raise OutOfSequence(str(call), 500, "update out of sequence")
-        old = self._address(service)
+        call = self._step.call
+        old = self._address(self._updates.read(call.query["version"]))
         # a new leader begins with the first free address, which can be the old one
         for _attempt in range(2):
-            self._update(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec))
-            without_ports = look_until(self._read, lambda current: not self._address(current), ALLOCATION_SECONDS)
+            self._updates.send(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec))
+            without_ports = look_until(self._updates.read, lambda current: not self._address(current), ALLOCATION_SECONDS)
             released = not self._address(without_ports)
-            self._update(restore_ports)
-            service = look_until(self._read, lambda current: bool(self._address(current)), ALLOCATION_SECONDS)
+            self._updates.send(restore_ports)
+            service = look_until(self._updates.read, lambda current: bool(self._address(current)), ALLOCATION_SECONDS)
             if released and self._address(service) not in ("", old):
                 return replace(self._step, call=replace(call, query={"version": service["Version"]["Index"]}))
         reason = "Docker gives it no new virtual IP, which its new ports need"
         raise NotReady(f"{self._step.item}: {reason}. Check that the ingress network has free addresses.")
 
-    def _read(self) -> Document:
-        found: Sequence[Document] = self._engine.get("/services", {"filters": {"id": [self._step.call.path.split("/")[2]]}})
-        if not found:
-            raise OutOfSequence(str(self._step.call), 404, f"{self._step.item} does not exist")
-        return found[0]
-
     def _address(self, service: Document) -> str:
         addresses = dig(service, ("Endpoint", "VirtualIPs")) or ()
         return next((str(address.get("Addr") or "") for address in addresses if address["NetworkID"] == self._mesh), "")
-
-    def _update(self, change: Callable[[Document], Json]) -> None:
-        """Apply a change to the current spec. The managers change the version of the service, too."""
-        for attempt in range(ATTEMPTS):
-            service = self._read()
-            try:
-                self._engine.do(Call("POST", self._step.call.path, {"version": service["Version"]["Index"]}, change(service["Spec"])))
-                return
-            except OutOfSequence:
-                if attempt == ATTEMPTS - 1:
-                    raise
 
 
 class PortTests:

@@ -13,6 +13,7 @@ from ..._base.core.plan import Call, Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._cluster.membership.apply_manager import apply_call
+from ..endpoints.plan import Cutover
 from ..registries.logins import Logins, NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.image_names import image_of, registry_of
@@ -39,7 +40,7 @@ class Preparation:
 
         This spec must have the section Placement (see `with_placement`), and today's credentials, since the old ones can be revoked.
         """
-        if self.listed is None or step.action not in ("create", "update") or not step.name:
+        if self.listed is None or step.action not in ("create", "update") or not step.name or isinstance(step.call, Cutover):
             return step
         call = replace(step.call, body=with_placement(step.call.body))
         service = self.listed.by_id[self.ids[step.name]] if step.action == "update" else None

@@ -23,6 +23,7 @@ from ..spec.tasks import (
     created,
     error_of,
     has_failed,
+    ingress_networks,
     is_global,
     is_running,
     is_stuck_in_pull,
@@ -309,12 +310,6 @@ def _stages(tasks: Sequence[Document], node_names: Mapping[str, str]) -> tuple[s
             where = f" ({', '.join(nodes)})" if nodes else ""
             texts.append(f"{len(members)} {stage}{where}")
     return tuple(texts)
-
-
-def ingress_networks(task: Document) -> set[str]:
-    """Return the IDs of the ingress networks of a task."""
-    networks = [attachment["Network"] for attachment in task.get("NetworksAttachments") or ()]
-    return {str(network["ID"]) for network in networks if (network.get("Spec") or {}).get("Ingress")}
 
 
 def _ends(service: Document, tasks: Sequence[Document], completed: Sequence[Document]) -> list[Document]:

@@ -177,7 +177,8 @@ def open_rollbacks(awaited: str, found: Sequence[Progress]) -> list[Progress]:
     """Return the services whose rollback is not complete. Docker pauses that of a periodic job when its task ends with 0, too."""
     remaining = []
     for service in found:
-        if f"{RUNS}{service.name}" in awaited.split() or service.periodic:
+        # a rollback with a cutover has no state in Docker
+        if f"{RUNS}{service.name}" in awaited.split() or service.periodic or not service.updating:
             is_open = not service.done
         else:
             is_open = service.updating in ("rollback_started", "rollback_paused")

@@ -16,6 +16,8 @@ from ..._base.core.table import Difference, Document, Json, differences, dig, me
 from ..._cluster.nodes.model import node_name, takes_tasks
 from ..._networks.definitions.capacity import NetworkSpace, check_capacity, takes_addresses
 from ..._networks.definitions.parallel import without_moving_options
+from ..endpoints.port_order import order_updates, with_releases
+from ..endpoints.stopped import IS_STOPPED
 from ..local_data.data_steps import DataFacts, judge_first_starts, judge_steps
 from ..local_data.pinning import ONE_NODE, Pins, declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
@@ -45,7 +47,6 @@ from .descriptions import describe_changes
 from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .old_objects import remove_old_objects
 from .port_change import update_call
-from .port_order import order_updates
 from .problems import (
     immutable_options,
     missing_image,
@@ -212,7 +213,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *updates, *draft.creations)
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
-    steps = (*draft.waits, *pins.steps(), *changes, *cleanup)
+    steps = (*draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after), *cleanup)
     return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
 
 
@@ -311,7 +312,8 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
             draft.problems.append(problem)
             return
         draft.warnings.append(str(problem))
-    new_ports = current.id in found.stale or any(change.option in PORT_OPTIONS for change in changes)
+    is_unfinished = current.id in found.stale or IS_STOPPED in current.document
+    new_ports = is_unfinished or any(change.option in PORT_OPTIONS for change in changes)
     forced = max(forced_updates(current.document) + int(new_ports), requested.force.get(item.name, 0))
     if not changes and forced == forced_updates(current.document):
         _plan_credentials(draft, current, requested, found)
@@ -408,6 +410,8 @@ def _update(item: Item, current: Item, changes: Sequence[Difference], spec: Json
     texts = [describe_changes(changes, found.secrets, found.configs)] if changes else []
     if stale is not None:
         texts.append(f"replace {tasks_text(stale)} with old published ports" if stale else "complete an interrupted change of its ports")
+    if IS_STOPPED in current.document:
+        texts.append("start it after an interrupted change")
     description = f"update service {item.name}: {', '.join(texts)}" if texts else f"force an update of service {item.name}"
     return Step("update", f"service {item.name}", description, call, impact, stage=STAGES["update"], name=item.name)
 

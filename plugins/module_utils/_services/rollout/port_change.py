@@ -21,8 +21,7 @@ from ..._base.core.table import Document, Json, dig
 from ..spec.model import forced_updates, is_job, with_forced
 from ..spec.ports import ranges, read_ports
 from ..spec.suspended_ports import has_suspended_ports, mesh_ports
-from ..spec.tasks import moved_tasks
-from .convergence import ingress_networks
+from ..spec.tasks import ingress_networks, moved_tasks
 from .service_progress import Progress
 
 OPEN, REFUSED, SILENT = "open", "refused", "silent"

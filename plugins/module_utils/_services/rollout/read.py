@@ -22,6 +22,8 @@ from ..._networks.definitions.parallel import temporary_networks
 from ..._networks.definitions.read import network_names
 from ..._networks.definitions.read_containers import attachments
 from ..._networks.definitions.read_overlays import read_endpoints
+from ..endpoints.conflicts import blocking_tasks
+from ..endpoints.stopped import without_stops
 from ..secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
 from ..secrets.use import lost_objects, users
 from ..spec.model import PREDEFINED, SERVICE, named_networks, read_service
@@ -61,7 +63,8 @@ class ServiceList:
         self._engine = engine
         self._tasks: Sequence[Document] = ()
         self._read: dict[str, list[Document]] = {}
-        self.documents: Sequence[Document] = [between_runs(service) for service in engine.get("/services", {"status": "true"}) or ()]
+        services = engine.get("/services", {"status": "true"}) or ()
+        self.documents: Sequence[Document] = [without_stops(between_runs(service)) for service in services]
         self._usable = [network for network in engine.get("/networks") or () if network.get("Scope") == "swarm"]
         self.network_names = network_names(engine, self._usable, self.documents)
         self.mesh = next((str(network["Id"]) for network in self._usable if network.get("Ingress")), None)
@@ -131,6 +134,7 @@ class ServiceList:
         counts = {}
         for identity, service in named.items():
             count = sum(has_old_ports(service, task, announced.get(task["ID"])) for task in skipped[identity])
+            count = count or len(blocking_tasks(service, self._read[identity]))
             if count or holds_tasks(service["Spec"]):
                 counts[identity] = count
         return counts
@@ -169,6 +173,11 @@ class ServiceList:
     def by_id(self) -> Mapping[str, Document]:
         """The documents of the services, by ID."""
         return {str(document["ID"]): document for document in self.documents}
+
+    @cached_property
+    def by_name(self) -> Mapping[str, Document]:
+        """The documents of the services, by name."""
+        return {str(document["Spec"]["Name"]): document for document in self.documents}
 
     @cached_property
     def _nodes(self) -> Nodes:

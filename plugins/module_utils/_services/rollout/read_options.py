@@ -56,6 +56,7 @@ def options() -> dict[str, Any]:
         **client.wait_option(),
         "services": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "exclusive": {"type": "bool", "default": False},
+        "allow_interruption": {"type": "bool"},
         "supersede_updates": {"type": "bool", "default": False},
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "image_references": {"type": "dict", "default": {}},

@@ -61,19 +61,19 @@ def suspend_ports(spec: Mapping[str, Any]) -> Json:
 
 def hold_tasks(spec: Mapping[str, Any]) -> Json:
     """Return the spec with suspended ports, for which Docker replaces no task. So the ports still answer."""
-    return _with_constraints(suspend_ports(spec), [*_constraints(spec), HOLDING])
+    return with_constraints(suspend_ports(spec), [*constraints_of(spec), HOLDING])
 
 
 def holds_tasks(spec: Mapping[str, Any]) -> bool:
     """Return whether this is a spec of `hold_tasks`."""
-    return HOLDING in _constraints(spec)
+    return HOLDING in constraints_of(spec)
 
 
-def _constraints(spec: Mapping[str, Any]) -> Sequence[str]:
+def constraints_of(spec: Mapping[str, Any]) -> Sequence[str]:
     return dig(spec, ("TaskTemplate", "Placement", "Constraints")) or ()
 
 
-def _with_constraints(spec: Mapping[str, Any], constraints: Sequence[str]) -> Json:
+def with_constraints(spec: Mapping[str, Any], constraints: Sequence[str]) -> Json:
     placement = {**(spec["TaskTemplate"].get("Placement") or {}), "Constraints": constraints}
     placement = {key: value for key, value in placement.items() if value}
     return {**spec, "TaskTemplate": {**spec["TaskTemplate"], "Placement": placement}}
@@ -85,7 +85,7 @@ def restore_ports(spec: Mapping[str, Any]) -> Json:
     Ports that another client has published through the ingress network in the meantime are newer than the label, and stay.
     """
     if holds_tasks(spec):
-        spec = _with_constraints(spec, [constraint for constraint in _constraints(spec) if constraint != HOLDING])
+        spec = with_constraints(spec, [constraint for constraint in constraints_of(spec) if constraint != HOLDING])
     labels = _other_labels(spec)
     endpoint, saved = spec.get("EndpointSpec") or {}, saved_endpoint(spec)
     if saved is None or mesh_ports(endpoint):

@@ -98,6 +98,12 @@ def moved_tasks(service: Document, tasks: Iterable[Document]) -> list[Document]:
     return of_template(service, [task for task in tasks if is_running(task) and task["Spec"].get("Placement") != placement])
 
 
+def ingress_networks(task: Document) -> set[str]:
+    """Return the IDs of the ingress networks of a task."""
+    networks = [attachment["Network"] for attachment in task.get("NetworksAttachments") or ()]
+    return {str(network["ID"]) for network in networks if (network.get("Spec") or {}).get("Ingress")}
+
+
 def stays_ended(template: Document) -> bool:
     """Return whether Docker starts no new task after one has exited with 0."""
     return dig(template, ("RestartPolicy", "Condition")) in ("none", "on-failure")

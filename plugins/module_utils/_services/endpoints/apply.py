@@ -1,0 +1,129 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Applies a cutover, and waits for the ports of other services."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
+
+from ..._base.core.errors import NoLeader, NotReady, OutOfSequence, SwarmError, sentence
+from ..._base.core.plan import Call, Step
+from ..._base.core.table import Document, dig
+from ..._base.core.waiting import look_until, pause_for
+from ..._base.engine.client import Engine
+from ..._cluster.nodes.model import node_name, ready
+from ..._cluster.nodes.read import HELD_STATES, list_nodes
+from ..spec.model import stopping_seconds
+from ..spec.suspended_ports import holds_tasks, restore_ports
+from .port_order import PortRelease
+from .stopped import is_stopped, stopped, without_stops
+
+ATTEMPTS = 5
+GOSSIP_SECONDS = 2.0
+"""How long the other nodes get to learn that a task has ended. Docker assumes the same (moby: defaultGossipConvergeDelay)."""
+POLL_SECONDS = 0.25
+
+
+class ServiceUpdates:
+    """The updates of one service that a step needs besides its own."""
+
+    def __init__(self, engine: Engine, service_id: str) -> None:
+        self._engine = engine
+        self._id = service_id
+        self._path = f"/services/{service_id}/update"
+
+    def read(self, version: int | None = None) -> Document:
+        """Return the service. Raises OutOfSequence if it is gone, or does not have this version."""
+        found: Sequence[Document] = self._engine.get("/services", {"filters": {"id": [self._id]}})
+        if not found or version not in (None, found[0]["Version"]["Index"]):
+            raise OutOfSequence(f"POST {self._path}", 500, "update out of sequence")
+        return found[0]
+
+    def send(self, change: Callable[[Document], Document], auth: str = "") -> None:
+        """Apply a change to the current spec. The managers change the version of the service, too."""
+        for attempt in range(ATTEMPTS):
+            service = self.read()
+            call = Call("POST", self._path, {"version": service["Version"]["Index"]}, change(service["Spec"]), auth)
+            try:
+                self._engine.do(call)
+                return
+            except OutOfSequence:
+                if attempt == ATTEMPTS - 1:
+                    raise
+
+
+def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> None:
+    """Stop all tasks of a service, and then send its update. If that fails, start it with its old spec.
+
+    It does not look for an interruption, so a canceled run still starts the service.
+    """
+    updates = ServiceUpdates(engine, service_id)
+    service = updates.read(step.call.query["version"])
+    old = without_stops(service)["Spec"]
+    if holds_tasks(old):
+        old = restore_ports(old)
+    if not is_stopped(service["Spec"]):
+        engine.do(replace(step.call, body=stopped(old), auth=""))
+
+    def new_spec(current: Document) -> Document:
+        if not is_stopped(current):
+            raise OutOfSequence(str(step.call), 500, "another client has started the service")
+        spec: Document = step.call.body
+        return spec
+
+    def busy_nodes() -> list[str]:
+        if not is_stopped(updates.read()["Spec"]):
+            return []
+        return _nodes_of(engine, engine.get("/tasks", {"filters": {"service": [service_id]}}) or ())
+
+    seconds += stopping_seconds(service)
+    try:
+        nodes = look_until(busy_nodes, lambda nodes: not nodes, seconds, POLL_SECONDS)
+        if nodes:
+            raise NotReady(f"timed out after {seconds:g} s waiting for its old tasks to stop on {', '.join(nodes)}")
+        pause_for(GOSSIP_SECONDS)
+        updates.send(new_spec, step.call.auth)
+    except (NoLeader, OutOfSequence):
+        # the run plans again, and finds the stopped service
+        raise
+    except SwarmError as error:
+        # a call without an answer can have been applied
+        if not is_stopped(updates.read()["Spec"]):
+            raise
+        updates.send(lambda _current: old)
+        forget_stop(engine, service_id)
+        raise SwarmError(f"{step.item}: {sentence(str(error), capital=False)} It starts again without the change.") from None
+
+
+def forget_stop(engine: Engine, service_id: str) -> None:
+    """Make the current spec the previous one, too. Otherwise `docker service rollback` would stop the service."""
+    ServiceUpdates(engine, service_id).send(lambda spec: spec)
+
+
+def await_release(engine: Engine, release: PortRelease, tasks: Collection[str], seconds: float) -> None:
+    """Wait until the `tasks` (IDs) that held a port have ended.
+
+    If their update fails, the run continues: its wait then reports both services, and applies `on_failure`.
+    """
+
+    def is_over() -> bool:
+        services = engine.get("/services", {"filters": {"id": list(release.services)}}) or ()
+        states = {dig(service, ("UpdateStatus", "State")) for service in services}
+        if states - {None, "updating", "completed"}:
+            return True
+        # the API cannot filter by a removed service
+        return not _nodes_of(engine, [task for task in engine.get("/tasks") or () if task["ID"] in tasks])
+
+    look_until(is_over, bool, seconds)
+    pause_for(GOSSIP_SECONDS)
+
+
+def _nodes_of(engine: Engine, tasks: Sequence[Document]) -> list[str]:
+    """Return the nodes that these tasks still occupy. A node that is down never reports their end."""
+    occupied = {task.get("NodeID") for task in tasks if task["Status"]["State"] in HELD_STATES}
+    if not occupied:
+        return []
+    return [node_name(node) for node in list_nodes(engine) if node.id in occupied and ready(node)]

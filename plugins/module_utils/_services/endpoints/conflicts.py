@@ -1,0 +1,143 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Why the old and the new tasks of a service must not run together.
+
+An Engine creates the load balancer of a service, its DNS records and its ports for the first task
+that it learns of, and keeps them until the last task has ended (moby libnetwork: addServiceBinding).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from ..._base.core.item import Item
+from ..._base.core.table import Document, dig
+from ..._cluster.nodes.model import ready
+from ..spec.model import PREDEFINED
+from ..spec.names import aliases_of
+from ..spec.ports import read_ports
+from ..spec.suspended_ports import mesh_ports, restore_ports
+from ..spec.tasks import ingress_networks, is_running, of_template
+
+UPDATES_ALIASES = (29, 5)
+"""The first Engine whose DNS follows the aliases of new tasks (moby/moby#52236)."""
+NEEDS_FREE_PORT = (29, 8)
+"""The first Engine whose routing mesh gives up on a port that is in use (moby/moby#53118)."""
+PORT_IN_USE = re.compile("address already in use|port is already allocated")
+
+
+@dataclass(frozen=True)
+class Conflict:
+    """`reason` is a fact about Docker. With `old_aliases`, these names are all that a rolling update leaves wrong."""
+
+    reason: str
+    old_aliases: frozenset[tuple[str, str]] = frozenset()
+    """The network and the name of each."""
+
+
+@dataclass(frozen=True)
+class Update:
+    """The update of a `service` to `spec`. `networks` has the name of each network by its ID."""
+
+    service: Document
+    spec: Document
+    tasks: Sequence[Document]
+    nodes: Sequence[Item]
+    networks: Mapping[str, str]
+
+    @property
+    def running(self) -> list[Document]:
+        return [task for task in self.tasks if is_running(task)]
+
+
+def published(spec: Document, mode: str) -> set[str]:
+    """Return the fixed ports of a spec in one mode, such as "8080/tcp"."""
+    ports = read_ports(dig(restore_ports(spec), ("EndpointSpec", "Ports")) or ())
+    return {f"{port.published}/{port.protocol}" for port in ports if port.published and port.mode == mode}
+
+
+def starts_first(spec: Document) -> bool:
+    return bool(dig(spec, ("UpdateConfig", "Order")) == "start-first")
+
+
+def can_conflict(before: Document, after: Document, networks: Mapping[str, str]) -> bool:
+    """Return False if the two specs alone show that there is no conflict."""
+    if published(before, "host") or published(after, "host"):
+        return True
+    return _mode(before) != _mode(after) or aliases_of(before, networks) != aliases_of(after, networks)
+
+
+def find_conflicts(update: Update) -> list[Conflict]:
+    """Return what a rolling update would get wrong."""
+    return [*_port_conflicts(update), *_name_conflicts(update)]
+
+
+def blocking_tasks(service: Document, tasks: Sequence[Document]) -> list[Document]:
+    """Return the old tasks for which the routing mesh keeps a port that the service now has in host mode."""
+    spec = service["Spec"]
+    ports = published(spec, "host")
+    if not ports:
+        return []
+    old = [task for task in tasks if is_running(task) and ingress_networks(task)]
+    if mesh_ports(spec.get("EndpointSpec")):
+        old = [task for task in old if not of_template(service, [task])]
+    # a retry and Docker's own rollback overwrite the previous spec
+    has_failed = any(PORT_IN_USE.search(task["Status"].get("Err") or "") for task in of_template(service, tasks))
+    if has_failed or ports & published(service.get("PreviousSpec") or {}, "ingress"):
+        return old
+    return []
+
+
+def _port_conflicts(update: Update) -> Iterator[Conflict]:
+    before = update.service["Spec"]
+    held = published({"EndpointSpec": update.service.get("Endpoint")}, "ingress") | published(before, "ingress")
+    if blocking_tasks(update.service, update.tasks):
+        held |= published(before, "host")
+    to_host = held & published(update.spec, "host")
+    # after a failed update to the routing mesh, only the tasks in host mode can be left
+    if to_host and (not update.running or any(map(ingress_networks, update.running))):
+        yield Conflict(f"the routing mesh keeps port {_listed(to_host)} on all nodes until the last old task has ended")
+    to_mesh = published(before, "host") & published(update.spec, "ingress")
+    if to_mesh and starts_first(update.spec) and any(version >= NEEDS_FREE_PORT for version in _engines(update)):
+        yield Conflict(f"with start-first, the routing mesh does not get port {_listed(to_mesh)} from an old task")
+
+
+def _name_conflicts(update: Update) -> Iterator[Conflict]:
+    before = update.service["Spec"]
+    old = aliases_of(before, update.networks)
+    new = aliases_of(update.spec, update.networks)
+    common = (old.keys() & new.keys()) - PREDEFINED
+    if not common:
+        return
+    if _mode(before) != _mode(update.spec):
+        yield Conflict("Docker's DNS does not follow a new endpoint_mode while an old task runs")
+        return
+    if _mode(before) == "dnsrr" or all(version >= UPDATES_ALIASES for version in _engines(update)):
+        return
+    old_aliases = {(network, alias) for network in common for alias in old[network]}
+    new_aliases = {(network, alias) for network in common for alias in new[network]}
+    reason = "before Engine 29.5, Docker's DNS does not follow a change of aliases while an old task runs"
+    if new_aliases - old_aliases:
+        yield Conflict(reason)
+    elif old_aliases - new_aliases:
+        yield Conflict(reason, frozenset(old_aliases - new_aliases))
+
+
+def _mode(spec: Document) -> str:
+    return str(dig(spec, ("EndpointSpec", "Mode")) or "vip")
+
+
+def _engines(update: Update) -> Iterator[tuple[int, int]]:
+    """Yield the version of each ready node, since each one has its own DNS server and routing mesh."""
+    for node in filter(ready, update.nodes):
+        version = re.match(r"(\d+)\.(\d+)", dig(node.document, ("Description", "Engine", "EngineVersion")) or "")
+        if version:
+            yield int(version[1]), int(version[2])
+
+
+def _listed(ports: Collection[str]) -> str:
+    return " ".join(sorted(ports))

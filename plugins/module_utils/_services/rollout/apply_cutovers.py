@@ -1,0 +1,127 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Connects the cutovers of the folder endpoints with the plan, the wait and the rollbacks of a run."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.table import Document, dig
+from ..._base.engine.client import Engine
+from ..endpoints.apply import await_release, cut_over, forget_stop
+from ..endpoints.conflicts import PORT_IN_USE, Update, blocking_tasks, can_conflict
+from ..endpoints.plan import as_cutover, failure_action, with_cutovers
+from ..endpoints.port_order import PortRelease
+from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
+from ..spec.model import is_job
+from .on_failure import RUNS
+from .plan import Services
+from .read import ServiceList
+from .service_progress import Progress
+
+
+class Cutovers:
+    """The cutovers of a run. `kept` is what the runs of one wait share, as JSON."""
+
+    def __init__(self, engine: Engine, params: Mapping[str, Any], kept: dict[str, Any]) -> None:
+        self._engine = engine
+        self._allowed = bool(params["allow_interruption"])
+        self._seconds = float(params["wait_timeout"])
+        self._applied: dict[str, bool] = kept.setdefault("cutovers", {})
+        """The services that this run has started, and whether a failure rolls them back."""
+        self._old_tasks: dict[str, list[Document]] = {}
+
+    def planned(self, plan: Plan[Services], listed: ServiceList | None) -> Plan[Services]:
+        """Return the plan with its cutovers."""
+        if listed is None:
+            return plan
+        releases = [step.call for step in plan.steps if isinstance(step.call, PortRelease)]
+        self._old_tasks = listed.tasks([service for release in releases for service in release.services])
+        return with_cutovers(plan, _updates(plan.steps, "update", listed), self._allowed)
+
+    def rollbacks(self, steps: Sequence[Step], listed: ServiceList | None, updated: Sequence[str] = ()) -> list[Step]:
+        """Return the rollbacks with their cutovers, and complete those that Docker has begun for `updated` services."""
+        if listed is None:
+            return list(steps)
+        others = set(updated).difference(step.name for step in steps)
+        steps = [*steps, *_blocked_rollbacks(sorted(others), listed)]
+        updates = _updates(steps, "rollback", listed)
+        return [as_cutover(step, updates[step.name]) if step.name in updates else step for step in steps]
+
+    def policies(self, on_failure: Mapping[str, str]) -> dict[str, str]:
+        """Return the `on_failure` of each service, with the rollbacks that Docker does not make after a cutover."""
+        returning = [name for name, rolls_back in self._applied.items() if rolls_back and on_failure[name] == "fail"]
+        return {**on_failure, **dict.fromkeys(returning, "rollback")}
+
+    def await_release(self, release: PortRelease) -> None:
+        tasks = {task["ID"] for service in release.services for task in self._old_tasks[service]}
+        await_release(self._engine, release, tasks, self._seconds)
+
+    def apply(self, step: Step, service_id: str) -> None:
+        cut_over(self._engine, step, service_id, self._seconds)
+        if step.action == "rollback":
+            self._applied.pop(step.name, None)
+            forget_stop(self._engine, service_id)
+        else:
+            self._applied[step.name] = step.call.rolls_back
+
+    def judged(self, progress: Progress, listed: ServiceList) -> Progress:
+        """Return the progress, `ended` where Docker would have stopped a rolling update."""
+        # a slow node releases the port later, and Docker starts the task again
+        if progress.name not in self._applied or PORT_IN_USE.search(progress.failure):
+            return progress
+        spec = listed.by_name[progress.name]["Spec"]
+        tolerated = (dig(spec, ("UpdateConfig", "MaxFailureRatio")) or 0) * progress.requested
+        if progress.failed > tolerated and failure_action(spec) != "continue":
+            return replace(progress, ended=True)
+        return progress
+
+    def complete(self, listed: ServiceList) -> None:
+        """Remove the stopped specs, after the wait has passed."""
+        for name in self._applied.keys() & listed.by_name.keys():
+            service = listed.by_name[name]
+            if WAS_STOPPED in service and _private_values(service["Spec"]) == _private_values(service["PreviousSpec"]):
+                forget_stop(self._engine, service["ID"])
+            del self._applied[name]
+
+
+def _private_values(spec: Document) -> object:
+    """Return the parts of a spec whose earlier values the playbook rollback can find only in the previous spec."""
+    template = spec["TaskTemplate"]
+    return {**template["ContainerSpec"], "Image": ""}, template.get("LogDriver")
+
+
+def _updates(steps: Sequence[Step], action: str, listed: ServiceList) -> dict[str, Update]:
+    """Read what decides about a cutover, for the steps that can need one."""
+    specs = {}
+    for step in steps:
+        service = listed.by_name.get(step.name)
+        if step.action != action or service is None or is_job(service):
+            continue
+        spec = service["PreviousSpec"] if "rollback" in step.call.query else step.call.body
+        if IS_STOPPED in service or WAS_STOPPED in service or can_conflict(service["Spec"], spec, listed.network_names):
+            specs[service["ID"]] = spec
+    updates = {}
+    for service_id, tasks in listed.tasks(specs).items():
+        service = listed.by_id[service_id]
+        updates[service["Spec"]["Name"]] = Update(service, specs[service_id], tasks, listed.candidates.nodes, listed.network_names)
+    return updates
+
+
+def _blocked_rollbacks(names: Sequence[str], listed: ServiceList) -> list[Step]:
+    """Return a step for each rollback of Docker that cannot take its ports back from the routing mesh."""
+    steps = []
+    for name in names:
+        service = listed.by_name.get(name, {})
+        if not str(dig(service, ("UpdateStatus", "State"))).startswith("rollback"):
+            continue
+        if blocking_tasks(service, listed.tasks([service["ID"]])[service["ID"]]):
+            call = Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, service["Spec"])
+            description = f"complete the rollback of service {name} to its ports in host mode"
+            steps.append(Step("rollback", f"service {name}", description, call, awaits=f"{RUNS}{name}", name=name))
+    return steps

@@ -1,0 +1,215 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Changes of publishing modes, for which all old tasks stop before the first new one starts."""
+
+from __future__ import annotations
+
+import copy
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.plan import DOWNTIME
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import is_stopped
+from fakes.endpoints import EndpointEngine
+from fakes.engine import Delays, FakeEngine
+from fakes.published import Killed
+
+MESH = {"publish": [{"target_port": 80, "published_port": 8080}]}
+HOST = {"publish": [{"target_port": 80, "published_port": 8080, "mode": "host"}]}
+VIP = {"networks": [{"name": "front", "aliases": []}], "endpoint_mode": "vip"}
+DNSRR = {**VIP, "endpoint_mode": "dnsrr"}
+ALIAS = {**VIP, "networks": [{"name": "front", "aliases": ["www"]}]}
+TWO = {"replicas": 2}
+GLOBAL = {"mode": "global"}
+BAD = {"image": "web:bad"}
+CHANGES = {"host": (MESH, HOST), "dnsrr": (VIP, DNSRR), "vip": (DNSRR, VIP), "alias": (VIP, ALIAS)}
+each_change = pytest.mark.parametrize(("old", "new"), CHANGES.values(), ids=CHANGES)
+each_shape = pytest.mark.parametrize("shape", [TWO, GLOBAL], ids=["replicated", "global"])
+
+
+class Swarm:
+    """Two nodes with the service web."""
+
+    def __init__(self, run_module):
+        self._run = run_module
+        self.engine = EndpointEngine(delays=Delays(task_stop=12, allocation=0))
+        self.engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
+        self.state = self.engine.managed()
+        join = {"RemoteAddrs": [self.engine.address], "JoinToken": self.state.cluster["JoinTokens"]["Worker"]}
+        FakeEngine("10.0.0.12", "node2", hosts=self.engine.hosts).do(Call("POST", "/swarm/join", body=join))
+        self.engine.do(Call("POST", "/networks/create", body={"Name": "front", "Driver": "overlay"}))
+        self.state.failing["web:bad"] = 1
+
+    def deploy(self, entry, *others, allowed=True, check=False):
+        services = [{"name": "web", "image": "web:1", **each} for each in (entry, *others)]
+        self.engine.done.clear()
+        return self._run("services", self.engine, {"services": services, "wait_timeout": 30, "allow_interruption": allowed}, check)
+
+    @property
+    def web(self):
+        return next(service for service in self.state.services.values() if service["Spec"]["Name"] == "web")
+
+    def running(self):
+        return [task for task in self.state.tasks if task["Status"]["State"] == task["DesiredState"] == "running"]
+
+    def with_cli(self, **changes):
+        spec = {**self.web["Spec"], **changes}
+        self.engine.do(Call("POST", f"/services/{self.web['ID']}/update", {"version": self.web["Version"]["Index"]}, spec))
+
+    def with_engines(self, *versions):
+        for node, version in zip(self.state.nodes.values(), versions, strict=True):
+            node["Description"]["Engine"]["EngineVersion"] = version
+
+    def fail_the_start(self, error):
+        def interfere(call):
+            if call.path.startswith("/services/") and is_stopped(self.web["Spec"]):
+                self.engine.interfere = None
+                raise error
+
+        self.engine.interfere = interfere
+
+    def assert_runs(self, entry, tasks=2):
+        assert self.deploy(entry, check=True)["steps"] == []
+        assert (len(self.running()), self.engine.faults) == (tasks, set())
+        assert "cutover" not in str(self.web), "`docker service rollback` would stop the service"
+
+
+@pytest.fixture
+def swarm(run_module):
+    return Swarm(run_module)
+
+
+def impacts(result):
+    assert not result["failed"], result["msg"]
+    return [step["impact"] for step in result["steps"]]
+
+
+@each_change
+@each_shape
+def test_one_run_changes_the_mode_with_consent(swarm, old, new, shape):
+    swarm.deploy(old | shape)
+    assert "swarm_allow_interruption=true" in swarm.deploy(new | shape, allowed=False)["msg"]
+    assert swarm.engine.done == []
+    assert impacts(swarm.deploy(new | shape, check=True)) == impacts(swarm.deploy(new | shape)) == [DOWNTIME]
+    swarm.assert_runs(new | shape)
+
+
+@pytest.mark.parametrize(
+    ("shape", "needs_consent"),
+    [
+        ({"replicas": 0}, False),
+        ({"replicas": 1}, False),
+        ({"replicas": 1, "update_config": {"order": "start-first"}}, True),
+        ({"replicas": 2, "update_config": {"parallelism": 0}}, False),
+        ({"replicas": 3, "update_config": {"parallelism": 2}}, True),
+    ],
+)
+def test_only_a_gap_that_the_update_would_not_have_needs_consent(swarm, shape, needs_consent):
+    swarm.deploy(VIP | shape)
+    assert swarm.deploy(DNSRR | shape, allowed=False)["failed"] == needs_consent
+    assert not swarm.engine.faults
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "version", "is_rolling"),
+    [
+        (HOST, MESH | {"update_config": {"order": "start-first"}}, "29.7.2", True),
+        (HOST, MESH | {"update_config": {"order": "start-first"}}, "29.8.0", False),
+        (HOST, MESH, "29.8.0", True),
+        (MESH, {"publish": [{"target_port": 80, "published_port": 8081, "mode": "host"}]}, "26.1.5", True),
+        ({}, {"endpoint_mode": "dnsrr"}, "26.1.5", True),
+        (VIP, ALIAS, "29.5.0", True),
+        (VIP, ALIAS, "29.4.3", False),
+        (DNSRR, ALIAS | {"endpoint_mode": "dnsrr"}, "26.1.5", True),
+    ],
+)
+def test_what_all_engines_can_roll_out_stays_a_rolling_update(swarm, old, new, version, is_rolling):
+    swarm.with_engines("29.7.2", version)
+    swarm.deploy(old | TWO)
+    assert impacts(swarm.deploy(new, check=True)) == ["replaces 2 tasks" if is_rolling else DOWNTIME]
+
+
+def test_a_removed_alias_needs_consent_only_if_another_service_has_it(swarm, run_module):
+    swarm.deploy(ALIAS | TWO)
+    assert swarm.deploy(VIP, {"name": "next", **ALIAS}, allowed=False)["failed"]
+    assert impacts(swarm.deploy(VIP, allowed=False, check=True)) == ["replaces 2 tasks"]
+    assert "its removed aliases still resolve" in run_module.warnings[0]
+
+
+@pytest.mark.parametrize(("old", "new"), [(MESH, HOST), (VIP, DNSRR)])
+@pytest.mark.parametrize("policy", [TWO, GLOBAL, {"on_failure": "rollback"}, {"update_config": {"failure_action": "rollback"}}])
+def test_a_failed_change_returns_to_the_old_mode_at_once(swarm, old, new, policy):
+    swarm.deploy(old | policy)
+    tasks = len(swarm.running())
+    result = swarm.deploy(new | policy | BAD)
+    assert result["failed"] and "Timed out" not in result["msg"]
+    swarm.assert_runs(old | policy, tasks)
+
+
+def test_the_rollback_to_host_mode_stops_the_tasks_of_the_routing_mesh(swarm, run_module):
+    swarm.deploy(HOST | TWO)
+    swarm.deploy(MESH)
+    assert impacts(run_module("services", swarm.engine, {"services": [{"name": "web"}], "_roll_back": ["web"]})) == [DOWNTIME]
+    swarm.assert_runs(HOST | TWO)
+
+
+@each_shape
+@pytest.mark.parametrize("entry", [VIP, DNSRR], ids=["reverted", "repeated"])
+def test_the_next_run_starts_a_stopped_service_without_consent(swarm, shape, entry):
+    swarm.deploy(VIP | shape)
+    swarm.fail_the_start(Killed())
+    with pytest.raises(Killed):
+        swarm.deploy(DNSRR)
+    assert impacts(swarm.deploy(entry, allowed=False)) == ["starts its tasks"]
+    swarm.assert_runs(entry | shape)
+
+
+@pytest.mark.parametrize("scales", [[3], [3, 0]])
+def test_a_later_scale_overrules_the_saved_replicas(swarm, scales):
+    swarm.deploy(VIP | TWO)
+    swarm.fail_the_start(Killed())
+    with pytest.raises(Killed):
+        swarm.deploy(DNSRR)
+    for replicas in scales:
+        swarm.with_cli(Mode={"Replicated": {"Replicas": replicas}})
+    assert impacts(swarm.deploy(VIP)) == []
+
+
+def test_a_refused_spec_starts_the_old_one_again(swarm):
+    swarm.deploy(MESH | TWO)
+    swarm.fail_the_start(EngineError("POST", 400, "invalid spec"))
+    assert "invalid spec (HTTP 400). It starts again without the change." in swarm.deploy(HOST)["msg"]
+    swarm.assert_runs(MESH | TWO)
+
+
+def test_tasks_that_do_not_stop_cancel_the_change(swarm):
+    swarm.deploy(MESH | TWO)
+    swarm.engine.delays.task_stop = 10**6
+    assert "waiting for its old tasks to stop on node1, node2" in swarm.deploy(HOST)["msg"]
+    swarm.assert_runs(MESH | TWO)
+
+
+def test_an_update_that_hangs_at_its_own_port_is_completed(swarm):
+    swarm.deploy(MESH | TWO)
+    web = swarm.web
+    web.update(PreviousSpec=copy.deepcopy(web["Spec"]), UpdateStatus={"State": "paused"})
+    for endpoint in (web["Spec"]["EndpointSpec"], web["Endpoint"]):
+        endpoint["Ports"][0]["PublishMode"] = "host"
+    assert impacts(swarm.deploy(HOST)) == [DOWNTIME]
+    swarm.assert_runs(HOST | TWO)
+
+
+def test_a_global_service_keeps_its_task_on_a_paused_node(swarm):
+    swarm.deploy(MESH | GLOBAL)
+    swarm.engine.node["Spec"]["Availability"] = "pause"
+    assert "on the paused node node1" in swarm.deploy(HOST)["msg"]
+    assert swarm.engine.done == []
+
+
+def test_another_service_waits_for_the_port_of_the_routing_mesh(swarm):
+    swarm.deploy(MESH | TWO, {"name": "proxy"})
+    result = swarm.deploy({"publish": []}, {"name": "proxy", **HOST}, allowed=False)
+    assert [step["action"] for step in result["steps"]] == ["update", "wait", "update"]
+    assert not result["failed"] and not swarm.engine.faults
