@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The table of changes: a swarm that was changed works like one that was built that way.
+
+A new case is one row in changes/rows.py. The test has a lab of its own, LAB_NAME-changes.
+CHANGES is a regular expression that selects rows. CHANGES_COMMIT is a commit to test instead of the checkout.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from changes.judge import FOLDER, Judge
+from changes.rows import OF_NETWORKS, OF_SERVICES, Json, Row, inventory
+from stories.earlier_release import Release
+from stories.machines import LAB, LAB_NAME, Machines, run
+from stories.playing import LOGS, Ansible, Run
+
+NAME = f"{LAB_NAME}-changes"
+SETTINGS = {"swarm_allow_interruption": True, "ingress_replace": "in_use", "services_exclusive": True, "swarm_wait_timeout": 900}
+Site = Callable[[Json], Run]
+
+
+def tables() -> Iterator[object]:
+    for name, rows in {"networks": OF_NETWORKS, "services": OF_SERVICES}.items():
+        selected = [row for row in rows if re.search(os.environ.get("CHANGES", ""), row.name)]
+        if selected:
+            yield pytest.param(selected, id=name)
+
+
+@pytest.fixture(scope="module")
+def machines() -> Iterator[Machines]:
+    lab = [str(LAB), "--name", NAME]
+    run([*lab, "down"], timeout=300)
+    run([*lab, "up", "--nodes", "2"], timeout=1200)
+    started = Machines(NAME)
+    for node in started.nodes:
+        started.send(node, Path(__file__).with_name("changes"), FOLDER)
+    yield started
+    run([*lab, "down"], timeout=300)
+
+
+@pytest.fixture(scope="module")
+def site(machines: Machines, tmp_path_factory: pytest.TempPathFactory) -> Site:
+    commit = os.environ.get("CHANGES_COMMIT")
+    if commit:
+        release = Release(machines.name, tmp_path_factory.mktemp("release"), commit, SETTINGS)
+        return lambda variables: release.playbook("site.yml", **variables)
+    ansible = Ansible(machines.name, LOGS / "changes")
+    return lambda variables: ansible.playbook("site.yml", "-e", json.dumps({**SETTINGS, **variables}))
+
+
+@pytest.mark.parametrize("rows", list(tables()))
+def test_changed_equals_built(machines: Machines, site: Site, rows: list[Row], tmp_path: Path, figures: list[str]) -> None:
+    a = inventory([row.a for row in rows])
+    b = inventory([row.b for row in rows])
+    ever = [*a["swarm_services"], *b["swarm_services"]]
+
+    def faults_after(phase: str, variables: Json) -> list[str]:
+        done = site(variables)
+        began = time.monotonic()
+        faults = Judge(machines, variables, ever).faults(tmp_path)
+        if done.returncode:
+            faults.append(f"the run failed: {done.output[-3000:]}")
+        figures.append(f"{len(rows)} rows, {phase}: site {done.seconds:.0f} s, the judge {time.monotonic() - began:.0f} s")
+        print(figures[-1], *faults, sep="\n", flush=True)
+        return [f"{phase}: {fault}" for fault in faults]
+
+    assert faults_after("built", a) == []
+    faults = faults_after("changed", b)
+    again = site(b)
+    if again.returncode or any(result.changed for result in again.results):
+        faults.append(f"the second run had work to do: {again.output[-3000:]}")
+    faults += faults_after("changed back", a)
+    assert not faults, "\n".join(faults)
