@@ -14,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS, IN_ANY_PLAY
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal, variable_warnings
 
 
@@ -46,10 +47,12 @@ class ActionModule(ActionBase):
 
     def _decide(self, what: str, run: Run, variables: dict[str, Any]) -> dict[str, Any]:
         if what not in IN_ANY_PLAY:
-            serial = len(run.active) < len(variables["ansible_play_hosts"])
+            serial = len(variables["ansible_play_batch"]) < len(variables["ansible_play_hosts"])
             unsupported = play_problems(run, str(self._task.get_play().strategy), serial, what == "view")
             if unsupported:
                 return {"problems": unsupported}
+        if what == "role" and (problem := read_gate(run).problem):
+            return {"problems": [problem]}
         try:
             return DECISIONS[what](run)
         except SwarmError as error:

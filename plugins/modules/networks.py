@@ -204,6 +204,12 @@ options:
         To remove all networks, list each one with C(state=absent).
     type: bool
     default: false
+  _declared:
+    description: Private. The networks of other roles of the run, which O(exclusive) keeps.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.7.0
   services_updated_earlier:
     description:
       - Services that an earlier task of the same play updates or removes, so that they no longer use networks with C(state=absent). In

@@ -54,6 +54,17 @@ options:
         misspelled. To remove all services, list each of them with C(state=absent).
     type: bool
     default: false
+  exclusive_team:
+    description:
+      - Limits O(exclusive) to the services with this O(services[].team). An empty text limits it to those without a team.
+    type: str
+    version_added: 1.7.0
+  _declared:
+    description: Private. The services of other roles of the run, which O(exclusive) keeps.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.7.0
   _progress:
     description:
       - For internal use by the action plugin of this module, which shows the progress.

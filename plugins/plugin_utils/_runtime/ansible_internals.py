@@ -10,7 +10,7 @@ its documented interface despite their underscore, so other files use them, too.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from importlib import import_module
 from typing import Any, NamedTuple
@@ -22,6 +22,7 @@ from ansible.parsing.vault import VaultLib, VaultSecretsContext, is_encrypted, m
 from ansible.utils import display
 from ansible.utils.vars import load_extra_vars
 
+COLLECTION = "meshwork.swarm."
 MESSAGES = "ansible.module_utils._internal._messages"
 CHANGED_INTERFACE = (ImportError, AttributeError, TypeError)
 """A later ansible-core can lack a module, a name or an argument. The functions that only shorten the output then leave it as it is."""
@@ -77,7 +78,39 @@ def host_variables(task: Any, host: str, variables: Mapping[str, Any]) -> Mappin
     found: Mapping[str, Any] = manager.get_vars(
         play=task.get_play(), host=manager._inventory.get_host(host), task=task, _hosts=variables["ansible_play_batch"], _hosts_all=everyone
     )
-    return found
+    # only the worker of a task adds this variable, with which lookups find the files of a role
+    return {**found, "ansible_search_path": variables.get("ansible_search_path", [])}
+
+
+def hosts_in_limit(task: Any) -> list[str]:
+    """Return the hosts of the inventory that `--limit` allows. `ansible_limit` has only its pattern, which can name a file."""
+    return [host.name for host in task.get_variable_manager()._inventory.get_hosts("all", ignore_restrictions=True)]
+
+
+class Call(NamedTuple):
+    """Who has set the variables of a task.
+
+    `given` has those of the task and of the user's roles that lead to it.
+    `shared` has the defaults and vars of each other role that the play can see.
+    """
+
+    given: Mapping[str, Any] = {}
+    shared: Sequence[Mapping[str, Any]] = ()
+
+
+def call_of(task: Any) -> Call:
+    """Return who has set the variables of a task. A plugin gets them only merged."""
+    chain = task.get_dep_chain() or []
+    given: dict[str, Any] = {}
+    for role in chain:
+        given.update({**role._default_vars, **role._role_vars, **role.vars, **role._role_params})
+    callers = {role.get_name() for role in chain}
+    shared = []
+    for role in task.get_play().roles:
+        name = role.get_name()
+        if role.public and name not in callers and not name.startswith(COLLECTION):
+            shared.append({**role._default_vars, **role._role_vars})
+    return Call({**given, **task.get_vars()}, shared)
 
 
 def without_origin(task: Any) -> None:

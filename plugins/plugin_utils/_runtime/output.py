@@ -10,7 +10,7 @@ import contextvars
 import functools
 import json
 import shlex
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -78,7 +78,7 @@ def _printed_once(task: Any, result: Json, variables: Json) -> Json:
     if in_result:
         return result
     # a task, a user's play or another callback can need the message in the result
-    if _in_our_playbook(variables) and constants.DEFAULT_STDOUT_CALLBACK in DEFAULT_CALLBACK and not handles_failure(task):
+    if in_our_playbook(variables) and constants.DEFAULT_STDOUT_CALLBACK in DEFAULT_CALLBACK and not handles_failure(task):
         result["msg"] = "See above."
     return result
 
@@ -143,10 +143,11 @@ def _with_command(text: str) -> str:
 
 def is_ours(variables: Json) -> bool:
     """Return whether a task belongs to a playbook or a role of this collection."""
-    return _in_our_playbook(variables) or variables.get("ansible_collection_name") == "meshwork.swarm"
+    return in_our_playbook(variables) or variables.get("ansible_collection_name") == "meshwork.swarm"
 
 
-def _in_our_playbook(variables: Json) -> bool:
+def in_our_playbook(variables: Mapping[str, Any]) -> bool:
+    """Return whether the play of a task is one of this collection, also if the user has imported it."""
     return Path(variables.get("playbook_dir", "/")).resolve() == PLAYBOOKS
 
 
@@ -173,9 +174,15 @@ def remember(kind: str, texts: Iterable[str]) -> None:
 
 def take(kind: str) -> list[str]:
     """Return the texts that `remember` kept, and forget them."""
+    texts = recall(kind)
+    _texts_file(kind).unlink(missing_ok=True)
+    return texts
+
+
+def recall(kind: str) -> list[str]:
+    """Return the texts that `remember` kept."""
     path = _texts_file(kind)
     if not path.exists():
         return []
     lines = path.read_text(encoding="utf-8").splitlines()
-    path.unlink(missing_ok=True)
     return [json.loads(line) for line in lines]

@@ -101,9 +101,16 @@ def compare_for_role(run: Run) -> Json:
     hosts = _hosts(run, run.live_manager)
     role = next((role for role in run.roles if role != "live_manager"), "")
     needed = role not in WORK or any(run.site[host].value(name) for host in run.active for name in WORK[role])
-    read = needed and any("live_manager_host" not in run.site[host].raw for host in run.active)
+    read = needed and not all(_was_read(run, host) for host in run.active)
     checked = run.site[hosts.manager or run.host].problems_of(*CHECKED.get(role, ()))
     return {"hosts": asdict(hosts), "read": read, "problems": [*run.site.groups.problems, *checked]}
+
+
+def _was_read(run: Run, host: str) -> bool:
+    """Return whether an earlier role has read a host. One that skipped this role has only its results for all hosts."""
+    raw = run.site[host].raw
+    has_skipped = "live_manager_view" in raw and "membership" not in run.info_of(host)
+    return "live_manager_host" in raw and not (run.own_play and has_skipped)
 
 
 def _hosts(run: Run, live: str) -> Hosts:

@@ -21,6 +21,7 @@ from ...module_utils._networks.definitions.pools import DEFAULT
 from ...module_utils._operations.swarm.model import DEFAULT_SUBNET_SIZE
 from .._hosts.local_networks import local_network_problems, parse_host
 from .._preflight.hosts import route_mtu
+from .exclusive import exclusive_options
 from .run import Run
 from .variables import Variables
 
@@ -69,7 +70,7 @@ def encryption_problems(run: Run, networks: Sequence[Json]) -> list[str]:
     if not encrypted or run.own.networks_skip_encryption_check:
         return []
     try:
-        hosts = with_separate_data_path(run.documents(run.active))
+        hosts = with_separate_data_path(run.documents(run.known_hosts))
     except SwarmError as error:
         return [*run.hosts.address_problems] or [str(error)]
     message = (
@@ -84,7 +85,7 @@ def encryption_problems(run: Run, networks: Sequence[Json]) -> list[str]:
 def host_addresses(run: Run) -> Json:
     """Return the subnets that networks of the swarm must not overlap, and the MTUs that they must fit."""
     hosts = []
-    for name, document in zip(run.active, run.documents(run.active)):
+    for name, document in zip(run.known_hosts, run.documents(run.known_hosts)):
         hosts.append({**document, "route_mtu": route_mtu(run.site[name].raw)})
     addresses = collect_host_addresses(hosts)
     earlier = _earlier_phases(run) if run.planning or run.in_site else {}
@@ -152,7 +153,8 @@ def networks(run: Run) -> Json | None:
     if not (own.networks_list or own.networks_exclusive):
         return None
     later = _networks_of_services(own) if _services_follow(run) and absent(own.networks_list) else {}
-    options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "exclusive", "wait_timeout")}
+    options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "wait_timeout")}
+    options.update(exclusive_options(run, "networks"))
     can_replace = any(network.get("replace", "never") != "never" for network in own.networks_list)
     rolling = run.active if can_replace else ()
     nodes = [listed_node(run, name).get("id") for name in rolling if availability(run, name) == "active"]

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
@@ -18,6 +18,8 @@ from .site import Site
 from .variables import Variables
 
 HOSTS_RESULT = "__live_manager_hosts"
+SWARM_ROLES = ("ingress", "networks", "services", "stacks")
+"""These roles change the swarm through a live manager, also if their play has none."""
 
 
 @dataclass(frozen=True)
@@ -59,6 +61,32 @@ class Hosts:
 
 
 @dataclass(frozen=True)
+class OwnPlay:
+    """A play of the user, which calls our `role`.
+
+    `hosts` are those of all its batches. `skipping` are those that a condition keeps out of the role.
+    `limit` has all hosts that `--limit` allows, also outside of the play. It is None without this option.
+    """
+
+    role: str
+    hosts: Collection[str] = ()
+    skipping: Collection[str] = ()
+    limit: Collection[str] | None = None
+
+    def allows(self, host: str) -> bool:
+        """Return whether the run may change a host."""
+        return self.limit is None or host in self.limit
+
+
+@dataclass(frozen=True)
+class Declared:
+    """The services or networks of all roles of a run. They are not `complete` if a name depends on a later task."""
+
+    names: Collection[str] = ()
+    complete: bool = True
+
+
+@dataclass(frozen=True)
 class Run:
     """One task on one host. `host` is the one on which its module runs.
 
@@ -82,6 +110,10 @@ class Run:
     """The host of the play whose task this is, if it is delegated. Tasks register their results there."""
     selection: Mapping[str, Any] = field(default_factory=dict)
     """The objects to which the playbook `stack` or `service` limits the run. See selection.py."""
+    own_play: OwnPlay | None = None
+    """None in our playbooks."""
+    declared: Callable[[str], Declared] = lambda _role: Declared()
+    """Returns the entries of all calls of a role."""
 
     @property
     def own(self) -> Variables:
@@ -111,7 +143,20 @@ class Run:
     @property
     def changes_swarm(self) -> bool:
         """Return false if `--limit` excludes the live manager. The swarm itself does not change then, unless the user names objects."""
-        return bool(self.selection) or self.live_manager in ("", *self.targeted)
+        play = self.own_play
+        if not play or play.role not in SWARM_ROLES:
+            return bool(self.selection) or self.live_manager in ("", *self.targeted)
+        manager = self.live_manager or self.hosts.manager
+        if manager in ("", *self.targeted, *play.skipping):
+            return True
+        # with `serial`, the batch of the manager changes the swarm
+        return manager not in play.hosts and any(map(play.allows, self.site.groups.managers))
+
+    @property
+    def known_hosts(self) -> list[str]:
+        """Return the active hosts, and those that skip this role although the run has read them."""
+        skipping = self.own_play.skipping if self.own_play else ()
+        return [*self.active, *(name for name in skipping if name in self.reports)]
 
     @cached_property
     def hosts(self) -> Hosts:

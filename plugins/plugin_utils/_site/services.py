@@ -15,6 +15,7 @@ from ...module_utils._services.registries.image_references import requested_imag
 from .._compose.plan import planned_encryption
 from .._stacks.request import load_stacks
 from .answers import compares, service_checks
+from .exclusive import exclusive_options
 from .networks import absent, host_addresses, names, present, requested_ingress
 from .ports import listeners_option
 from .release_options import release_options, timeout_option
@@ -94,7 +95,8 @@ def _tests(run: Run) -> Json:
 
 def _backups(run: Run) -> Json:
     """Return what the plan must know about backups. With the tag skipped, the user wants no restore, as in site."""
-    return backups_option(run.own, omits_restores=bool(run.selection) and "volume_backups" not in run.skipped_tags)
+    is_without_site = bool(run.selection or run.own_play)
+    return backups_option(run.own, omits_restores=is_without_site and "volume_backups" not in run.skipped_tags)
 
 
 def contents(kind: str) -> Options:
@@ -191,7 +193,8 @@ def services(run: Run) -> Json | None:
         **timeout_option(run, "services"),
         **_backups(run),
         **listeners_option(run),
-        **own.options("services", "exclusive", "registries", "supersede_updates", "wait_timeout"),
+        **exclusive_options(run, "services"),
+        **own.options("services", "registries", "supersede_updates", "wait_timeout"),
     }
 
 

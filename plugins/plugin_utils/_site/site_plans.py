@@ -61,7 +61,7 @@ def whole_plan(run: Run) -> SitePlan:
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
     if manager and manager not in results:
-        warnings.append(f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit.")
+        warnings.append(no_manager_warning(manager))
     for found in (_plan_members(run, plans), _plan_nodes(run, plans), volumes.loose_databases(run, plans)):
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
@@ -78,6 +78,11 @@ def whole_plan(run: Run) -> SitePlan:
     plan = plan_site(plans, _other_phases(run), problems, warnings)
     assumed = not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active)
     return replace(plan, assumed=assumed)
+
+
+def no_manager_warning(manager: str) -> str:
+    """Return the warning for a run whose `--limit` has left out all managers."""
+    return f"No manager is in this run, so the swarm itself does not change. To change it, add {manager} to --limit."
 
 
 def _inventory_problems(run: Run, results: Mapping[str, Mapping[str, Any]], unknown: Sequence[str]) -> list[str]:

@@ -136,6 +136,7 @@ class Variables:
     services_secrets: list[Json]
     services_configs: list[Json]
     services_exclusive: bool
+    services_exclusive_team: str | None
     services_networks: list[str] | None
     stacks_list: list[Json]
     containers_list: list[Json]

@@ -30,6 +30,7 @@ from .._compose.read_sources import StackFiles, Template
 from .._inventory.source import WORDS, Sources
 from .deploy import StackDeploy
 from .kept_env import LAST_DEPLOY, load_with_kept
+from .search_path import find_files
 from .waves import periodic_jobs_last, with_replaced_secret
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
@@ -200,7 +201,7 @@ def _load_files(
     entry: Mapping[str, Any], image_references: Mapping[str, str], tally: Tally, sources: StackFiles, environment: Mapping[str, str]
 ) -> Stack:
     name = str(entry["name"])
-    files = [os.path.abspath(os.path.expanduser(str(file))) for file in entry["files"]]
+    files = find_files(entry["files"], sources.template, tally.warn)
     project = load_project(files, partial(sources.text, tally), environment, entry.get("profiles") or (), name, tally)
     stack = convert_project(project, sources.content, entry.get("ignore") or ())
     references = {normalized(image): reference for image, reference in image_references.items()}

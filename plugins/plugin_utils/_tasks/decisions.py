@@ -25,9 +25,10 @@ from .._operations import (
     restarts,
     turns,
 )
-from .._site import cluster, compare, engine, floating, hosts, network_test, networks, one_manager, services
+from .._site import cluster, compare, engine, floating, hosts, network_test, networks, one_manager, role_timers, services
 from .._site.run import Run
 from .._verify import role as verify
+from . import own_play
 
 IN_ANY_PLAY: Mapping[str, Callable[[Run], Json]] = {
     "backup_folder": archives.check_folder,
@@ -48,6 +49,7 @@ IN_ANY_PLAY: Mapping[str, Callable[[Run], Json]] = {
 """These read only the variables and results of their role. So they work with `serial`, with any strategy, and with any inventory."""
 DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     **IN_ANY_PLAY,
+    "skipping_hosts": own_play.find_skipping,
     "view": compare.compare_reports,
     "role": compare.compare_for_role,
     "needed_hosts": one_manager.needed_hosts,
@@ -59,6 +61,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "backup_manager": restarts.backup_manager,
     "backup_restart": restarts.backup,
     "storage": turns.storage,
+    "timer_managers": role_timers.choose_managers,
     "images_source": services.images_source,
     "missing_images": services.missing_images,
     "cluster_prepare": cluster.prepare,
@@ -99,5 +102,5 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "verify_plan": verify.plan,
     "verify_report": verify.combine,
 }
-BEFORE_PLAN = ("view", "role", "needed_hosts", "images_source", "verify_plan", "verify_report")
+BEFORE_PLAN = ("skipping_hosts", "view", "role", "needed_hosts", "images_source", "verify_plan", "verify_report")
 """These continue with the valid variables. The plan reports the others later, all at once, or the task that needs them."""

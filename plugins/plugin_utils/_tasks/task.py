@@ -17,21 +17,24 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._inventory.module_options import long_forms
-from .._runtime.ansible_internals import host_variables, without_origin
+from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, without_origin
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, readable, remember
+from .._site.call_variables import with_own_entries, with_those_of_play
 from .._site.engine import planned_drains
 from .._site.last_deploy import with_last_deploy
-from .._site.phases import TASKS
-from .._site.run import Run
+from .._site.phases import TASKS, Task
+from .._site.run import SWARM_ROLES, Run
 from .._site.scope import with_play_tags
 from .._site.selection import limited
 from .._site.site import Site
 from .._site.variables import Variables, role_variables
 from .before_install import run_or_plan
+from .declared import find_declared, record_entries
+from .own_play import our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
+from .role_gate import RoleGate, read_gate
 
-COLLECTION = "meshwork.swarm."
 PHASE = "_phase"
 WITH_SERIAL = (
     "attachments",
@@ -67,18 +70,27 @@ def collect_less_garbage() -> None:
 
 
 def targeted_hosts(variables: Mapping[str, Any]) -> list[str]:
-    """Return the hosts for which the play was started, without those of other batches."""
+    """Return the hosts for which the play was started, without other batches and those that skip the role."""
     other_batches = set(variables["ansible_play_hosts"]).difference(variables["ansible_play_batch"])
-    return [host for host in variables["ansible_play_hosts_all"] if host not in other_batches]
+    left_out = other_batches | skipping_hosts(variables)
+    return [host for host in variables["ansible_play_hosts_all"] if host not in left_out]
 
 
 def current_run(action: Any, variables: Mapping[str, Any], planning: bool = False) -> Run:
     """Return the run of an action plugin."""
     collect_less_garbage()
     caller = str(variables["inventory_hostname"])
+    play = read_own_play(action._task, variables)
+    targeted = targeted_hosts(variables)
+    skipping = skipping_hosts(variables)
+    active = [host for host in variables["ansible_play_batch"] if host not in skipping]
 
     def variables_of(host: str) -> Variables:
         raw = variables if host == caller else host_variables(action._task, host, variables)
+        if play:
+            if play.role in SWARM_ROLES and host not in targeted:
+                raw = with_those_of_play(raw, variables)
+            raw = with_own_entries(raw, call_of(action._task))
         return Variables(raw, lambda value: templar(host, raw).template(value), strict=planning)
 
     templars: dict[str, Any] = {caller: action._templar}
@@ -88,20 +100,21 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
             templars[host] = action._templar.copy_with_new_env(available_variables=raw)
         return templars[host]
 
-    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
     play_tags = action._task.get_play().tags
-    run = Run(
+    run: Run = Run(
         site=Site(variables["groups"], variables_of, caller),
         host=action._task.delegate_to or caller,
-        targeted=targeted_hosts(variables),
-        active=variables["ansible_play_batch"],
+        targeted=targeted,
+        active=active,
         check_mode=planning or bool(action._task.check_mode),
-        limited=bool(variables.get("ansible_limit")) or len(variables["ansible_play_batch"]) < len(variables["ansible_play_hosts"]),
+        limited=bool(variables.get("ansible_limit")) or len(active) < len(variables["ansible_play_hosts"]),
         tags=with_play_tags(variables.get("ansible_run_tags") or ("all",), play_tags),
         skipped_tags=with_play_tags(variables.get("ansible_skip_tags") or (), play_tags),
-        roles=[role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)],
+        roles=our_roles(variables),
         planning=planning,
         caller=caller,
+        own_play=play,
+        declared=functools.cache(lambda role: find_declared(action, run, role)),
     )
     return limited(with_last_deploy(run))
 
@@ -161,38 +174,62 @@ def with_phase(run_module: ActionRun) -> ActionRun:
 
     @functools.wraps(run_module)
     def run_phase(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
-        given = action._task.args
-        execute = functools.partial(run_or_plan, action, task_vars or {}, lambda: run_module(action, tmp, task_vars))
-        if PHASE not in given:
+        def execute() -> Json:
+            record_entries(action._task.action.rpartition(".")[2], action._task.args)
+            return run_or_plan(action, task_vars or {}, lambda: run_module(action, tmp, task_vars))
+
+        if PHASE not in action._task.args:
             return _with_long_forms(action, execute)
-        task, run = TASKS[given[PHASE]], current_run(action, task_vars or {})
-        options = None
-        problems: list[str] = []
-        if run.changes_swarm or not task.swarm:
-            options = task.options(run)
-            problems += run.site.differences(run.host, run.active, task.variables)
-            problems += task.problems(run)
-        if not task.reads:
-            problems += run.site.problems
-        if problems:
-            return refusal(action, [with_variables(problem, run.own.source) for problem in problems])
-        # module_defaults can add options, such as docker_host
-        own = {name: value for name, value in given.items() if name != PHASE}
-        action._task.args = {**own, **(options or {})}
-        try:
-            result = task.after(run, dict(NOTHING_TO_DO) if options is None else execute())
-        finally:
-            # a task with `until` runs again
-            action._task.args = given
-        result = _for_output(action, run, result)
-        for note in result.get("notes", ()):
-            Display().display(f"{run.host}: {note}")
-        if not task.reads:
-            for warning in variable_warnings(run):
-                Display().warning(warning)
-        return result
+        return _run_phase(action, current_run(action, task_vars or {}), execute)
 
     return readable(run_phase)
+
+
+def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
+    """Run the module of a task with the options of its phase."""
+    given = action._task.args
+    task = TASKS[given[PHASE]]
+    gate = RoleGate() if task.reads else read_gate(run)
+    if gate.problem:
+        return refusal(action, [gate.problem])
+    if gate.refusal:
+        action._task.check_mode = True
+        run = replace(run, check_mode=True)
+    options, problems = _phase_options(task, run)
+    if not task.reads:
+        for warning in filter(None, [gate.warning, *play_warnings(action._task, run, given[PHASE])]):
+            Display().warning(warning)
+    if problems:
+        return refusal(action, [with_variables(problem, run.own.source) for problem in problems])
+    # module_defaults can add options, such as docker_host
+    own = {name: value for name, value in given.items() if name != PHASE}
+    action._task.args = {**own, **(options or {})}
+    try:
+        result = task.after(run, dict(NOTHING_TO_DO) if options is None else execute())
+    finally:
+        # a task with `until` runs again
+        action._task.args = given
+    result = _for_output(action, run, gate.judge(result))
+    steps = () if action._task.no_log else result.get("steps", ())
+    for note in (*result.get("notes", ()), *step_lines(run, steps)):
+        Display().display(f"{run.host}: {note}")
+    if not task.reads:
+        for warning in variable_warnings(run):
+            Display().warning(warning)
+    return result
+
+
+def _phase_options(task: Task, run: Run) -> tuple[Json | None, list[str]]:
+    """Return the options of the module, None if it has nothing to do, and why it must not run."""
+    options = None
+    problems: list[str] = []
+    if run.changes_swarm or not task.swarm:
+        options = task.options(run)
+        problems += run.site.differences(run.host, run.active, task.variables)
+        problems += task.problems(run)
+    if not task.reads:
+        problems += run.site.problems
+    return options, problems
 
 
 def _for_output(action: Any, run: Run, result: Json) -> Json:

@@ -9,6 +9,7 @@ argument_specs:
       - Changes nothing on a host if O(attachments_list) is empty.
     options:
       attachments_list:
+        aliases: [swarm_attachments]
         description:
           - The containers and their networks, as entries of the option C(attachments) of M(meshwork.swarm.attachments).
           - From C(swarm_attachments).

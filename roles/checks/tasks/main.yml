@@ -2,16 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find a live manager
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: once
-
+# With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
 - name: Send the checks
-  ansible.builtin.import_tasks: read.yml
-
-- name: Fail if a check fails
-  meshwork.swarm._show:
-    error: "{{ __checks_notes.failing | join('; ') }}. Run the playbook doctor to find the cause."
-  run_once: true
-  when: __checks_notes.failing | length > 0
+  ansible.builtin.include_tasks: role.yml

@@ -16,24 +16,29 @@ argument_specs:
         type: str
         default: swarm_managers
       cluster_advertise_addr:
+        aliases: [swarm_address]
         description: The address or interface at which the other nodes reach the host. Default is C(swarm_address), else C(ansible_host).
         type: str
       cluster_listen_addr:
+        aliases: [swarm_listen_addr]
         description: The address on which a manager listens. If empty, Docker's default. Default is C(swarm_listen_addr).
         type: str
         default: ""
       cluster_data_path_addr:
+        aliases: [swarm_data_path_addr]
         description:
           - The address or interface for container traffic. Default is C(swarm_data_path_addr).
           - If empty, new hosts use their advertise address, and the addresses of existing nodes are not compared.
         type: str
         default: ""
       cluster_availability:
+        aliases: [swarm_availability]
         description: The availability of the node when it joins. Default is C(swarm_availability).
         type: str
         choices: [active, pause, drain]
         default: active
       cluster_settings:
+        aliases: [swarm_settings]
         description: The settings of the swarm, as options of M(meshwork.swarm.cluster). Other settings are not managed. Default is C(swarm_settings).
         type: dict
         default: {}
@@ -86,6 +91,7 @@ argument_specs:
             description: Whether managers must be unlocked with the unlock key after a restart.
             type: bool
       cluster_signing_ca_key:
+        aliases: [swarm_signing_ca_key]
         description: The key of C(signing_ca_cert), in PEM format, without a passphrase. Keep it in Ansible Vault. Default is C(swarm_signing_ca_key).
         type: str
         default: ""
@@ -99,6 +105,7 @@ argument_specs:
         type: int
         default: 120
       cluster_unlock_key:
+        aliases: [swarm_unlock_key]
         description:
           - The unlock key, needed if no other live manager can provide it. Keep it in Ansible Vault. Default is C(swarm_unlock_key).
         type: str

@@ -10,6 +10,7 @@ argument_specs:
       - Changes nothing on a host if O(containers_list) is empty.
     options:
       containers_list:
+        aliases: [swarm_containers]
         description:
           - The containers of the host, as entries of the option C(containers) of M(meshwork.swarm.containers).
           - From C(swarm_containers).
@@ -17,6 +18,7 @@ argument_specs:
         elements: dict
         default: []
       containers_registries:
+        aliases: [swarm_registries]
         description:
           - The credentials for the registries of the images.
           - From C(swarm_registries).

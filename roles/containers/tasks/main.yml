@@ -2,13 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find a live manager
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: once
-
-- name: Manage the containers of this host
-  ansible.builtin.import_tasks: containers.yml
-
-- name: Manage the containers on the networks of stacks
-  ansible.builtin.import_tasks: after_stacks.yml
+# With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
+- name: Manage the containers
+  ansible.builtin.include_tasks: role.yml

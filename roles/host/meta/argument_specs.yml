@@ -48,6 +48,7 @@ argument_specs:
         type: int
         default: 0
       host_gwbridge:
+        aliases: [swarm_gwbridge]
         description:
           - C(docker_gwbridge), with the options and short forms of C(swarm_gwbridge), which is the default.
           - If empty, the bridge is not changed.

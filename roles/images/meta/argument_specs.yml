@@ -9,11 +9,13 @@ argument_specs:
       - Sets C(images_references), the result of M(meshwork.swarm.image_references). The roles C(services) and C(stacks) use it.
     options:
       images_services:
+        aliases: [swarm_services]
         description: The services, with the options of C(services) in M(meshwork.swarm.services). The default is C(swarm_services).
         type: list
         elements: dict
         default: []
       images_stacks:
+        aliases: [swarm_stacks]
         description: The stacks, with the options of C(stacks) in M(meshwork.swarm.stacks). The default is C(swarm_stacks).
         type: list
         elements: dict
@@ -36,6 +38,7 @@ argument_specs:
         type: bool
         default: false
       images_registries:
+        aliases: [swarm_registries]
         description:
           - Credentials of registries, with the options of C(registries) in M(meshwork.swarm.services). The default is C(swarm_registries).
         type: list

@@ -9,6 +9,7 @@ argument_specs:
       - If O(ingress_network) is empty, the role only completes an interrupted replacement.
     options:
       ingress_network:
+        aliases: [swarm_ingress]
         description: The ingress network, with the options and short forms of C(swarm_ingress). If empty, the network stays as it is.
         type: dict
         default: {}
@@ -24,7 +25,7 @@ argument_specs:
         type: bool
         default: true
       ingress_manager:
-        description: The manager that makes the changes. By default, a live manager among the hosts of the play.
+        description: The manager that makes the changes. By default, a live manager, also outside of the play.
         type: str
       ingress_wait_timeout:
         description: How long each wait can take, in seconds. Increase it for services with many tasks or a long update delay.

@@ -10,5 +10,6 @@
   run_once: true
 
 - name: Read the hosts, unless an earlier role has
-  ansible.builtin.include_tasks: main.yml
-  when: __live_manager_hosts.read
+  ansible.builtin.include_tasks:
+    file: "{{ 'skipped' if __live_manager_hosts is skipped else 'main' }}.yml"
+  when: __live_manager_hosts is skipped or __live_manager_hosts.read

@@ -9,11 +9,13 @@ argument_specs:
       - Changes nothing if O(networks_list) and O(networks_local) are empty and O(networks_exclusive) is false.
     options:
       networks_list:
+        aliases: [swarm_networks]
         description: The networks of the swarm, as entries of the option C(networks) of M(meshwork.swarm.networks). From C(swarm_networks).
         type: list
         elements: dict
         default: []
       networks_local:
+        aliases: [swarm_local_networks]
         description:
           - The local networks of this host, including config-only networks, as entries of the option C(networks) of M(meshwork.swarm.networks)
             with C(scope=local). From C(swarm_local_networks) and C(swarm_host_local_networks).
@@ -40,7 +42,7 @@ argument_specs:
         type: bool
         default: false
       networks_manager:
-        description: The manager that makes the changes. By default, a live manager among the hosts of the play.
+        description: The manager that makes the changes. By default, a live manager, also outside of the play.
         type: str
       networks_wait_timeout:
         description: How long each step can take, in seconds.

@@ -18,11 +18,13 @@ argument_specs:
         type: str
         choices: [manager, worker]
       nodes_availability:
+        aliases: [swarm_availability]
         description: The availability of the node. If empty, the availability stays. By default C(swarm_availability).
         type: str
         choices: ["", active, pause, drain]
         default: ""
       nodes_labels:
+        aliases: [swarm_labels]
         description: The labels of the node. By default C(swarm_labels).
         type: dict
         default: {}

@@ -9,17 +9,23 @@ argument_specs:
       - Does nothing if O(services_list), O(services_secrets) and O(services_configs) are empty and O(services_exclusive) is false.
     options:
       services_list:
+        aliases: [swarm_services]
         description: The services, with the options of C(services) in M(meshwork.swarm.services). The default is C(swarm_services).
         type: list
         elements: dict
         default: []
       services_exclusive:
         description:
-          - Remove services that the collection created and that are not in the list.
+          - Remove services that the collection created and that are not in the list. Those of other roles in the same run stay.
           - If the list is empty or misspelled, the role fails and removes nothing. To remove all services, list each of them with C(state=absent).
         type: bool
         default: false
+      services_exclusive_team:
+        description: Limits O(services_exclusive) to the services with this C(team). An empty text limits it to those without a team.
+        type: str
+        version_added: 1.7.0
       services_secrets:
+        aliases: [swarm_secrets]
         description:
           - The secrets, with the options of C(secrets) in M(meshwork.swarm.secrets). The default is C(swarm_secrets).
           - Secrets with the state V(absent) are removed after the services have changed.
@@ -27,11 +33,13 @@ argument_specs:
         elements: dict
         default: []
       services_configs:
+        aliases: [swarm_configs]
         description: The configs, with the options of C(configs) in M(meshwork.swarm.configs). The default is C(swarm_configs).
         type: list
         elements: dict
         default: []
       services_registries:
+        aliases: [swarm_registries]
         description:
           - Credentials of registries, with the options of C(registries) in M(meshwork.swarm.services). The default is C(swarm_registries).
         type: list
@@ -47,7 +55,7 @@ argument_specs:
         type: dict
         default: {}
       services_manager:
-        description: The manager that makes the changes. The default is a live manager among the hosts of the play.
+        description: The manager that makes the changes. The default is a live manager, also outside of the play.
         type: str
       services_allow_interruption:
         description: Allow changes that stop all tasks of a service first, such as a port that moves to host mode. It also applies to stacks.

@@ -2,18 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find a live manager
-  ansible.builtin.import_role:
-    name: meshwork.swarm.live_manager
-    tasks_from: once
-
+# With an import, a `when` that is false for the first host would skip each task with run_once for all hosts.
 - name: Manage secrets, configs and services
-  ansible.builtin.import_tasks: services.yml
-
-- name: Clear stale conntrack entries for new UDP ports
-  ansible.builtin.include_role:
-    name: meshwork.swarm.ingress
-    tasks_from: udp
-    apply:
-      tags: [always]
-  when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
+  ansible.builtin.include_tasks: role.yml

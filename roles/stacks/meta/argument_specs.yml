@@ -9,11 +9,13 @@ argument_specs:
       - Does nothing if O(stacks_list) is empty.
     options:
       stacks_list:
+        aliases: [swarm_stacks]
         description: The stacks, with the options of C(stacks) in M(meshwork.swarm.stacks). The default is C(swarm_stacks).
         type: list
         elements: dict
         default: []
       stacks_registries:
+        aliases: [swarm_registries]
         description:
           - Credentials of registries, with the options of C(registries) in M(meshwork.swarm.services). The default is C(swarm_registries).
         type: list
@@ -24,7 +26,7 @@ argument_specs:
         type: dict
         default: {}
       stacks_manager:
-        description: The manager that makes the changes. The default is a live manager among the hosts of the play.
+        description: The manager that makes the changes. The default is a live manager, also outside of the play.
         type: str
       stacks_wait_timeout:
         description: How long the role waits for each change to take effect, in seconds.

@@ -10,6 +10,7 @@ argument_specs:
       - Installs restic, and a systemd timer for each backup. Changes nothing on a host if O(volume_backups_list) is empty.
     options:
       volume_backups_list:
+        aliases: [swarm_backups]
         description:
           - The backups of the host.
           - From C(swarm_backups).

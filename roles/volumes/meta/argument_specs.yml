@@ -10,6 +10,7 @@ argument_specs:
       - Changes nothing on a host if O(volumes_list) is empty.
     options:
       volumes_list:
+        aliases: [swarm_volumes]
         description:
           - The volumes and folders of the host, as entries of the option C(volumes) of M(meshwork.swarm.volumes).
           - From C(swarm_volumes).

@@ -244,6 +244,8 @@ class RequestedNetworks:
     exclusive: bool = False
     scope: str = "swarm"
     planned_services: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    declared: frozenset[str] = frozenset()
+    """The networks of the other roles of the run, which `exclusive` keeps."""
 
 
 def check_network(item: Item) -> None:

@@ -79,7 +79,7 @@ def _free_later(network: Item, requested: RequestedNetworks, current: Networks) 
 
 def _unlisted(requested: RequestedNetworks, existing: dict[str, Item]) -> list[Item]:
     """Return the networks that `exclusive` removes: those that this collection created, except for the ingress network."""
-    names = {item.name for item in requested.items}
+    names = {item.name for item in requested.items} | requested.declared
     items = [item for item in existing.values() if item.name not in names]
     return [item for item in items if owned(item.document.get("Labels") or {}) and not item.document.get("Ingress")]
 

@@ -46,7 +46,7 @@ class NetworksWork(ManagerWork[Networks]):
         for item in items:
             check_network(item)
         services = {name: frozenset(networks) for name, networks in module.params["planned_services"].items()}
-        self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services)
+        self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(module.params["_declared"]))
         self.used = UsedNetworks()
         self._former: dict[str, Item] = {}
         self._updated_earlier = frozenset(module.params["services_updated_earlier"] if module.check_mode else ())
@@ -172,6 +172,7 @@ def options() -> dict[str, Any]:
         "scope": {"type": "str", "choices": ["swarm", "local"], "default": "swarm"},
         "networks": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "exclusive": {"type": "bool", "default": False},
+        "_declared": {"type": "list", "elements": "str", "default": []},
         "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
         "planned_services": {"type": "dict", "default": {}},
         "_proved": {"type": "dict"},

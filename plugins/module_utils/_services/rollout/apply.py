@@ -44,6 +44,7 @@ from .apply_ports import VirtualIP
 from .apply_update import Preparation
 from .apply_verification import Verification
 from .apply_wait import Waiting
+from .exclusive import Reach
 from .health import overdue_warning
 from .impact import tasks_text
 from .old_objects import ContentRemoval
@@ -96,6 +97,7 @@ class ServicesWork(ManagerWork[Services]):
         self.requested = RequestedServices(
             items,
             module.params["exclusive"],
+            reach=Reach(module.params["exclusive_team"], module.params["_declared"]),
             exact=exact,
             recreate=recreate,
             stacks=stacks,
@@ -196,7 +198,7 @@ class ServicesWork(ManagerWork[Services]):
         steps = (*plan.steps, *self._cutovers.rollbacks(rollbacks, self.listed))
         released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
         checks = self._verification.steps([*released, *self.rolled_back])
-        if self._checking:
+        if self._checking and not plan.problems:
             for step in plan.steps:
                 self.release.note(step)
         return replace(plan, steps=(*steps, *checks))

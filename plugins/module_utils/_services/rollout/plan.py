@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from ..._base.core.item import Item, owned
-from ..._base.core.plan import Call, Plan, Problem, Step, Wait, empty_exclusive_list
+from ..._base.core.item import Item
+from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.stack import stack_problems, stack_warnings
 from ..._base.core.table import Difference, Document, Json, differences, dig, merged
 from ..._cluster.nodes.model import node_name, takes_tasks
@@ -44,6 +44,7 @@ from ..spec.suspended_ports import has_suspended_ports
 from ..spec.traefik import traefik_gap, unreachable_by_traefik
 from ..spec.windows import check_windows
 from .descriptions import describe_changes
+from .exclusive import Reach, Unlisted, find_unlisted
 from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .old_objects import remove_old_objects
 from .port_change import update_call
@@ -129,6 +130,7 @@ class RequestedServices:
     former: Mapping[str, Item] = field(default_factory=dict)
     planned_encryption: Mapping[str, bool] = field(default_factory=dict)
     pins: Mapping[str, str] = field(default_factory=dict)
+    reach: Reach = field(default_factory=Reach)
     needs_contents: bool = False
     """Whether the secrets and configs are needed although no service names one."""
 
@@ -184,8 +186,9 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     items, interrupted = without_moving_options(requested.items, by_name, found.parallel)
     items, mistakes = with_schedules(items, by_name)
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
-    unlisted = _unlisted(requested, found) if requested.exclusive else []
-    removed = [by_name[item.name] for item in requested.items if item.state == "absent" and item.name in by_name] + unlisted
+    unlisted = find_unlisted(requested.items, found.items, requested.reach) if requested.exclusive else Unlisted()
+    removed = [by_name[item.name] for item in requested.items if item.state == "absent" and item.name in by_name]
+    removed += unlisted.services
     pins = Pins(found.nodes, {**found.data.tasks, **found.tasks}, found.data.storage, requested.pins)
     exact = requested.exact - moving
     known = {**requested.former, **by_name}
@@ -195,7 +198,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     remaining = {item.name: item for item in found.items if item not in removed}
     draft = _Draft(remaining, pins.problems, [*interrupted, *pins.warnings])
     draft.problems += mistakes
-    draft.problems += empty_exclusive_list("services", present, [item.name for item in unlisted])
+    draft.problems += unlisted.problems
+    draft.warnings += unlisted.warnings
     draft.removals = [_remove(item, found) for item in removed]
     for item in requested.items:
         if item.state == "absent":
@@ -250,12 +254,6 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)
-
-
-def _unlisted(requested: RequestedServices, found: Services) -> list[Item]:
-    """Return the services that `exclusive` removes: those that this collection created."""
-    names = {item.name for item in requested.items}
-    return [item for item in found.items if item.name not in names and owned(dig(item.document, ("Spec", "Labels")) or {})]
 
 
 def _plan_new(draft: _Draft, item: Item, requested: RequestedServices, found: Services) -> None:

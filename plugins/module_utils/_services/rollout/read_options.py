@@ -57,6 +57,8 @@ def options() -> dict[str, Any]:
         "services": {"type": "list", "elements": "dict", "required": True, "options": suboptions},
         "exclusive": {"type": "bool", "default": False},
         "allow_interruption": {"type": "bool"},
+        "exclusive_team": {"type": "str"},
+        "_declared": dict(names),
         "supersede_updates": {"type": "bool", "default": False},
         "registries": {"type": "list", "elements": "dict", "default": [], "options": registry_options()},
         "image_references": {"type": "dict", "default": {}},

@@ -1,0 +1,150 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds all calls of one of our roles in the playbooks of this run, also those that come later.
+
+Ansible has no public interface for the tasks of a playbook. This file loads its own copy of them.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from ansible import context
+from ansible.errors import AnsibleError
+from ansible.playbook import Playbook
+from ansible.playbook.block import Block
+from ansible.playbook.helpers import load_list_of_blocks
+from ansible.playbook.role_include import IncludeRole
+from ansible.playbook.task_include import TaskInclude
+from ansible.template import Templar
+from ansible.utils.collection_loader._collection_finder import _get_collection_playbook_path
+
+from .ansible_internals import COLLECTION, Call, call_of
+from .output import PLAYBOOKS
+
+UNKNOWN_LOOP: Sequence[Mapping[str, Any]] = ({}, {})
+"""A loop whose items are not known yet can have several."""
+
+
+def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[tuple[Mapping[str, Any], Call]]:
+    """Return each call of a role, with its variables on the first of the `hosts` that its play has.
+
+    Conditions and tags do not count. The playbook site is a call of each role.
+    """
+    loader, manager = task.get_loader(), task.get_variable_manager()
+    current_folder = loader.get_basedir()
+    calls: list[tuple[Mapping[str, Any], Call]] = []
+    try:
+        for path in _playbooks_of_user():
+            for play in Playbook.load(path, variable_manager=manager, loader=loader).get_plays():
+                loader.set_basedir(play._included_path or os.path.dirname(path))
+                # an earlier play can define the hosts or the files of this one
+                with suppress(AnsibleError):
+                    calls += _calls_in_play(play, role, hosts)
+    finally:
+        loader.set_basedir(current_folder)
+    return calls
+
+
+def _playbooks_of_user() -> Iterator[str]:
+    for name in context.CLIARGS.get("args") or ():
+        of_collection = _get_collection_playbook_path(name)
+        path = Path(of_collection[1] if of_collection else name).absolute()
+        if path.is_file() and path.resolve().parent != PLAYBOOKS:
+            yield str(path)
+
+
+def _calls_in_play(play: Any, role: str, hosts: Sequence[str]) -> list[tuple[Mapping[str, Any], Call]]:
+    manager = play.get_variable_manager()
+    file = _file_of(play).resolve()
+    if file == PLAYBOOKS / "site.yml":
+        return [(manager.get_vars(play=play, host=manager._inventory.get_host(hosts[0])), Call())]
+    if file.parent == PLAYBOOKS:
+        return []
+    pattern = Templar(play.get_loader(), manager.get_vars(play=play)).template(play.hosts)
+    members = manager._inventory.get_hosts(pattern, ignore_limits=True, ignore_restrictions=True)
+    by_name = {host.name: host for host in members}
+    host = next((by_name[name] for name in hosts if name in by_name), None)
+    if host is None:
+        return []
+    walk = _Walk(play, host, COLLECTION + role)
+    return [(walk.variables(task), call_of(task)) for task in walk.first_tasks(play.compile())]
+
+
+def _file_of(node: Any) -> Path:
+    file, _colon, _line = node.get_path().rpartition(":")
+    return Path(file)
+
+
+class _Walk:
+    """The tasks of a play for one host, with those of its dynamic includes."""
+
+    def __init__(self, play: Any, host: Any, role: str) -> None:
+        self._play = play
+        self._host = host
+        self._role = role
+        self._loader = play.get_loader()
+        self._manager = play.get_variable_manager()
+
+    def variables(self, task: Any) -> Mapping[str, Any]:
+        """Return the variables of a task, not yet templated."""
+        found = self._manager.get_vars(play=self._play, host=self._host, task=task)
+        return {**found, "ansible_search_path": [*task.get_search_path(), self._loader.get_basedir()]}
+
+    def first_tasks(self, nodes: Iterable[Any], inside: Collection[str] = ()) -> Iterator[Any]:
+        """Yield the include in main.yml for each call of the role. `inside` ends a recursive include."""
+        for node in nodes:
+            if isinstance(node, Block):
+                yield from self.first_tasks([*node.block, *node.rescue, *node.always], inside)
+                continue
+            if not isinstance(node, TaskInclude) or node.get_path() in inside:
+                continue
+            role = node._role.get_name() if node._role else ""
+            if role == self._role and not node._role._from_files.get("tasks"):
+                yield node
+            elif not role.startswith(COLLECTION):
+                yield from self.first_tasks(self._included(node), {*inside, node.get_path()})
+
+    def _included(self, include: Any) -> Iterator[Any]:
+        for item in self._loop(include):
+            one = include.copy(exclude_tasks=True)
+            one.vars = {**include.vars, **item}
+            # the name of the role or the file can depend on a later task
+            with suppress(AnsibleError, OSError):
+                yield from self._load(one)
+
+    def _loop(self, include: Any) -> Sequence[Mapping[str, Any]]:
+        """Return the loop variable for each pass of an include."""
+        if include.loop is None:
+            return [{}]
+        try:
+            items = self._template(include, include.loop)
+        except AnsibleError:
+            return UNKNOWN_LOOP
+        if include.loop_with == "dict" and isinstance(items, Mapping):
+            items = [{"key": key, "value": value} for key, value in items.items()]
+        elif include.loop_with not in (None, "items", "list") or not isinstance(items, list):
+            return UNKNOWN_LOOP
+        return [{include.loop_control.loop_var: item} for item in items]
+
+    def _load(self, include: Any) -> Any:
+        """Return the blocks that an include adds to the play."""
+        tools = {"play": self._play, "variable_manager": self._manager, "loader": self._loader}
+        if isinstance(include, IncludeRole):
+            include._role_name = self._template(include, include._role_name)
+            blocks, _handlers = include.get_block_list(**tools)
+            return blocks
+        name = self._template(include, include.args.get("_raw_params") or include.args.get("file"))
+        folders = [str(_file_of(include).parent), *include.get_search_path()]
+        path = self._loader.path_dwim_relative_stack(folders, "tasks", name)
+        tasks = self._loader.load_from_file(path, trusted_as_template=True)
+        return load_list_of_blocks(tasks, parent_block=include.build_parent_block(), role=include._role, **tools)
+
+    def _template(self, task: Any, value: Any) -> Any:
+        return Templar(self._loader, self.variables(task)).template(value)

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A role in a play of the user: its hosts, and what it reports in place of the plan of `site`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...module_utils._base.core.table import Json
+from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
+from .._runtime.output import in_our_playbook
+from .._site import exclusive
+from .._site.call_variables import hidden_entries
+from .._site.run import SWARM_ROLES, OwnPlay, Run
+from .._site.site_plans import no_manager_warning
+
+CALL_RESULT = "__live_manager_call"
+REMOVALS = ("remove", "disconnect")
+
+
+def our_roles(variables: Mapping[str, Any]) -> list[str]:
+    """Return the role of a task and those that have included it, if they are of this collection."""
+    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
+    return [role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)]
+
+
+def find_skipping(run: Run) -> Json:
+    """Return the hosts that have not entered this call of a role. Ansible still lists them as hosts of the play."""
+    call = run.own.text("__live_manager_entered")
+    batch = run.own.raw["ansible_play_batch"]
+    skipping = [host for host in batch if run.site[host].text("__live_manager_entered") != call]
+    return {"role": run.roles[-1], "skipping": skipping}
+
+
+def skipping_hosts(variables: Mapping[str, Any]) -> frozenset[str]:
+    """Return the hosts that a condition keeps out of the role of a task."""
+    call = variables.get(CALL_RESULT) or {}
+    if our_roles(variables)[-1:] != [call.get("role")] or in_our_playbook(variables):
+        return frozenset()
+    return frozenset(call["skipping"]).difference([variables["inventory_hostname"]])
+
+
+def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
+    """Return the play of a task, if it is the user's and has called one of our roles."""
+    roles = our_roles(variables)
+    if not roles or in_our_playbook(variables):
+        return None
+    limit = hosts_in_limit(task) if variables.get("ansible_limit") else None
+    return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit)
+
+
+def play_warnings(task: Any, run: Run, phase: str) -> list[str]:
+    """Return a warning for each input that a role does not use."""
+    play = run.own_play
+    if not play:
+        return []
+    hosts = dict.fromkeys([run.caller, run.host])
+    warnings = [*run.site.unknown_variables(hosts), *hidden_entries(run.own, play.role, call_of(task))]
+    if run.changes_swarm:
+        if phase in exclusive.ROLES:
+            warnings += exclusive.exclusive_warnings(run, phase)
+    elif phase in SWARM_ROLES and not any(map(play.allows, run.site.groups.managers)):
+        warnings.append(no_manager_warning(run.hosts.manager))
+    return warnings
+
+
+def step_lines(run: Run, steps: Sequence[Json]) -> list[str]:
+    """Return what a role has removed. In check mode, return all that it would change."""
+    if not run.own_play:
+        return []
+    if run.check_mode:
+        return [f"would {step['description']}" for step in steps]
+    return [step["description"] for step in steps if step["action"] in REMOVALS]

@@ -1,0 +1,17 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The first tasks of the roles that support `when`. They treat the hosts that skip them like those outside of the play.
+- name: Record that this host runs the role
+  ansible.builtin.set_fact:
+    __live_manager_entered: "{{ role_uuid }}"
+
+- name: List the hosts that skip the role
+  meshwork.swarm._decide:
+    what: skipping_hosts
+  register: __live_manager_call
+  run_once: true
+
+- name: Find a live manager
+  ansible.builtin.import_tasks: once.yml

@@ -1,0 +1,19 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Before the deploy, so that a wrong schedule stops it, and a failed release leaves no job without its timer.
+- name: List the managers that need timers for jobs
+  meshwork.swarm._decide:
+    what: timer_managers
+  register: __services_timers
+  run_once: true
+
+- name: Create or update the timers of jobs
+  meshwork.swarm._job_timers:
+    _phase: role_timers
+  loop: "{{ __services_timers.managers }}"
+  loop_control:
+    loop_var: __services_timer_host
+  delegate_to: "{{ __services_timer_host }}"
+  run_once: true

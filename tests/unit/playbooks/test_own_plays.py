@@ -1,0 +1,141 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The roles in the playbooks of a team: any hosts, conditions, and several application roles."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from .conftest import Node, Play, Played
+
+HOSTS = {"m1": Node("manager"), "w1": Node()}
+ONE = {"m1": Node("manager")}
+SERVICES = "meshwork.swarm.services"
+STACKS = "meshwork.swarm.stacks"
+JOB = {"name": "tick", "image": "shop:1", "mode": "replicated-job", "labels": {"meshwork.swarm.schedule": "03:00"}}
+
+
+@pytest.fixture(autouse=True)
+def in_project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, play: Play) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def write(path: str, content: Any) -> str:
+    Path(path).parent.mkdir(parents=True, exist_ok=True)
+    Path(path).write_text(yaml.safe_dump(content))
+    return path
+
+
+def playbook(*plays: dict[str, Any]) -> str:
+    return write("play.yml", [{"hosts": "swarm", "gather_facts": False, **play} for play in plays])
+
+
+def role(name: str, **folders: Any) -> str:
+    for folder, content in folders.items():
+        write(f"roles/{name}/{folder}/main.yml", content)
+    return name
+
+
+def entries(*names: str) -> list[dict[str, Any]]:
+    return [{"name": name, "image": "web:1"} for name in names]
+
+
+def include(name: str, **variables: Any) -> dict[str, Any]:
+    return {"include_role": {"name": name}, "vars": variables}
+
+
+def options_of(done: Played, module: str = "services") -> list[Any]:
+    assert done.returncode == 0, done.output
+    return [call.options for call in done.calls if call.module == module]
+
+
+def deployed(done: Played) -> list[str]:
+    return [entry["name"] for options in options_of(done) for entry in options["services"]]
+
+
+def test_a_play_of_workers_deploys_what_only_they_have_and_removes_nothing(play: Play) -> None:
+    tasks = [{"set_fact": {"swarm_services": entries("web")}}, include(SERVICES, services_exclusive=True)]
+    done = play(playbook({"hosts": "w1", "tasks": tasks}), HOSTS)
+    assert (deployed(done), done.changes) == (["web"], [("m1", "services")])
+    assert not done.of("services")["m1"]["exclusive"]
+    assert "services_exclusive removes nothing, because a play without a manager" in done.text
+
+
+def test_a_limit_without_a_manager_is_reported(play: Play) -> None:
+    done = play(playbook({"roles": [SERVICES]}), HOSTS, "--limit", "w1", swarm_services=[JOB])
+    assert (done.returncode, done.changes) == (0, []), done.output
+    assert "No manager is in this run, so the swarm itself does not change. To change it, add m1 to --limit." in done.text
+
+
+def test_only_the_batch_of_the_manager_deploys(play: Play) -> None:
+    done = play(playbook({"serial": 1, "roles": [SERVICES]}), HOSTS, swarm_services=entries("web"))
+    assert deployed(done) == ["web"]
+    assert "WARNING" not in done.output
+
+
+@pytest.mark.parametrize(("hosts", "chosen"), [("w1,m1", "m1"), ("m1,w1", "w1")])
+def test_the_first_host_can_skip_a_role(play: Play, hosts: str, chosen: str) -> None:
+    call = {"role": SERVICES, "when": f"inventory_hostname == '{chosen}'", "tags": ["web"], "swarm_services": entries("web")}
+    done = play(playbook({"hosts": hosts, "roles": [call]}), HOSTS, "--tags", "web")
+    assert (deployed(done), done.changes) == (["web"], [("m1", "services")])
+    assert set(done.of("cluster_info")) == {"m1", chosen}
+
+
+def test_a_role_for_all_hosts_explains_a_condition_that_it_cannot_follow(play: Play) -> None:
+    done = play(playbook({"roles": [{"role": "meshwork.swarm.nodes", "when": "inventory_hostname == 'w1'"}]}), HOSTS)
+    assert (done.returncode, done.changes) == (2, []), done.output
+    assert "meshwork.swarm.nodes: its condition is false for m1" in done.text
+
+
+def test_each_application_role_brings_its_services(play: Play) -> None:
+    dependent = [role(name, meta={"dependencies": [SERVICES]}, defaults={"swarm_services": entries(name)}) for name in ("shop", "blog")]
+    wiki = role("wiki", tasks=[include(SERVICES)], defaults={"services_list": entries("wiki")})
+    chat = role("chat", tasks=[include(SERVICES, swarm_services=entries("chat"))])
+    done = play(playbook({"roles": [*dependent, wiki, chat]}), ONE)
+    assert deployed(done) == ["shop", "blog", "wiki", "chat"]
+    assert "WARNING" not in done.output
+
+
+def test_exclusive_keeps_the_services_of_earlier_and_later_calls(play: Play) -> None:
+    write("roles/app/tasks/deploy.yml", [include(SERVICES, swarm_services=entries("{{ item }}"))])
+    app = role("app", tasks=[{"include_tasks": "deploy.yml"}])
+    first = {
+        "pre_tasks": [{SERVICES: {"services": entries("module")}, "tags": ["shop"]}],
+        "roles": [
+            {"role": SERVICES, "services_exclusive": True, "services_list": entries("shop"), "tags": ["shop"]},
+            role("blog", meta={"dependencies": [SERVICES]}, defaults={"swarm_services": entries("blog")}),
+        ],
+    }
+    later = {"tasks": [{**include(app), "loop": ["wiki", "chat"]}]}
+    other_swarm = {"hosts": "localhost", "tasks": [include(SERVICES, swarm_services=entries("other"))]}
+    _module, shop = options_of(play(playbook(first, later, other_swarm), ONE, "--tags", "shop"))
+    assert (shop["exclusive"], shop["_declared"]) == (True, ["blog", "chat", "module", "wiki"])
+
+
+def test_only_a_team_is_exclusive_while_later_names_are_unknown(play: Play) -> None:
+    shop = {"role": SERVICES, "services_exclusive": True, "services_list": entries("shop")}
+    later = {**include(SERVICES, swarm_services="{{ found.json }}"), "when": False}
+    done = play(playbook({"roles": [shop, {**shop, "services_exclusive_team": "shop"}], "tasks": [later]}), ONE)
+    assert [(options["exclusive"], options.get("exclusive_team")) for options in options_of(done)] == [(False, None), (True, "shop")]
+    assert "the names in another call of the role services are not known yet" in done.text
+
+
+def test_the_job_in_a_compose_file_of_a_role_gets_its_timer_on_each_manager_that_answers(play: Play) -> None:
+    job = {"image": "shop:1", "deploy": {"mode": JOB["mode"], "labels": JOB["labels"]}}
+    write("roles/app/files/compose.yml", {"services": {"tick": job}})
+    app = role("app", tasks=[include(STACKS, swarm_stacks=[{"name": "app", "files": ["compose.yml"]}])])
+    done = play(playbook({"hosts": "w1", "roles": [app]}), {**HOSTS, "m2": Node("manager"), "m3": Node("manager", error="no Docker")})
+    assert [options["schedules"] for options in options_of(done, "_job_timers")] == [{"app_tick": "03:00"}] * 2
+    assert done.changes == [("m1", "_job_timers"), ("m2", "_job_timers"), ("m1", "stacks")]
+    assert "m3: these managers get no new timer" in done.text
+
+
+def test_a_role_that_cannot_plan_stops_at_the_drift_gate(play: Play) -> None:
+    done = play(playbook({"roles": ["meshwork.swarm.engine"]}), ONE, site_fail_on_changes=True)
+    assert (done.returncode, done.calls) == (2, []), done.output
+    assert "site_fail_on_changes: the role engine cannot plan without --check" in done.text
