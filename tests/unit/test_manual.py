@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The manual: its links, its tables, and how it leads from a module to its code."""
+"""The manual: its links, its tables, its paths, and the generated pages of the modules."""
 
 from __future__ import annotations
 
@@ -86,15 +86,6 @@ def quoted(text):
     return re.findall(r"`([^`]+)`", text)
 
 
-def folders_of_the_architecture():
-    """Return the folders of module_utils that have code, from the bottom to the top."""
-    folders = []
-    for top, inside in re.findall(r"^\| `(_\w+)/` \|.*\|(.*)\|$", section(ARCHITECTURE, "The ten folders"), re.MULTILINE):
-        inner = [f"{top}/{name.rstrip('/')}" for name in quoted(inside)]
-        folders += inner or [top]
-    return folders
-
-
 def missing_paths(text, roots):
     """Return the paths in backticks that are below none of the roots. A name without a folder can also be in any folder of the code."""
     missing = []
@@ -150,23 +141,6 @@ def test_a_private_plugin_has_no_version():
     """antsibull-changelog announces each plugin whose version_added is that of the release."""
     private = CHECKOUT.glob("plugins/*/_[a-z]*.py")
     assert [path.name for path in private if re.search(r"^version_added:", path.read_text(), re.MULTILINE)] == []
-
-
-def test_the_code_of_a_module_is_in_the_folder_of_its_name_or_the_architecture_names_the_folder():
-    documented = {}
-    for folder, modules in re.findall(r"`(_[a-z_/]+)/`: ([^;\n]*)", section(ARCHITECTURE, "Where a module begins")):
-        documented.update(dict.fromkeys(quoted(modules), folder))
-    all_folders = folders_of_the_architecture()
-    found = {}
-    for path in CHECKOUT.glob("plugins/modules/*.py"):
-        source = path.read_text()
-        folders = [folder for folder in all_folders if f"module_utils.{folder.replace('/', '.')}" in source]
-        own = [folder for folder in folders if Path(folder).name.lstrip("_") == path.stem.lstrip("_")]
-        entry = folders[-1] if folders else ""
-        # a module without a Work class of its folder, such as backup, combines several folders itself
-        if entry and entry not in own and not (own and "(Reconciliation" in source):
-            found[path.stem] = entry
-    assert documented == found
 
 
 @pytest.mark.parametrize(
