@@ -18,11 +18,13 @@ from pathlib import Path
 from .._base.core.errors import SwarmError
 from .._base.kernel.namespaces import DOCKER_NAMESPACES
 from .._base.kernel.netfilter import RulesWatch
+from .._base.kernel.nf_tables import is_supported
 from .._base.system.host import Host
 from . import guard
-from .apply_guard_encryption import Encryption, kernel_can_mark
-from .apply_guard_policy import block_cleartext, remove_block
+from .apply_guard_cleartext import block_cleartext, remove_block
+from .apply_guard_encryption import Encryption
 from .iptables_chain import SETS
+from .read_guard_tables import OF_HOST, OF_NETWORK
 from .read_lost_rules import StoredRules
 from .read_overlays import read_ends
 
@@ -52,14 +54,19 @@ class Schedule:
         self._pause = RETRY_SECONDS
 
     @property
+    def is_settling(self) -> bool:
+        """Whether a change waits for its check."""
+        return self._changed_at is not None
+
+    @property
     def tick(self) -> float:
         """The seconds until the next fingerprint."""
-        return TICK_SECONDS if self._changed_at is None else SETTLING_TICK_SECONDS
+        return SETTLING_TICK_SECONDS if self.is_settling else TICK_SECONDS
 
     def is_due(self, fingerprint: object, now: float) -> bool:
         """Take the fingerprint of this tick."""
         if fingerprint == self._last:
-            return self._changed_at is not None or now >= self._next
+            return self.is_settling or now >= self._next
         self._last = fingerprint
         if self._changed_at is None:
             self._changed_at = now
@@ -102,7 +109,7 @@ def repair(host: Host, encryption: Encryption) -> Iterator[str]:
 
 
 def stop(host: Host, encryption: Encryption) -> Iterator[str]:
-    """Remove what only the guard keeps up to date. During a pause, its tables and its policy stay, and keep the networks encrypted."""
+    """Remove what only the guard keeps up to date. During a pause, its tables stay, and keep the networks encrypted."""
     stored = StoredRules(host)
     for step in stored.fallback([]):
         host.do(step.call)
@@ -147,12 +154,20 @@ def main() -> None:
     """Watch until systemd stops the service."""
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
     host, watch, schedule, lock = Host(), RulesWatch(list(SETS.values()), OWN_WORDS), Schedule(), open_lock()
-    can_mark = kernel_can_mark()
+    can_mark = is_supported(OF_NETWORK)
+    has_tables = can_mark and is_supported(OF_HOST)
     if not can_mark:
         _log(WARNING, guard.NO_MARKS_WARNING)
         Path(guard.NO_MARKS).touch()
+    elif not has_tables:
+        _log(WARNING, guard.NO_DROP_WARNING)
     encryption = Encryption(host, can_mark)
+
+    def block() -> bool:
+        return _logged(INFO, block_cleartext(host, encryption.encrypted, has_tables))
+
     _logged(INFO, encryption.mark())
+    block()
     # The run that installs the guard can reload firewalld next. So the guard must see the rules of Docker now.
     encryption.remember(StoredRules(host).saved)
     _report_ready()
@@ -164,9 +179,14 @@ def main() -> None:
         fingerprint = (watch.fingerprint(), _modified(DOCKER_NAMESPACES), _modified(guard.LOCK), encryption.networks.known, read_ends())
         if schedule.is_due(fingerprint, time.monotonic()):
             marked = _logged(INFO, encryption.mark())
+            blocked = block()
             complete = _logged(WARNING, repair(host, encryption), HINT)
-            blocked = _logged(INFO, block_cleartext(host))
-            schedule.checked(marked and complete and blocked, time.monotonic())
+            _logged(ERROR, encryption.check_tunnels())
+            is_clean = marked and blocked and complete and not encryption.lost_tunnels
+            schedule.checked(is_clean, time.monotonic())
+        elif schedule.is_settling:
+            # This rule disturbs no script, so it does not wait for one.
+            block()
         fcntl.flock(lock, fcntl.LOCK_UN)
     _logged(WARNING, stop(host, encryption))
 

@@ -5,15 +5,10 @@
 """How the guard keeps encrypted networks encrypted.
 
 Docker's IPsec policies select packets by a mark, which a rule in the firewall of the host sets. The guard sets this mark earlier, inside
-the namespace of the network. VXLAN looks up its route with the mark of the frame, and this lookup applies the policy (Linux,
-udp_tunnel_dst_lookup). No firewall tool of the host sees this table. It ends with its network, so it cannot affect the next network with
-the same VNI.
+the namespace of the network (read_guard_tables.py). No firewall tool of the host sees this table.
 
 Only the host can tell whether a packet has arrived in cleartext. So the guard also restores Docker's own rules. It uses the text that it
 has seen, because Docker removes them by their text, which differs between its versions.
-
-Another mark in the firewall of the host makes the kernel route the packet again, without the mark of this table. So the position of
-Docker's rule matters, too.
 """
 
 from __future__ import annotations
@@ -26,28 +21,18 @@ from contextlib import suppress
 from .._base.core.commands import Command, Commands, RemoveFile, WriteFile
 from .._base.core.errors import SwarmError
 from .._base.core.plan import Step
-from .._base.kernel import netfilter
+from .._base.kernel import nf_tables
 from .._base.kernel.namespaces import has_namespace, in_namespace
 from .._base.system.host import Host
-from .._cluster.membership.ports import IPSEC_MARK
 from .apply_iptables_boot import restore_command
 from .docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption_order import plan_corrections
-from .guard import SEEN_RULES
+from .guard import ENCRYPTION_TABLE, SEEN_RULES
+from .read_guard_tables import OF_NETWORK
 from .read_lost_rules import StoredRules
-from .read_overlays import TABLE, Network, Overlay, network_of, read_networks, read_overlays, read_tunnels
+from .read_overlays import Network, Overlay, network_of, read_lost_tunnels, read_networks, read_overlays, read_tunnels
 
-INTERFACES = "vxlan"
 RETRY_SECONDS, MAX_RETRY_SECONDS = 1.0, 60.0
-
-
-def kernel_can_mark() -> bool:
-    """Return whether the kernel accepts the table, and change nothing."""
-    try:
-        netfilter.mark_bridged(TABLE, INTERFACES, IPSEC_MARK, commit=False)
-    except OSError:
-        return False
-    return True
 
 
 class Networks:
@@ -92,6 +77,24 @@ class Encryption:
         self._can_mark = can_mark
         self._seen = _read_seen(host)
         self._restored: set[RuleKey] = set()
+        self.lost_tunnels: set[str] = set()
+
+    @property
+    def encrypted(self) -> list[Overlay]:
+        """The namespaces of the encrypted networks."""
+        known = [network for network in self.networks.known if network.encrypted]
+        return [overlay for overlay in self.overlays if overlay.marked or network_of(overlay, known)]
+
+    def check_tunnels(self) -> Iterator[str]:
+        """Name the nodes whose tunnels were missing in two checks. Only Docker has their keys."""
+        before = self.lost_tunnels
+        self.lost_tunnels = read_lost_tunnels(self.encrypted)
+        nodes = ", ".join(sorted(before & self.lost_tunnels))
+        if nodes:
+            yield (
+                f"encrypted networks cannot reach {nodes}: the IPsec policies or states of Docker are missing, "
+                "as after `ip xfrm policy flush`. Run the playbook site or the role firewall, or restart Docker."
+            )
 
     def mark(self) -> Iterator[str]:
         """Read the namespaces, and add the table to those of encrypted networks. Raises SwarmError at the end, and OSError."""
@@ -99,12 +102,12 @@ class Encryption:
         self.networks.learn(self.overlays)
         errors = []
         for overlay, network in self._in_use():
-            if not network.encrypted or not self._can_mark or overlay.marked:
+            if not network.encrypted or not self._can_mark or overlay.tagged:
                 continue
             try:
                 with in_namespace(overlay.namespace):
-                    netfilter.mark_bridged(TABLE, INTERFACES, IPSEC_MARK)
-                yield f"network {network.name}: added table {TABLE}, which keeps it encrypted during a flush of the firewall"
+                    nf_tables.write_table(OF_NETWORK)
+                yield f"network {network.name}: added table {ENCRYPTION_TABLE}, which keeps it encrypted during a flush of the firewall"
             except (SwarmError, OSError) as error:
                 errors.append(f"network {network.name}: {error}")
         if errors:
@@ -153,9 +156,9 @@ class Encryption:
         for overlay in read_overlays():
             if overlay.marked and overlay.vnis <= marked_by_docker:
                 with in_namespace(overlay.namespace):
-                    netfilter.delete_bridge_table(TABLE)
+                    nf_tables.delete_table(OF_NETWORK)
             elif overlay.marked:
-                yield f"network {overlay.network}: table {TABLE} stays until Docker restarts, because the rule of Docker is missing"
+                yield f"network {overlay.network}: table {ENCRYPTION_TABLE} stays until Docker restarts, because the rule of Docker is missing"
         for path in SEEN_RULES.values():
             self._host.remove(RemoveFile(path))
 

@@ -55,7 +55,10 @@ class Correction(NamedTuple):
         rule = "the rule of Docker that encrypts its packets" if self.key.table == MARKING else "the rule of Docker that drops cleartext"
         cause = f"`-t {self.key.table} {self.cause}`"
         if not self.lines:
-            return f"{subject} can send cleartext: {cause} overrules {rule}, in any position. Exclude its UDP port from your rule."
+            return (
+                f"{subject} can send cleartext without the tables of the guard: {cause} overrules {rule}, in any position. "
+                "Exclude its UDP port from your rule."
+            )
         if self.cause:
             return f"{subject}: new position for {rule}, because {cause} overruled it"
         return f"{subject}: restored {rule}"

@@ -24,6 +24,7 @@ WANTED_LINK = f"/etc/systemd/system/multi-user.target.wants/{UNIT}"
 ENABLE = ("systemctl", "enable")
 FOLDER = "/usr/local/lib/meshwork-swarm"
 PACKAGE = f"{FOLDER}/meshwork_guard"
+ENCRYPTION_TABLE = "meshwork_encryption"
 RUNNING = f"/run/{NAME}/running"
 """The guard creates this file when it has started. systemd removes its folder when the guard ends."""
 NO_MARKS = f"/run/{NAME}/no-nf-tables"
@@ -35,6 +36,10 @@ LOCK = "/run/meshwork-swarm-firewall.lock"
 NO_MARKS_WARNING = (
     "The kernel has no nf_tables for bridges. After a reload or flush of the firewall, encrypted networks send cleartext for up to 5 s, "
     f"until {NAME} has restored the rules of Docker. Use a kernel with CONFIG_NF_TABLES_BRIDGE."
+)
+NO_DROP_WARNING = (
+    "The kernel refuses the table that drops cleartext. Encrypted networks send cleartext for up to 2 s after `ip xfrm policy flush`, "
+    "and while a rule overrules the mark of Docker. Use Linux 5.2 or newer, with CONFIG_NF_TABLES_INET."
 )
 DOCKER_NFTABLES_WARNING = (
     f"Docker uses nftables on this host, and {NAME} restores only its rules in iptables. After `nft flush ruleset`, encrypted networks "

@@ -8,31 +8,36 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Sequence
 from contextlib import closing, suppress
 from typing import NamedTuple
 
 from .._base.core.errors import SwarmError
 from .._base.engine.client import SOCKET
 from .._base.engine.plain import PlainEngine, unix_socket
-from .._base.kernel import netlink
+from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import DOCKER_NAMESPACES, in_namespace
 from .._cluster.membership.ports import IPSEC_MARK
 from .encryption_order import Tunnel
+from .read_guard_tables import OF_NETWORK
 
-TABLE = "meshwork_encryption"
-"""The table of the guard in the namespace of an encrypted network."""
 ENGINE_SECONDS = 30.0
 """A manager without a majority needs 20 s to list its networks."""
 _NAMESPACE = re.compile(r"\d+-(\w+)")
 
 
 class Overlay(NamedTuple):
-    """The namespace of a network. `network` is the start of its ID. It is `marked` if it has the table of the guard."""
+    """The namespace of a network. `network` is the start of its ID. `port` is the data path port.
+
+    It is `marked` if it has the table of the guard, and `tagged` if that is the table of this version.
+    """
 
     namespace: str
     network: str
     vnis: frozenset[int]
     marked: bool
+    tagged: bool = False
+    port: int = 0
 
 
 class Network(NamedTuple):
@@ -51,9 +56,12 @@ def read_overlays() -> list[Overlay]:
         if not match:
             continue
         with suppress(SwarmError), in_namespace(name):
-            vnis = frozenset(link["vni"] for link in netlink.links().values() if "vni" in link)
-            marked = any(chain["table"] == TABLE for chain in netlink.nftables_chains())
-            found.append(Overlay(name, match[1], vnis, marked))
+            links = [link for link in netlink.links().values() if "vni" in link]
+            vnis = frozenset(link["vni"] for link in links)
+            port = next((link["port"] for link in links), 0)
+            marked = bool(nf_tables.read_rules(OF_NETWORK))
+            tagged = marked and nf_tables.is_complete(OF_NETWORK)
+            found.append(Overlay(name, match[1], vnis, marked, tagged, port))
     return found
 
 
@@ -72,6 +80,27 @@ def read_tunnels(family: int) -> list[Tunnel]:
     for name, link in (netlink.links() if ends else {}).items():
         interfaces.update({address.partition("/")[0]: name for address in link["addresses"]})
     return [Tunnel(source, destination, interfaces.get(source, "")) for source, destination in ends]
+
+
+def read_lost_tunnels(overlays: Sequence[Overlay]) -> set[str]:
+    """Return the nodes on these networks for which the kernel lacks the IPsec policy or its state.
+
+    Docker changes the forwarding entry and the policy one after the other. So only a lasting result counts.
+    """
+    nodes: set[str] = set()
+    for overlay in overlays:
+        with suppress(SwarmError), in_namespace(overlay.namespace):
+            # The kernel also learns entries, which outlast their tasks.
+            of_docker = set(netlink.neighbors().values())
+            nodes.update(node for mac, node in netlink.forwarding().items() if mac in of_docker)
+    if not nodes:
+        return nodes
+    try:
+        states = {(state["to"], state["spi"]) for state in netlink.ipsec_states()}
+        policies = [policy for policy in netlink.ipsec_policies() if policy["mark"] == IPSEC_MARK]
+    except OSError:
+        return set()
+    return nodes - {policy["to"] for policy in policies if (policy["to"], policy["spi"]) in states}
 
 
 def read_networks() -> list[Network]:

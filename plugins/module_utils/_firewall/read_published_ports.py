@@ -8,18 +8,21 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from .._base.core.commands import Command
 from .._base.core.errors import SwarmError
+from .._base.core.waiting import look_until
 from .._base.kernel import netlink
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
+from . import guard
 from .docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption_order import Correction, plan_corrections
 from .model import Desired
 from .nftables_parse import Rule, read_ruleset
-from .read_overlays import read_encrypted_vnis, read_tunnels
+from .read_overlays import read_encrypted_vnis, read_lost_tunnels, read_overlays, read_tunnels
 from .user_chain import user_rules
 
 SANDBOX = "/run/docker/netns/ingress_sbox"
@@ -30,6 +33,9 @@ GWBRIDGE = "/sys/class/net/docker_gwbridge"
 DAEMON_FILE = "/etc/docker/daemon.json"
 PID_FILE = "/run/docker.pid"
 ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
+IPSEC = "IPsec"
+TUNNEL_SECONDS = 3.0
+"""Docker completes the change of a tunnel within this time."""
 Ports = frozenset[tuple[int, str]]
 
 _DNAT = re.compile(r"-A (?:DOCKER|DOCKER-INGRESS) (?P<match>.*)-p (?P<protocol>\w+) .*--dport (?P<port>\d+) -j DNAT")
@@ -47,7 +53,7 @@ class DockerRules:
     """The existing and the missing rules of Docker.
 
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
-    ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING and ports of the mesh.
+    ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports of the mesh.
     `corrections` are for the rules of encrypted networks that another rule overrules.
     """
 
@@ -74,6 +80,8 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
     if host.has("iptables-save"):
         found, saved = _read_ipv4(host, firewalld, bool(nftables)), _read_ipv6(host)
         found = replace(found, published_in_ipv6=parse_published(saved), corrections=found.corrections + _corrections(saved, 6))
+    if _has_lost_ipsec(host):
+        found = replace(found, missing=(*found.missing, IPSEC))
     ipv4, ipv6 = (_read_nftables(host, family) if family in nftables else frozenset() for family in ("ip", "ip6"))
     return replace(found, published=found.published | ipv4, published_in_ipv6=found.published_in_ipv6 | ipv6)
 
@@ -126,9 +134,28 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
 
 def _must_have_rules(host: Host) -> bool:
     """Return whether Docker runs on a node of a swarm, and may write rules. Otherwise, a restart would not create any."""
-    process = (host.read(PID_FILE) or "").strip() if host.exists(GWBRIDGE) else ""
-    arguments = host.read(f"/proc/{process}/cmdline") if process else None
+    arguments = _docker_arguments(host)
     return arguments is not None and not _WITHOUT_IPTABLES.search(arguments + (host.read(DAEMON_FILE) or ""))
+
+
+def _docker_arguments(host: Host) -> str | None:
+    """Return the command line of Docker, if it runs on a node of a swarm."""
+    process = (host.read(PID_FILE) or "").strip() if host.exists(GWBRIDGE) else ""
+    return host.read(f"/proc/{process}/cmdline") if process else None
+
+
+def _has_lost_ipsec(host: Host) -> bool:
+    """Return whether an encrypted network lacks the tunnel to a node, as after `ip xfrm policy flush`."""
+    if _docker_arguments(host) is None:
+        return False
+    overlays = read_overlays()
+    # A guard that runs has marked the encrypted networks. That saves a request to the Engine.
+    encrypted = [overlay for overlay in overlays if overlay.marked]
+    if not host.exists(guard.RUNNING) or host.exists(guard.NO_MARKS):
+        with suppress(SwarmError):
+            vnis = read_encrypted_vnis()
+            encrypted = [overlay for overlay in overlays if overlay.vnis & vnis]
+    return bool(look_until(lambda: read_lost_tunnels(encrypted), lambda lost: not lost, TUNNEL_SECONDS))
 
 
 def _read_mesh(host: Host) -> str | None:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from ...module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from .._hosts.engine_versions import has_other_spi
 from .cases import PATH, SIZE, TUNNEL, Case
+from .checks_firewall import own_rules
 from .model import Finding, Repair, observed
 from .repairs import REMOVE, RESTART, RESTART_FIX, repair, text
 
@@ -80,6 +81,9 @@ def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everythi
     names = frozenset(name for networks in missing.values() for name in networks)
     others = sorted(other.name for other in missing)
     change = _replace_containers(host, names)
+    impact = "packets leave this node in cleartext, and the other nodes drop them"
+    if own_rules(host).get("drops_cleartext"):
+        impact = "tasks do not reach these nodes, because the guard drops what would leave in cleartext"
     finding = Finding(
         id="F73" if everything else "F71",
         host=host.name,
@@ -87,7 +91,7 @@ def _missing(host: HostState, missing: dict[HostState, frozenset[str]], everythi
         seen=f"the kernel has no IPsec state or policy for packets to {', '.join(others)}",
         expected="one policy and one outgoing state for each node on the network",
         cause=observed("the kernel has no IPsec states or no policies at all" if everything else "the kernel cannot encrypt these packets"),
-        impact="packets leave this node in cleartext, and the other nodes drop them",
+        impact=impact,
         fix=text(change, RESTART_FIX),
         repair=change,
     )

@@ -302,8 +302,8 @@ def _missing_rules(host: HostState, missing: Sequence[str], data_path_port: int)
     overruling = next((found["overruled"] for found in states.values() if found.get("overruled")), "")
     change = encryption_rules(data_path_port, unmarked, unguarded) if encryption and ":" not in host.vtep else RESTART
     impacts = [] if encryption else ["published ports do not answer on this node, and containers do not reach other networks"]
-    # another mark also replaces that of the guard
-    if overruling or set(unmarked) - set(own_rules(host).get("marked_vnis", ())):
+    is_overruled = overruling and not own_rules(host).get("drops_cleartext")
+    if is_overruled or set(unmarked) - set(own_rules(host).get("marked_vnis", ())):
         impacts.insert(0, "this node sends the packets of encrypted networks in cleartext")
     elif unmarked:
         impacts.append("only the guard keeps the packets of this node encrypted")

@@ -119,7 +119,9 @@ def test_the_module_warns_if_no_position_helps(node: Any, options: dict[str, Any
     work = FirewallWork(options, node)
     plan = work.plan(work.read())
     assert plan.steps == ()
-    assert plan.warnings[0].startswith(f"the network with VNI 4099 can send cleartext: `-t mangle -A own {MARK}` overrules")
+    assert plan.warnings[0].startswith(
+        f"the network with VNI 4099 can send cleartext without the tables of the guard: `-t mangle -A own {MARK}` overrules"
+    )
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import netfilter, netlink
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import netlink, nf_tables
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_guard, apply_guard_encryption, guard
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork, build
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard import Schedule, repair
@@ -198,7 +198,7 @@ def test_only_an_encrypted_network_in_use_gets_rules(host: Any, monkeypatch: pyt
     monkeypatch.setattr(apply_guard_encryption, "read_tunnels", lambda _family: [])
     monkeypatch.setattr(apply_guard_encryption, "has_namespace", lambda name: name == overlays[0].namespace)
     monkeypatch.setattr(apply_guard_encryption, "in_namespace", nullcontext)
-    monkeypatch.setattr(netfilter, "mark_bridged", lambda *rule: tables.append(rule))
+    monkeypatch.setattr(nf_tables, "write_table", tables.append)
     encryption = Encryption(host, can_mark)
     encryption.networks.known = [Network("aaa1", "back", True), Network("bbb1", "plain", False)]
 
@@ -252,7 +252,7 @@ def test_a_stop_of_the_guard_causes_no_cleartext(
     tables = {"meshwork_encryption"}
     monkeypatch.setattr(apply_guard_encryption, "read_overlays", lambda: [BACK._replace(marked=True)])
     monkeypatch.setattr(apply_guard_encryption, "in_namespace", nullcontext)
-    monkeypatch.setattr(netfilter, "delete_bridge_table", tables.remove)
+    monkeypatch.setattr(nf_tables, "delete_table", lambda table: tables.remove(table.name))
     host.nat[4] = saved
     if enabled:
         host.paths.add(guard.WANTED_LINK)

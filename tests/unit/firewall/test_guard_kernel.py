@@ -9,7 +9,6 @@ from __future__ import annotations
 import ctypes
 import os
 import shutil
-import socket
 import subprocess
 from collections.abc import Iterator
 from typing import Any
@@ -18,11 +17,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.netfilter import RulesWatch
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.ports import IPSEC_MARK
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_iptables_boot
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard import OWN_WORDS
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_policy import block_cleartext, remove_block
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_overlays import read_ends
 
 from .test_encryption_order import DOCKER, DROP
 from .test_guard import apply, repaired
@@ -150,30 +146,3 @@ def test_a_ban_starts_no_check(node: Any, options: dict[str, Any], change: str, 
     before = watch.fingerprint()
     shell(change)
     assert (watch.fingerprint() != before) == noticed
-
-
-def send_marked(mark: int, address: str) -> None:
-    with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as sender:
-        sender.setsockopt(socket.SOL_SOCKET, socket.SO_MARK, mark)
-        sender.sendto(b"secret", (address, 4789))
-
-
-@pytest.mark.parametrize(("own", "peer"), [("10.9.0.11", "10.9.0.12"), ("fd09::11", "fd09::12")])
-def test_a_marked_packet_does_not_leave_without_a_policy_of_docker(node: Any, own: str, peer: str) -> None:
-    address = f"{own}/64 nodad" if ":" in own else f"{own}/24"
-    shell(f"ip link add eth0 type veth; ip link set veth0 up; ip link set eth0 up; ip address add {address} dev eth0")
-    assert list(block_cleartext(Host())) == []
-    of_docker = f"src {own} dst {peer} proto udp dport 4789 dir out mark {IPSEC_MARK}"
-    shell(f"ip xfrm policy add {of_docker}")
-    assert len(list(block_cleartext(Host()))) == 1
-    assert list(block_cleartext(Host())) == []
-    assert read_ends() == {(own, peer)}
-    send_marked(IPSEC_MARK, peer)
-
-    shell(f"ip xfrm policy delete {of_docker}")
-    with pytest.raises(PermissionError):
-        send_marked(IPSEC_MARK, peer)
-    send_marked(0, peer)
-
-    remove_block(Host())
-    assert shell("ip xfrm policy") == ""

@@ -2,32 +2,24 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Netfilter without its programs: notices changes of the rules, and marks the frames of a bridge.
-
-Many hosts have nf_tables, but not the program nft. The numbers are those of linux/netfilter/nf_tables.h.
-"""
+"""Notices changes of the firewall rules, without running a program."""
 
 from __future__ import annotations
 
 import ctypes
 import os
 import socket
-import struct
 from collections.abc import Sequence
 from contextlib import suppress
 
-from .netlink import ACKNOWLEDGE, AF_BRIDGE, BUFFER, HEADER, NESTED, NETFILTER, REQUEST, _attribute, _attributes, _dump_on, _open
+from .netlink import BUFFER, HEADER, NETFILTER, _attribute, _attributes, _dump_on, _open
+from .nf_tables import NEW_RULE, _integer, _name
 
-NEW_TABLE, DELETE_TABLE, NEW_CHAIN, NEW_RULE, DELETE_RULE = 0xA00, 0xA02, 0xA03, 0xA06, 0xA08
+DELETE_RULE = 0xA08
 NEW_ELEMENT, DELETE_ELEMENT, NEW_GENERATION = 0xA0C, 0xA0E, 0xA0F
 SOL_NETLINK, ADD_MEMBERSHIP, NFTABLES_GROUP = 270, 1, 7
 MAX_READS = 4096
 DROP = bytes(4)
-BATCH_BEGIN, BATCH_END, NFTABLES = 0x10, 0x11, 10
-CREATE = 0x400
-POSTROUTING = 4
-META_MARK, META_OIFNAME = 3, 7
-REGISTER, EQUAL = 1, 0
 LEGACY_TABLES = (
     ("/proc/net/ip_tables_names", socket.AF_INET, socket.IPPROTO_IP),
     ("/proc/net/ip6_tables_names", socket.AF_INET6, socket.IPPROTO_IPV6),
@@ -137,66 +129,3 @@ def _denies(rule: bytes) -> bool:
         verdict = _attributes(_attributes(data.get(2, b"")).get(2, b""))
         return verdict.get(1) == DROP
     return name == b"reject\0" or (name == b"target\0" and data.get(1) == b"REJECT\0")
-
-
-def mark_bridged(table: str, interfaces: str, mark: int, commit: bool = True) -> None:
-    """Create a table of the family bridge with the rule `oifname "INTERFACES*" meta mark set MARK`. Raises OSError.
-
-    Without `commit`, the kernel only checks it, as for `nft --check`.
-    """
-    chain = "postrouting"
-    hook = _nested(4, _integer(1, POSTROUTING), _integer(2, 0))
-    expressions = _nested(
-        4,
-        _expression("meta", _integer(1, REGISTER), _integer(2, META_OIFNAME)),
-        _expression("cmp", _integer(1, REGISTER), _integer(2, EQUAL), _nested(3, _attribute(1, interfaces.encode()))),
-        _expression("immediate", _integer(1, REGISTER), _nested(2, _attribute(1, struct.pack("=I", mark)))),
-        _expression("meta", _integer(2, META_MARK), _integer(3, REGISTER)),
-    )
-    changes = (
-        (NEW_TABLE, _name(1, table)),
-        (NEW_CHAIN, _name(1, table) + _name(3, chain) + hook + _name(7, "filter")),
-        (NEW_RULE, _name(1, table) + _name(2, chain) + expressions),
-    )
-    _transaction(changes, commit)
-
-
-def delete_bridge_table(table: str) -> None:
-    """Delete a table of the family bridge. Raises OSError."""
-    _transaction([(DELETE_TABLE, _name(1, table))], commit=True)
-
-
-def _transaction(changes: Sequence[tuple[int, bytes]], commit: bool) -> None:
-    """Send all changes at once. The kernel discards a batch that has no end."""
-    subsystem = struct.pack("!xxH", NFTABLES)
-    batch = _message(BATCH_BEGIN, REQUEST, subsystem)
-    for kind, attributes in changes:
-        batch += _message(kind, REQUEST | ACKNOWLEDGE | CREATE, bytes([AF_BRIDGE, 0, 0, 0]) + attributes)
-    if commit:
-        batch += _message(BATCH_END, REQUEST, subsystem)
-    with _open(NETFILTER) as netlink:
-        netlink.send(batch)
-        for _change in changes:
-            code = -struct.unpack_from("=i", netlink.recv(BUFFER), HEADER.size)[0]
-            if code:
-                raise OSError(code, os.strerror(code))
-
-
-def _message(kind: int, flags: int, body: bytes) -> bytes:
-    return HEADER.pack(HEADER.size + len(body), kind, flags, 1, 0) + body
-
-
-def _expression(name: str, *values: bytes) -> bytes:
-    return _nested(1, _name(1, name), _nested(2, *values))
-
-
-def _nested(kind: int, *attributes: bytes) -> bytes:
-    return _attribute(NESTED | kind, b"".join(attributes))
-
-
-def _name(kind: int, name: str) -> bytes:
-    return _attribute(kind, name.encode() + b"\0")
-
-
-def _integer(kind: int, value: int) -> bytes:
-    return _attribute(kind, struct.pack("!I", value))

@@ -15,6 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..._firewall import nftables_parse as nft
+from ..._firewall.guard import ENCRYPTION_TABLE
 from ..._firewall.packet_path import BaseChain, Rule, Ruleset
 
 TARGETS = {"accept": "ACCEPT", "drop": "DROP", "reject": "REJECT", "return": "RETURN"}
@@ -40,6 +41,9 @@ def parse(ruleset: str, listed: str) -> Ruleset:
     for table in nft.read_ruleset(ruleset).values():
         # iptables-save has the rules of iptables-nft
         if table.dormant or table.family not in FOLLOWED or any(chain.of_iptables for chain in table.chains.values()):
+            continue
+        # it drops only what lacks IPsec, which has findings of its own
+        if table.name == ENCRYPTION_TABLE:
             continue
         for chain in table.chains.values():
             place = f"{table.family} {table.name} {chain.name}"

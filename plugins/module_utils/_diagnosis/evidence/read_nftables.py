@@ -13,6 +13,7 @@ from typing import Any
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
+from ..._firewall.guard import ENCRYPTION_TABLE
 from ..._firewall.nftables_parse import Chain, read_ruleset
 from ..._firewall.packet_path import Ruleset
 from .nftables import FOLLOWED, parse
@@ -31,6 +32,8 @@ def read_nftables(host: Host, chains: Sequence[Mapping[str, Any]], unread: dict[
     """
     others = []
     for chain in chains:
+        if chain["table"] == ENCRYPTION_TABLE:
+            continue
         if chain["family"] in (*FOLLOWED, *LINK_LAYER) and not Chain("ip", chain["table"], chain["name"]).of_iptables:
             policy = " (policy drop)" if chain["drops"] else ""
             others.append(f"{chain['family']} {chain['table']} {chain['name']}{policy}")

@@ -12,6 +12,7 @@ from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
 from ..._firewall import guard
 from ..._firewall.plan import Observed, current_published
+from ..._firewall.read_guard_tables import drops_cleartext
 from ..._firewall.read_lost_rules import FALLBACK, StoredRules
 from ..._firewall.read_overlays import read_overlays
 
@@ -29,6 +30,8 @@ class OwnRules(TypedDict, total=False):
     guard_stopped: bool
     marked_vnis: list[int]
     """The networks that the guard keeps encrypted."""
+    drops_cleartext: bool
+    """The guard sets the last mark of these networks, and drops what lacks IPsec."""
 
 
 def read_own_rules(host: Host) -> OwnRules:
@@ -49,6 +52,7 @@ def read_own_rules(host: Host) -> OwnRules:
             fallback=uses_fallback,
             guard_stopped=host.exists(guard.UNIT_FILE) and not host.exists(guard.RUNNING),
             marked_vnis=sorted(vni for overlay in read_overlays() if overlay.marked for vni in overlay.vnis),
+            drops_cleartext=drops_cleartext(),
         )
     except (SwarmError, OSError) as error:
         return OwnRules(error=str(error))
