@@ -108,13 +108,13 @@ options:
     description:
       - The UDP port of the overlay networks, from C(docker swarm init --data-path-port).
       - A port from 1024 to 49151.
+      - If it is not set, it is the port that Docker uses on this host, else that of the current rules, else 4789.
     type: int
-    default: 4789
   encrypted:
     description:
       - Whether an overlay network of the swarm is encrypted. Then the module also opens ESP and decrypted VXLAN for the peers.
+      - If it is not set, these rules stay. The module adds them if this host uses an encrypted network.
     type: bool
-    default: false
   vrrp:
     description:
       - Whether to open VRRP for the peers, which floating addresses need. If it is not set, this rule stays as it is.
@@ -143,7 +143,7 @@ options:
       - Published ports, and the only clients that can reach them on this host. Packets of other clients are dropped. The rules apply to the
         routing mesh and to ports in host mode.
       - The list is exact. The module removes its rules for other ports, so any client can reach them. An empty list removes all of these
-        rules.
+        rules. A warning names each port that loses its limit.
       - If it is not set, existing rules for published ports stay.
       - The host itself always reaches its ports. Containers that connect to an address of their own host need their subnet in the sources.
       - If a source is removed from the list, its open connections are interrupted.
@@ -172,8 +172,13 @@ options:
       - Whether to block programs on this host from sending to the data path port. Only the kernel needs to.
       - Use it with encrypted networks and Docker Engine before 25.0.19, or from 26.0.0 to 29.8.1. Any user of the host could otherwise
         inject packets into these networks (CVE-2026-92542).
+      - If it is not set, this rule stays as it is.
+    type: bool
+  _only_limits:
+    description: Private. Only add the limits in O(published), for a deploy.
     type: bool
     default: false
+    version_added: 1.7.0
   keep_rules:
     description:
       - Whether the host runs C(meshwork-swarm-guard.service). It keeps encrypted networks encrypted when another program reloads or flushes
@@ -330,9 +335,10 @@ steps:
   elements: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import build, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import build_limits, can_limit, check_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import Confirmation
 
 
@@ -343,8 +349,14 @@ def main() -> None:
         required_if=[("state", "present", ("role", "peers"))],
         supports_check_mode=True,
     )
-    confirm = module.params["state"] == "confirmed"
-    run(module, lambda module: Confirmation(Host()) if confirm else build(module))
+    if module.params["state"] == "confirmed":
+        run(module, lambda _module: Confirmation(Host()))
+    elif not module.params["_only_limits"]:
+        run(module, build)
+    elif can_limit(Host()):
+        run(module, build_limits)
+    else:
+        run_reading(module, lambda module: check_limits(module.params, Host()))
 
 
 if __name__ == "__main__":

@@ -71,6 +71,12 @@ options:
     choices: [none, esp, all]
     default: none
     version_added: 1.5.0
+  _untested:
+    description: Private. The addresses of the nodes that send no test packet.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.7.0
   _firewall:
     description: Private. Whether ESP must also pass the firewall of this host.
     type: bool
@@ -113,6 +119,7 @@ def main() -> None:
             "seconds": {"type": "int", "default": 60},
             "reference_clock": {"type": "float"},
             "_members": {"type": "str", "choices": [NO_PORTS, ESP, ALL_PORTS], "default": NO_PORTS},
+            "_untested": {"type": "list", "elements": "str", "default": []},
             "_firewall": {"type": "bool", "default": False},
         },
         supports_check_mode=True,

@@ -26,12 +26,12 @@ import pytest
 from stories import firewalld
 from stories.earlier_release import Release, has_commit
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
-from stories.playing import LOGS, Ansible
+from stories.playing import LOGS, Ansible, Run
 from stories.watching import polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = os.environ.get("GUARD_LAB_NAME") or f"{LAB_NAME}-guard"
-RELEASE = "0ec0ab07"
+RELEASE = "5358c5bc"
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
 FULL_SIZE = "-M do -s 1396"
@@ -54,6 +54,26 @@ table inet filter {
 }
 """
 MARKING_SCRIPT = "iptables -w -t mangle -F OUTPUT; iptables -w -t mangle -A OUTPUT -d {subnet} -j MARK --set-mark 2"
+HOST_TABLE = "inet meshwork_encryption"
+MANGLE = "iptables -w -t mangle"
+OVERRULING = {
+    "MARK and ACCEPT": (
+        f"{MANGLE} -N own && {MANGLE} -A own -j MARK --set-mark 5 && {MANGLE} -A own -j ACCEPT && {MANGLE} -I OUTPUT -j own",
+        f"{MANGLE} -D OUTPUT -j own && {MANGLE} -F own && {MANGLE} -X own",
+        True,
+    ),
+    "a mark of nftables": (
+        "nft 'table ip own { chain out { type route hook output priority 0; meta mark set 6; }; }'",
+        "nft delete table ip own",
+        True,
+    ),
+    "a mark after that of the guard": (
+        "nft 'table ip own { chain out { type route hook output priority 2000; meta mark set 6; }; }'",
+        "nft delete table ip own",
+        False,
+    ),
+}
+"""How to add and remove rules that replace the mark of Docker, and whether the network still works with them."""
 LOCKDOWN = "iptables -w -F INPUT; iptables -w -A INPUT -p tcp --dport 22 -j ACCEPT; iptables -w -A INPUT -j DROP"
 DELETE_RULES = "sed s/^-A/-D/ | xargs -rL1 iptables -w -t mangle"
 IN_EACH_NETWORK = "for network in /run/docker/netns/*-*; do nsenter --net=$network nft {}; done"
@@ -75,7 +95,7 @@ pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has 
 
 @pytest.fixture(scope="module")
 def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
-    """A swarm that version 1.5.0 has created, with its guard."""
+    """A swarm that version 1.6.0 has created, with its guard."""
     lab = [str(LAB), "--name", NAME]
     run([*lab, "up", "--nodes", "2"], timeout=1200)
     try:
@@ -134,9 +154,9 @@ def await_reply(machines: Machines, ping: str) -> None:
 
 
 @contextmanager
-def knocking(machines: Machines, folder: Path) -> Iterator[dict[str, list[float]]]:
+def knocking(machines: Machines, folder: Path, ports: tuple[int, ...] = (2377, 7946, *LIMITED)) -> Iterator[dict[str, list[float]]]:
     """Try the closed ports from outside. After the block, the result has the times at which each one was open."""
-    targets = [f"{address}:{port}" for address in machines.addresses.values() for port in (2377, 7946, *LIMITED)]
+    targets = [f"{address}:{port}" for address in machines.addresses.values() for port in ports]
     targets += [f"fd97::{int(address.rpartition('.')[2]):x}:7946" for address in machines.addresses.values()]
     command = ["ip", "netns", "exec", machines.netns, sys.executable, "-I", str(Path(__file__).parent / "stories/knock.py"), *targets]
     accepted: dict[str, list[float]] = {}
@@ -272,19 +292,78 @@ def count_packets(machines: Machines, folder: Path) -> tuple[int, int]:
     return capture.count(ESP), capture.count(VXLAN)
 
 
-def test_a_running_swarm_gets_the_new_guard_without_a_gap(machines: Machines, ansible: Ansible, figures: list[str]) -> None:
-    """A table that the guard removed and added again would have a new handle."""
-    ping_commands(machines, "web")
-    tasks, list_tables = machines.tasks("web"), IN_EACH_NETWORK.format("-a list ruleset bridge")
-    tables = eventually(
-        lambda: machines.everywhere(list_tables), lambda found: str(found).count("meshwork_encryption") == 4, 60, "the tables"
-    )
-    with polled(machines, [OPEN], timeout=10, interval=0.3) as answers:
-        planned = ansible.playbook("site.yml", *EXTRA).succeeded().planned("firewall")
+@contextmanager
+def pinging(machines: Machines, folder: Path) -> Iterator[None]:
+    """Send ten packets a second across each encrypted network."""
+    with ExitStack() as stack:
+        for number, ping in enumerate(ping_commands(machines, "web")):
+            log = folder / f"ping{number}"
+            stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.1", log))
+            eventually(log.read_text, lambda text: "icmp_seq" in text, 60, "the first reply")
+        yield
+
+
+def test_a_running_swarm_gets_the_new_guard_without_a_gap(machines: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]) -> None:
+    blocking = "ip xfrm policy list action block"
+    with pinging(machines, tmp_path), captured(machines, tmp_path / "wire.pcap") as capture:
+        tasks = machines.tasks("web")
+        eventually(lambda: all(machines.everywhere(blocking).values()), bool, 60, "the policy of the old guard")
+        with polled(machines, [OPEN], timeout=10, interval=0.3) as answers:
+            planned = ansible.playbook("site.yml", *EXTRA).succeeded().planned("firewall")
     assert f"update {GUARD}" in str(planned)
-    assert machines.everywhere(list_tables) == tables
-    assert (answers.failed, machines.tasks("web")) == (0, tasks)
-    figures.append(f"update from 1.5.0 on Engine {machines.engine_versions()[0]}: {answers.total} requests, none lost")
+    assert (answers.failed, machines.tasks("web"), capture.count(VXLAN)) == (0, tasks, 0)
+    assert not any(machines.everywhere(blocking).values())
+    machines.everywhere(f"nft list table {HOST_TABLE}")
+    figures.append(f"update from 1.6.0 on Engine {machines.engine_versions()[0]}: {answers.total} requests, none lost")
+
+
+@pytest.mark.parametrize("name", OVERRULING)
+def test_no_rule_of_an_administrator_causes_cleartext(machines: Machines, tmp_path: Path, figures: list[str], name: str) -> None:
+    add, remove, still_works = OVERRULING[name]
+    with pinging(machines, tmp_path), captured(machines, tmp_path / "wire.pcap") as capture:
+        machines.shell(machines.manager, add)
+        try:
+            encrypted, _cleartext = count_packets(machines, tmp_path)
+        finally:
+            machines.shell(machines.manager, remove)
+    figures.append(f"{name}: {encrypted} ESP, {capture.count(VXLAN)} cleartext")
+    assert capture.count(VXLAN) == 0
+    assert (encrypted > 0) == still_works
+
+
+def test_a_flush_of_ipsec_is_an_outage_that_site_repairs(machines: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]) -> None:
+    """The unit of Libreswan runs these commands when it stops."""
+    with captured(machines, tmp_path / "wire.pcap") as capture:
+        with pinging(machines, tmp_path):
+            on_all_nodes(machines, "ip xfrm policy flush; ip xfrm state flush")
+            await_journal(machines, machines.manager, "the IPsec policies or states of Docker are missing")
+        assert count_packets(machines, tmp_path) == (0, 0)
+        dropped = sum(map(int, re.findall(r"packets (\d+)", machines.shell(machines.manager, f"nft list table {HOST_TABLE}"))))
+        planned = ansible.playbook("site.yml", *EXTRA, timeout=900).succeeded().planned("firewall")
+        ping_commands(machines, "web")
+    figures.append(f"a flush of IPsec and its repair: {dropped} dropped, {capture.count(VXLAN)} cleartext")
+    assert "has removed: IPsec" in str(planned)
+    assert dropped > 0
+    assert capture.count(VXLAN) == 0
+
+
+def test_a_deploy_limits_a_port_before_it_opens(machines: Machines, ansible: Ansible, tmp_path: Path) -> None:
+    def deploy(playbook: str, port: int, *arguments: str) -> Run:
+        admin = {"name": "admin", "image": "meshwork-lab:1", "publish": [f"{port}:8080"]}
+        limits = [*VARIABLES["swarm_published"], {"port": port, "sources": ["peers"]}]
+        variables = {**VARIABLES, "swarm_services": [admin], "swarm_published": limits}
+        return ansible.playbook(playbook, "-e", json.dumps(variables), *arguments)
+
+    selected = ("-e", "service=admin")
+    with knocking(machines, tmp_path, (9000, 9001)) as accepted:
+        assert "limit 9000/tcp to peers" in str(deploy("service.yml", 9000, *selected).succeeded().planned("firewall"))
+        deploy("site.yml", 9001, "--tags", "firewall,services").succeeded()
+        refused = deploy("rollback.yml", 9001, *selected)
+    assert accepted == {}
+    assert refused.returncode and refused.shows("from the limited port 9001/tcp to 9000/tcp")
+    assert "dport 9000" not in str(machines.everywhere("iptables -w -t mangle -S"))
+    machines.shell(machines.workers[0], f"curl -sf -m 10 http://{machines.addresses[machines.manager]}:9001")
+    machines.shell(machines.manager, "docker service rm admin")
 
 
 def test_the_mark_of_a_script_causes_no_lasting_cleartext(machines: Machines, tmp_path: Path, figures: list[str]) -> None:
@@ -307,6 +386,8 @@ def test_during_a_pause_the_doctor_and_the_role_see_a_later_mark(machines: Machi
     machines.shell(node, emergency_commands("Pause the guard", "iptables"))
     assert "meshwork_encryption" in machines.shell(node, IN_EACH_NETWORK.format("list tables"))
     machines.shell(node, "iptables -w -t mangle -A OUTPUT -p udp -j MARK --set-mark 4")
+    assert count_packets(machines, tmp_path)[1] == 0
+    machines.shell(node, f"nft delete table {HOST_TABLE}")
     assert count_packets(machines, tmp_path)[1] >= 5
     doctor = ansible.playbook("doctor.yml", *EXTRA, "-e", "doctor_watch_seconds=0")
     assert doctor.shows("sends the packets of encrypted networks in cleartext")
@@ -488,5 +569,7 @@ def test_the_guard_undoes_neither_a_rollback_nor_a_removal(machines: Machines, a
 
     ansible.module("all", "firewall", {"state": "absent", "backend": "iptables"}).succeeded()
     tables = IN_EACH_NETWORK.format("list tables")
-    left = machines.everywhere(f"iptables-save; {tables}; ls /usr/local/lib/meshwork-swarm; systemctl is-active {GUARD}", check=False)
+    left = machines.everywhere(
+        f"iptables-save; nft list tables; {tables}; ls /usr/local/lib/meshwork-swarm; systemctl is-active {GUARD}", check=False
+    )
     assert all("meshwork" not in text.lower() and text.endswith("inactive\n") for text in left.values()), left

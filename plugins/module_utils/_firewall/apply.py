@@ -22,9 +22,23 @@ from .apply_guard_setup import pause_guard, read_guard
 from .apply_iptables import Iptables
 from .apply_iptables_boot import restore_command
 from .apply_nftables import Nftables
-from .model import OPTIONS, Desired, Entry, Layer, parse_firewall
-from .plan import ABSENT, OUTPUT_TEXTS, PUBLISHED_TEXTS, SWARM_TEXTS, Backend, Observed, Requires, plan, replace_previous, with_current
+from .limits import without
+from .model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
+from .plan import (
+    ABSENT,
+    OUTPUT_TEXTS,
+    PUBLISHED_TEXTS,
+    SWARM_TEXTS,
+    Backend,
+    Observed,
+    Requires,
+    current_published,
+    plan,
+    replace_previous,
+    with_current,
+)
 from .read_backend import choose, nftables_file_warnings, previous_backends, read_active
+from .read_overlays import read_options_in_use
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
 from .ssh_guard import read_connection, ssh_problems
 
@@ -36,6 +50,10 @@ class HostBackend(Backend, Protocol):
         """Read the current rules. Raises CommandFailed."""
 
 
+REMOVED_LIMIT = (
+    "Port {}: the run removes its limit, so any client can reach a service that publishes it. "
+    "The list of limits is exact. To keep this one, add it to the list."
+)
 BACKENDS: Mapping[str, Callable[[Host], HostBackend]] = {
     "firewalld": Firewalld,
     "ufw": lambda host: Iptables(host, "ufw"),
@@ -56,6 +74,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._warn = warn
         self._missing: list[str] = []
         self._docker: DockerRules | None = None
+        self._removed_limits: list[Published] = []
         self._reloads = False
         self._pending = False
         self._options = options
@@ -85,13 +104,17 @@ class FirewallWork(Reconciliation[Observed]):
         previous = previous_backends(self._name, read_active(self._host)) if self._previous else ()
         others = {name: BACKENDS[name](self._host).read() for name in previous}
         installed = read_guard(self._host, bool(self._guard))
-        return replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
+        found = replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
+        if self._desired.present and None in (self._options["encrypted"], self._options["data_path_port"]):
+            return replace(found, in_use=read_options_in_use())
+        return found
 
     def plan(self, found: Observed) -> Plan[Observed]:
         """Plan the steps from the current to the requested rules."""
         self._missing = list(found.missing)
         if self._desired.present:
             self._desired = parse_firewall(with_current(self._options, found))
+            self._removed_limits = without(parse_published(current_published(found)), self._desired.published)
             found = replace(found, problems=found.problems or ssh_problems(self._desired, self._connection, self._starts))
         own = plan(self._desired, found, self._backend)
         self._reloads |= any(step.action == RELOAD for step in own.steps)
@@ -104,7 +127,8 @@ class FirewallWork(Reconciliation[Observed]):
         self._pending |= len(complete.steps) > len(planned.steps)
         complete = self._with_guard(self._with_corrections(complete))
         in_vain = [correction.describe() for correction in found.corrections if self._desired.present and not correction.lines]
-        return replace(complete, warnings=(*self._file_warnings, *in_vain, *self._warnings(found)))
+        opened = [] if complete.problems else [REMOVED_LIMIT.format(limit.subject) for limit in self._removed_limits]
+        return replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *self._warnings(found)))
 
     def _with_corrections(self, planned: Plan[Observed]) -> Plan[Observed]:
         """Move the rules of Docker that have no effect. A rollback leaves them there. A reload of firewalld removes them anyway."""
@@ -134,7 +158,7 @@ class FirewallWork(Reconciliation[Observed]):
         if self._options.get("keep_rules") and self._desired.present and not self._systemd:
             return (guard.NO_SYSTEMD_WARNING,)
         warnings = []
-        if self._guard and self._options["encrypted"]:
+        if self._guard and any(rule.subject == ESP for rule in self._desired.rules):
             if not found.guard.can_mark:
                 warnings.append(guard.NO_MARKS_WARNING)
             if self._active.docker:
@@ -177,6 +201,8 @@ class FirewallWork(Reconciliation[Observed]):
             "open_ports": open_to_all(docker.published | docker.published_in_ipv6, self._desired),
             "missing_packages": self._missing,
         }
+        if self._removed_limits:
+            results["_removed_limits"] = [limit.shown() for limit in self._removed_limits]
         if docker.user_rules:
             results["_user_rules"] = docker.user_rules
         return results

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import fcntl
+import json
 import os
 import signal
 import socket
@@ -15,6 +16,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
+from .._base.core.commands import RemoveFile, WriteFile
 from .._base.core.errors import SwarmError
 from .._base.kernel.namespaces import DOCKER_NAMESPACES
 from .._base.kernel.netfilter import RulesWatch
@@ -25,7 +27,8 @@ from .apply_guard_cleartext import block_cleartext, remove_block
 from .apply_guard_encryption import Encryption
 from .iptables_chain import SETS
 from .read_guard_tables import OF_HOST, OF_NETWORK
-from .read_lost_rules import StoredRules
+from .read_limits import LIMITS_FILE
+from .read_lost_rules import StoredRules, stored_limits
 from .read_overlays import read_ends
 
 TICK_SECONDS = 1.0
@@ -104,8 +107,17 @@ def repair(host: Host, encryption: Encryption) -> Iterator[str]:
                 yield step.description
             except SwarmError as error:
                 stored.errors.append(str(error))
+    _copy_limits(host, stored)
     if stored.errors:
         raise SwarmError("; ".join(stored.errors))
+
+
+def _copy_limits(host: Host, stored: StoredRules) -> None:
+    text = json.dumps({"published": stored_limits(stored.backends)})
+    if not stored.backends:
+        host.remove(RemoveFile(LIMITS_FILE))
+    elif host.read(LIMITS_FILE) != text:
+        host.write(WriteFile(LIMITS_FILE, text))
 
 
 def stop(host: Host, encryption: Encryption) -> Iterator[str]:

@@ -158,7 +158,7 @@ class Encryption:
                 with in_namespace(overlay.namespace):
                     nf_tables.delete_table(OF_NETWORK)
             elif overlay.marked:
-                yield f"network {overlay.network}: table {ENCRYPTION_TABLE} stays until Docker restarts, because the rule of Docker is missing"
+                yield f"network {overlay.network}: table {ENCRYPTION_TABLE} stays until Docker restarts, because its rule is missing"
         for path in SEEN_RULES.values():
             self._host.remove(RemoveFile(path))
 

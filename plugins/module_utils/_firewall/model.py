@@ -25,13 +25,14 @@ OPTIONS: dict[str, Any] = {
     "role": {"type": "str", "choices": ["manager", "worker", "edge"]},
     "peers": {"type": "list", "elements": "str"},
     "exclusive": {"type": "bool", "default": True},
-    "data_path_port": {"type": "int", "default": DATA_PATH_PORT},
-    "encrypted": {"type": "bool", "default": False},
+    "data_path_port": {"type": "int"},
+    "encrypted": {"type": "bool"},
     "vrrp": {"type": "bool"},
     "start_firewalld": {"type": "bool", "default": False},
     "block_others": {"type": "bool", "default": True},
     "persistent": {"type": "bool", "default": True},
-    "block_local_vxlan": {"type": "bool", "default": False},
+    "block_local_vxlan": {"type": "bool"},
+    "_only_limits": {"type": "bool", "default": False},
     "confirm_within": {"type": "int", "default": 0},
     "published": {
         "type": "list",
@@ -108,6 +109,13 @@ class Published:
     def subject(self) -> str:
         """The port as users write it: "8080/tcp"."""
         return f"{range_text(self.ports)}/{self.protocol}"
+
+    def shown(self) -> dict[str, Any]:
+        """Return the limit as an entry of the option `published`."""
+        sources = [source for family in FAMILIES for source in self.sources[family]]
+        if self.peers:
+            sources.append(PEERS)
+        return {"port": range_text(self.ports), "protocol": self.protocol, "sources": sources}
 
 
 def port_range(value: object) -> range:
@@ -189,6 +197,8 @@ def parse_firewall(options: Mapping[str, Any]) -> Desired:
     if options["state"] == "absent":
         return Desired(present=False, peers={4: (), 6: ()})
     port = options["data_path_port"]
+    if port is None:
+        port = DATA_PATH_PORT
     if not 1024 <= port <= 49151:
         raise InvalidOption("data_path_port", "a port from 1024 to 49151, as for `docker swarm init --data-path-port`", port)
     if port == GOSSIP_PORT:

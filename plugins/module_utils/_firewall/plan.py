@@ -6,11 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
 from .._base.core.plan import Plan, Problem, Step
+from .._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from .encryption_order import Correction
 from .guard import Guard
 from .model import ANY_SOURCE, ESP, FAMILIES, VRRP, Desired, Entry, Layer, in_order, is_address, range_text
@@ -22,7 +23,7 @@ class Observed:
 
     `runtime` is in force, `permanent` loads at boot. `missing` are packages that the backend needs, `problems` reasons why this host cannot
     be changed. Only the backend that created `reading` uses it. `previous` are other backends that still have rules of earlier runs.
-    `corrections` are for the rules of Docker that have no effect in their position.
+    `corrections` are for the rules of Docker that have no effect in their position. `in_use` has the options that Docker's networks need.
     """
 
     backend: str
@@ -34,6 +35,7 @@ class Observed:
     previous: Mapping[str, Observed] = field(default_factory=dict)
     guard: Guard = field(default_factory=Guard, compare=False)
     corrections: tuple[Correction, ...] = field(default=(), compare=False)
+    in_use: Mapping[str, Any] = field(default_factory=dict, compare=False)
 
 
 @dataclass(frozen=True)
@@ -52,25 +54,60 @@ def _sides(found: Observed) -> list[Mapping[int, Layer]]:
     return [side for backend in backends for side in (backend.runtime, backend.permanent)]
 
 
-def with_current(options: Mapping[str, Any], found: Observed) -> dict[str, Any]:
-    """Return the options, completed with current values that must stay.
+def _allowed(layers: Iterable[Layer]) -> list[str]:
+    return [entry.subject for layer in layers for entry in layer.entries or () if entry.verb == "allow"]
 
-    Without `published`, existing rules for published ports stay, and without `vrrp`, that for VRRP. With `exclusive` false, the current
-    peers stay, and ESP.
+
+def _data_path_port(allowed: Sequence[str]) -> int | None:
+    """Return the UDP port that is open for the peers besides that of the gossip."""
+    for subject in allowed:
+        port, _slash, protocol = subject.partition("/")
+        if protocol == "udp" and port.isdigit() and int(port) != GOSSIP_PORT:
+            return int(port)
+    return None
+
+
+def current_options(layers: Collection[Layer]) -> dict[str, Any]:
+    """Return the options that these rules show. A run keeps them unless it sets them."""
+    allowed = _allowed(layers)
+    return {
+        "data_path_port": _data_path_port(allowed),
+        "encrypted": ESP in allowed,
+        "vrrp": VRRP.subject in allowed,
+        "block_local_vxlan": any(layer.output for layer in layers),
+    }
+
+
+def last_options(found: Observed) -> dict[str, Any]:
+    """Return the options of the last run, from its rules. Empty if the backend has none."""
+    stored = [layer for layer in found.permanent.values() if not layer.empty]
+    layers = stored or list(found.runtime.values())
+    peers = [address for layer in layers for address in layer.peers or () if is_address(address)]
+    if not peers:
+        return {}
+    options = current_options(layers)
+    role = "worker" if options["data_path_port"] else "edge"
+    if f"{MANAGEMENT_PORT}/tcp" in _allowed(layers):
+        role = "manager"
+    blocks = any(entry.verb == "block" for layer in layers for entry in layer.entries or ())
+    return {**options, "role": role, "peers": peers, "block_others": blocks, "persistent": bool(stored)}
+
+
+def with_current(options: Mapping[str, Any], found: Observed) -> dict[str, Any]:
+    """Return the options, completed with what Docker uses and with the current rules.
+
+    With `exclusive` false, the current peers stay, and ESP.
     """
-    complete = dict(options)
-    if options.get("published") is None:
-        complete["published"] = current_published(found)
     layers = [layer for side in _sides(found) for layer in side.values()]
-    allowed = {entry.subject for layer in layers for entry in layer.entries or () if entry.verb == "allow"}
-    if options.get("vrrp") is None:
-        complete["vrrp"] = VRRP.subject in allowed
+    kept = {**current_options(layers), "published": current_published(found), **found.in_use}
+    complete = dict(options)
+    complete.update({name: value for name, value in kept.items() if options.get(name) is None})
     if options["exclusive"]:
         return complete
     removed = {address for layer in layers for address in layer.removed}
     current = [address for layer in layers for address in layer.peers or () if is_address(address) and address not in removed]
     complete["peers"] = [*(options["peers"] or ()), *current]
-    complete["encrypted"] = options["encrypted"] or ESP in allowed
+    complete["encrypted"] = options["encrypted"] or kept["encrypted"]
     return complete
 
 

@@ -13,6 +13,7 @@ import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
+from typing import Any
 
 from .._base.core.commands import Command, Commands, failed
 from .._base.core.errors import CommandFailed, SwarmError
@@ -37,6 +38,23 @@ _ZONES = re.compile(r"^-A INPUT -j INPUT_(POLICIES|ZONES)", re.MULTILINE)
 _JUMPS = re.compile(rf"insert rule (\S+) (\S+) (\S+) jump {nftables_table.NAME} ")
 
 
+def read_backends(host: Host) -> Iterator[tuple[str, Mapping[int, Layer]]]:
+    """Yield each backend with the rules that it loads at boot. Raises SwarmError."""
+    families = read_families(host)
+    if host.exists(apply_iptables_boot.WANTED_LINK):
+        yield "iptables", apply_iptables_boot.read_layers(host, families)[0]
+    if host.exists(apply_nftables_boot.LINKS[0]):
+        yield "nftables", apply_nftables_boot.read_layers(host, families, {})[0]
+    if host.exists(firewalld_policy.POLICY_FILE):
+        yield "firewalld", Firewalld(host).read_files(families).permanent
+
+
+def stored_limits(backends: Mapping[str, Mapping[int, Layer]]) -> list[dict[str, Any]]:
+    """Return the limits that load at boot, as the option `published`."""
+    layers = next(iter(backends.values()), {})
+    return current_published(Observed("", permanent=layers))
+
+
 class StoredRules:
     """The stored rules of this host.
 
@@ -51,12 +69,7 @@ class StoredRules:
         self.saved = {family: self._read_iptables(family) for family in families}
         self.backends: dict[str, Mapping[int, Layer]] = {}
         with self._noting_errors():
-            if host.exists(apply_iptables_boot.WANTED_LINK):
-                self.backends["iptables"] = apply_iptables_boot.read_layers(host, families)[0]
-            if host.exists(apply_nftables_boot.LINKS[0]):
-                self.backends["nftables"] = apply_nftables_boot.read_layers(host, families, {})[0]
-            if host.exists(firewalld_policy.POLICY_FILE):
-                self.backends["firewalld"] = Firewalld(host).read_files(families).permanent
+            self.backends.update(read_backends(host))
 
     @contextmanager
     def _noting_errors(self) -> Iterator[None]:

@@ -10,7 +10,7 @@ import os
 import re
 from collections.abc import Sequence
 from contextlib import closing, suppress
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from .._base.core.errors import SwarmError
 from .._base.engine.client import SOCKET
@@ -120,3 +120,15 @@ def read_encrypted_vnis() -> set[int]:
     overlays = read_overlays()
     encrypted = [network for network in read_networks() if network.encrypted] if overlays else []
     return {vni for overlay in overlays if network_of(overlay, encrypted) for vni in overlay.vnis}
+
+
+def read_options_in_use() -> dict[str, Any]:
+    """Return the options of the module `firewall` that the networks on this host need, without asking Docker."""
+    overlays = read_overlays()
+    options: dict[str, Any] = {}
+    for overlay in overlays:
+        if overlay.port:
+            options["data_path_port"] = overlay.port
+    if overlays and (read_ends() or any(overlay.marked for overlay in overlays)):
+        options["encrypted"] = True
+    return options

@@ -11,8 +11,8 @@ from collections.abc import Iterator, Sequence
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ...module_utils._diagnosis.evidence.read_own_rules import OwnRules
 from ...module_utils._firewall import guard
-from ...module_utils._firewall.model import FAMILIES, Published, parse_published
-from ...module_utils._firewall.nftables_parse import format_addresses, subnet_ranges
+from ...module_utils._firewall.limits import is_enforced
+from ...module_utils._firewall.model import parse_published
 from .._site.run import Run
 from .cases import RULES, Case
 from .model import HINT, NOT_CHECKED, Finding, Note, observed
@@ -38,7 +38,7 @@ def check_firewall(cluster: Cluster, run: Run) -> Iterator[Case]:
         if found["lost"] or found["fallback"]:
             yield Case(_lost(host.name, found), RULES, proven=True)
         stored = parse_published(found["published"])
-        opened = [limit.subject for limit in parse_published(options.get("published") or ()) if not _is_enforced(limit, stored)]
+        opened = [limit.subject for limit in parse_published(options.get("published") or ()) if not is_enforced(limit, stored)]
         if found["backends"] and options.get("block_others", True) and not found["blocks_others"]:
             opened.append("the ports of the swarm")
         if opened:
@@ -54,19 +54,6 @@ def firewall_notes(cluster: Cluster) -> Iterator[Note]:
         elif found.get("guard_stopped"):
             text = f"it does not run, so a reload of the firewall can end the encryption. Run `systemctl enable --now {guard.NAME}`"
             yield Note(HINT, host.name, guard.NAME, text)
-
-
-def _is_enforced(limit: Published, stored: Sequence[Published]) -> bool:
-    """Return whether the stored rules limit the port, and admit no other client."""
-    for rule in stored:
-        if rule.subject == limit.subject and (limit.peers or not rule.peers):
-            return all(_covers(limit.sources[family], rule.sources[family]) for family in FAMILIES)
-    return False
-
-
-def _covers(allowed: Sequence[str], admitted: Sequence[str]) -> bool:
-    """Return whether the allowed subnets cover the admitted ones. nftables merges adjacent subnets, so the texts can differ."""
-    return format_addresses(subnet_ranges([*allowed, *admitted])) == format_addresses(subnet_ranges(allowed))
 
 
 def _lost(host: str, found: OwnRules) -> Finding:

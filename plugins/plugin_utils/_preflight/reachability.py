@@ -140,14 +140,16 @@ def _other_network(preflight: Preflight, separated: set[tuple[Peer, Peer]]) -> P
 
 
 def _dropped_esp(preflight: Preflight) -> Iterator[PreflightProblem]:
-    """Find ESP that arrived at a host, but did not pass its own firewall."""
+    """Find ESP that arrived at a host, but did not pass its own firewall, or that its rules would drop."""
     hosts = []
     for name, facts in preflight.facts.items():
         arrived = {source for source, ports in facts["arrived"].items() if ESP in ports}
-        if "accepted" in facts and arrived.difference(facts["accepted"]):
+        if facts.get("_drops_esp") or arrived.difference(facts.get("accepted", arrived)):
             hosts.append(name)
     if hosts:
         text = f"the firewall on {name_hosts(hosts, len(preflight.facts))} drops ESP (IP protocol 50), which encrypted networks need"
-        yield PreflightProblem(
-            text, "Run the playbook site with `--tags host,firewall -e firewall_encrypted=true`, or allow it in your own rules"
+        fix = (
+            "Run the role firewall with `firewall_encrypted: true` on all nodes, or the playbook site with "
+            "`--tags host,firewall -e firewall_encrypted=true`. Or allow ESP in your own rules"
         )
+        yield PreflightProblem(text, fix)

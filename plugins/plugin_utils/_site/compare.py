@@ -22,6 +22,7 @@ from .._hosts.visibility import read_view, show_view
 from .encryption import newly_encrypted
 from .floating import share
 from .join_addresses import ADDRESSES, join_problems
+from .limits import limit_requests
 from .local_hosts import with_local_hosts
 from .networks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
 from .node_names import identities
@@ -140,6 +141,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
         defined={str(network["name"]): defined_network(network) for network in networks if network.get("attachable")},
         new_udp_ports=[port.published for port in added if (port.protocol, port.mode) == ("udp", "ingress")],
+        limits=limit_requests(run, live) if deploys else [],
         newly_encrypted=newly_encrypted(run, live),
         of_stacks=names(stack_networks(acting)),
         floating=share(run, run.site.groups.hosts),
@@ -172,6 +174,8 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
             includes.append({"role": "images", "tasks": "resolve"})
     if view["new_hosts"] and run.selects("cluster") and waiting_services(run, hosts.manager):
         includes.append({"role": "cluster", "tasks": "read_data"})
+    if hosts.limits:
+        includes.append({"role": "firewall", "tasks": "read_limits"})
     if joins or encrypts:
         includes.append({"role": "preflight", "tasks": "hosts" if at_once else "background"})
     return includes

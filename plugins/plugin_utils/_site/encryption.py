@@ -49,7 +49,17 @@ def member_options(run: Run) -> Json:
     if not run.hosts.newly_encrypted:
         return {"_members": NO_PORTS}
     opens = run.selects("firewall") if run.in_site else bool(run.own.raw.get("ansible_check_mode"))
-    return {"_members": ESP, "_firewall": not opens}
+    options: Json = {"_members": ESP, "_firewall": not opens}
+    tested = {peer["address"] for peer in run.hosts.preflight_peers}
+    untested = [address for address in run.hosts.node_addresses if address not in tested]
+    if untested and _left_out(run):
+        options["_untested"] = untested
+    return options
+
+
+def _left_out(run: Run) -> list[str]:
+    """Return the nodes that are not in the run."""
+    return [*(name for name in run.site.groups.hosts if name not in run.active), *run.hosts.unlisted]
 
 
 def unrelated_checks(run: Run) -> list[str]:
@@ -60,8 +70,7 @@ def unrelated_checks(run: Run) -> list[str]:
 
 def untested_hosts(run: Run) -> list[str]:
     """Return a warning if the test of ESP left out hosts."""
-    left_out = [name for name in run.site.groups.hosts if name not in run.active]
-    left_out += run.hosts.unlisted
+    left_out = _left_out(run)
     if not (left_out and run.hosts.newly_encrypted):
         return []
     return [

@@ -21,6 +21,8 @@ from . import (
     hosts,
     ingress,
     jobs,
+    limits,
+    moved_ports,
     network_test,
     networks,
     one_manager,
@@ -75,7 +77,9 @@ TASKS = {
     "host": Task(hosts.kernel, hosts.kernel_problems),
     "gwbridge": Task(hosts.gwbridge, after=hosts.after_gwbridge),
     "drained_gwbridge": Task(hosts.drained_gwbridge),
-    "firewall": Task(hosts.firewall, hosts.firewall_problems, hosts.after_firewall),
+    "firewall": Task(moved_ports.firewall_with_old_limits, hosts.firewall_problems, hosts.after_firewall),
+    "read_limits": Task(limits.limit_options, after=limits.after_check, reads=True),
+    "limits": Task(limits.limit_options),
     "docker_rules": Task(hosts.docker_rules, after=hosts.after_docker_rules),
     "image_references": Task(services.image_references, reads=True),
     "images": Task(services.images),
@@ -180,6 +184,7 @@ PHASES = (
     Phase("gwbridge", "host", "gwbridge", "gwbridge"),
     Phase("read_again", "live_manager", "main", follows=("engine", "gwbridge")),
     Phase("firewall", "firewall", "apply", "firewall"),
+    Phase("limits", "firewall", "limits", manager=True, tags=("services", "stacks")),
     # the live manager can have failed in these phases
     Phase("choose_again", "live_manager", "view", follows=("host", "firewall")),
     Phase("images", "images", "apply", "images", tags=IMAGE_TAGS),
@@ -223,6 +228,7 @@ PHASES = (
     Phase("volume_backups", "volume_backups", "main", "_volume_backups"),
     Phase("await_services", "services", "await", manager=True),
     Phase("await_stacks", "stacks", "await", manager=True),
+    Phase("old_limits", "firewall", "old_limits", follows=("firewall",)),
     Phase("floating_holders", "floating", "check", follows=("floating", "firewall", "nodes", "ingress", "services", "stacks")),
 )
 BY_NAME = {phase.name: phase for phase in PHASES}

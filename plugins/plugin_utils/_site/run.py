@@ -51,6 +51,8 @@ class Hosts:
     mounts: bool = False
     new_udp_ports: Sequence[int] = ()
     """The UDP ports that the routing mesh does not have yet."""
+    limits: Sequence[Mapping[str, Any]] = ()
+    """The limits of published ports that nodes can lack. See `Request` in limits.py."""
     newly_encrypted: Sequence[str] = ()
     """The encrypted networks that a swarm of several nodes does not have yet."""
     preflight_peers: Sequence[Json] = ()

@@ -60,6 +60,7 @@ argument_specs:
         description:
           - Published ports, and the only clients that can reach them. The default is C(swarm_published).
           - The list is exact, and an empty list removes all limits. If neither variable is set, existing limits stay.
+        aliases: [swarm_published]
         type: list
         elements: dict
         options:

@@ -11,9 +11,8 @@ from typing import Any, TypedDict
 from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
 from ..._firewall import guard
-from ..._firewall.plan import Observed, current_published
 from ..._firewall.read_guard_tables import drops_cleartext
-from ..._firewall.read_lost_rules import FALLBACK, StoredRules
+from ..._firewall.read_lost_rules import FALLBACK, StoredRules, stored_limits
 from ..._firewall.read_overlays import read_overlays
 
 
@@ -46,7 +45,7 @@ def read_own_rules(host: Host) -> OwnRules:
         uses_fallback = not repairs and any(f"-j {FALLBACK.name}" in text for text in stored.saved.values())
         return OwnRules(
             backends=list(stored.backends),
-            published=current_published(Observed("", permanent=layers)),
+            published=stored_limits(stored.backends),
             blocks_others=blocks_others,
             lost=bool(repairs),
             fallback=uses_fallback,

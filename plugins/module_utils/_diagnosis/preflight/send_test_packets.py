@@ -18,6 +18,7 @@ from typing import Any
 
 from ..._base.kernel import netlink
 from ..._base.kernel.host_network import IP_MTU
+from ..._base.system.host import Host
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ..._networks.connectivity.packets import UNUSED_SPI
 from ..._networks.connectivity.send_requests import IP_MTU_DISCOVER, IP_PMTUDISC_PROBE
@@ -44,6 +45,10 @@ def exchange_with_firewall(params: Mapping[str, Any]) -> dict[str, Any]:
         found = exchange_packets(params)
         while select.select([receiver], [], [], 0)[0]:
             accepted.add(receiver.recvfrom(LENGTH)[1][0])
+    if params.get("_untested"):
+        from .read_esp_rules import drops_esp
+
+        found["_drops_esp"] = drops_esp(params, Host())
     return {**found, "accepted": sorted(accepted)}
 
 

@@ -13,7 +13,9 @@ from ..._base.core.errors import EngineUnreachable, MissingLibrary
 from ..._base.core.read_masking import mask_in_output
 from ..._base.engine import client
 from ..._base.engine.plain import reading_engine
+from ..._base.system.host import Host
 from ..._cluster.membership.read_interfaces import interfaces
+from ..._firewall.read_limits import read_limits
 from ..._networks.definitions.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ..._networks.definitions.read_overlays import overlays, with_services
 from ..._services.spec.read_listeners import read_listeners, read_published
@@ -67,6 +69,7 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
         cluster[DATA] = read_bound_services(engine)
     if PORTS in gather and cluster["membership"]["live_manager"]:
         cluster["_published"] = read_published(engine)
+        cluster["_limits"] = read_limits(Host())
     if RELEASES in gather and cluster["membership"]["live_manager"]:
         from .read_releases import read_releases
 

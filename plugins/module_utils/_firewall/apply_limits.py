@@ -1,0 +1,84 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module `firewall` for a deploy: it adds the limits of the ports that the deploy publishes, and changes no other rule."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from .._base.core.plan import Plan, Problem
+from .._base.system.host import Host
+from .apply import FirewallWork
+from .apply_firewalld import RELOAD
+from .apply_guard_setup import pause_guard
+from .limits import is_enforced, without
+from .model import parse_firewall, parse_published
+from .plan import Observed, current_published, last_options, plan
+from .read_limits import read_limits
+from .read_lost_rules import read_backends, stored_limits
+from .read_published_ports import GWBRIDGE
+
+NEEDS_ROOT = "only root can change the firewall"
+
+
+class LimitsWork(FirewallWork):
+    """Takes all options but `published` from the current rules. A host without rules gets only the limits."""
+
+    def __init__(self, options: Mapping[str, Any], host: Host) -> None:
+        super().__init__(options, host)
+        self._limits = parse_published(options["published"])
+        self._lacks: list[str] = []
+
+    def plan(self, found: Observed) -> Plan[Observed]:
+        """Plan the limits that are not in force."""
+        current = parse_published(current_published(replace(found, permanent={})))
+        lacking = [limit for limit in self._limits if not is_enforced(limit, current)]
+        self._lacks = [limit.subject for limit in lacking]
+        if not lacking:
+            return Plan(before=found, after=found)
+        last = last_options(found)
+        unchanged = {**self._options, **last, "published": [limit.shown() for limit in current]}
+        if found.previous or (last and plan(parse_firewall(unchanged), found, self._backend).steps):
+            return _refused(found, "its rules differ from those of the last run of the role firewall")
+        limits = [*without(current, lacking), *lacking]
+        self._options = {**unchanged, "published": [limit.shown() for limit in limits]}
+        planned = super().plan(replace(found, corrections=(), in_use={}))
+        if found.missing or any(step.action == RELOAD for step in planned.steps):
+            return _refused(found, "the role firewall has not run on this host")
+        return replace(planned, warnings=())
+
+    def results(self, state: Observed) -> Mapping[str, Any]:
+        """Return the limits that the host lacked."""
+        return {"_lacks": self._lacks, "confirmation_pending": self._pending}
+
+
+def _refused(found: Observed, reason: str) -> Plan[Observed]:
+    problem = Problem("firewall", reason, "a deploy only adds limits")
+    return Plan(before=found, after=found, problems=(problem,))
+
+
+def can_limit(host: Host) -> bool:
+    """Return whether this user can change the rules, and the host is a node."""
+    return os.geteuid() == 0 and host.exists(GWBRIDGE)
+
+
+def check_limits(options: Mapping[str, Any], host: Host) -> dict[str, Any]:
+    """Return the result of a run that cannot change the rules. Raises SwarmError."""
+    if not host.exists(GWBRIDGE):
+        return {"_lacks": []}
+    # only root can read the files of firewalld
+    stored = parse_published(read_limits(host) or stored_limits(dict(read_backends(host))))
+    lacks = [limit.subject for limit in parse_published(options["published"]) if not is_enforced(limit, stored)]
+    return {"_lacks": lacks, "_error": NEEDS_ROOT if lacks else ""}
+
+
+def build_limits(module: Any) -> LimitsWork:
+    """Return the work of the module on this host."""
+    if not module.check_mode:
+        pause_guard()
+    return LimitsWork(module.params, Host())
