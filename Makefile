@@ -235,7 +235,7 @@ molecule-ha: venv lab-down ## run molecule/ha on a lab with five nodes: failures
 .PHONY: test
 test: venv system ## run the tests of CI: lint-quick, unit, molecule and the story of a swarm's life
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
-	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test
+	@LAB_NAME=$(TEST_LAB) REQUIRE_PROGRAMS=1 .venv/bin/python tests/bin/suite.py test
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
 
 .PHONY: test-release

@@ -8,6 +8,7 @@ from __future__ import annotations
 import gc
 import ipaddress
 import os
+import shutil
 import socket
 import sys
 from pathlib import Path
@@ -68,8 +69,19 @@ for each in ("connect", "connect_ex", "sendto"):
 
 def pytest_configure(config: pytest.Config) -> None:
     """Ignore the constants of the source code, which Hypothesis uses as examples. Each change of the code would change the examples."""
+    config.addinivalue_line("markers", "programs(*names): the test needs these programs")
     if config.getoption("--hypothesis-profile") != "random":
         providers.is_local_module_file = lambda _path: False
+
+
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Skip a test whose programs are missing. `make test` has installed them, so there it fails."""
+    needed = [name for marker in item.iter_markers("programs") for name in marker.args]
+    missing = ", ".join(name for name in needed if not shutil.which(name))
+    if missing and os.environ.get("REQUIRE_PROGRAMS"):
+        pytest.fail(f"not installed: {missing}. Add the package to requirements/debian.txt.", pytrace=False)
+    if missing:
+        pytest.skip(f"not installed: {missing}")
 
 
 def pytest_collection_finish() -> None:

@@ -296,7 +296,7 @@ docker_rules:
 missing_docker_rules:
   description:
     - Rules of Docker that were missing before the change. These are ports of the routing mesh, V(isolation), V(encryption) and
-      V(forwarding), the jumps to its chains.
+      V(forwarding), the jumps to its chains. V(IPsec) stands for the policies and states of encrypted networks.
     - A reload of firewalld removes rules of Docker. Those of encryption return only with O(keep_rules), or when Docker restarts.
       Engines from 29.0.0 on restore the others within seconds, and older ones only some of them.
   type: list

@@ -568,8 +568,6 @@ def test_the_guard_undoes_neither_a_rollback_nor_a_removal(machines: Machines, a
     assert "dport 7777" not in machines.shell(machines.manager, "iptables-save")
 
     ansible.module("all", "firewall", {"state": "absent", "backend": "iptables"}).succeeded()
-    tables = IN_EACH_NETWORK.format("list tables")
-    left = machines.everywhere(
-        f"iptables-save; nft list tables; {tables}; ls /usr/local/lib/meshwork-swarm; systemctl is-active {GUARD}", check=False
-    )
+    tables = "nft list tables; " + IN_EACH_NETWORK.format("list tables")
+    left = machines.everywhere(f"iptables-save; {tables}; ls /usr/local/lib/meshwork-swarm; systemctl is-active {GUARD}", check=False)
     assert all("meshwork" not in text.lower() and text.endswith("inactive\n") for text in left.values()), left

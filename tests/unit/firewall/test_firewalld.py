@@ -261,5 +261,6 @@ def test_the_rule_for_local_vxlan_is_a_direct_rule(host: Any, firewalld: Any, op
         for family in (4, 6)
     ]
     assert descriptions(run(host, {**options, "block_local_vxlan": True})) == []
-    run(host, options)
+    assert descriptions(run(host, options)) == []
+    run(host, {**options, "block_local_vxlan": False})
     assert firewalld.direct == before

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import ctypes
 import os
-import shutil
 import subprocess
 from collections.abc import Iterator
 from typing import Any
@@ -17,6 +16,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command, Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.netfilter import RulesWatch
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.read_esp_rules import drops_esp
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_iptables_boot
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard import OWN_WORDS
 
@@ -24,11 +24,14 @@ from .test_encryption_order import DOCKER, DROP
 from .test_guard import apply, repaired
 
 NEW_NETWORK = 0x40000000
-USABLE = os.geteuid() == 0 and all(map(shutil.which, ("nft", "iptables-nft", "ipset")))
 CLOSED = "nft 'add table inet own; add chain inet own input { type filter hook input priority 0; policy drop; }'"
 BANS = "nft 'add set inet own bans { type ipv4_addr; }; add element inet own bans { 203.0.113.1 }'"
 
-pytestmark = [pytest.mark.namespaces, pytest.mark.skipif(not USABLE, reason="needs root, nft, iptables and ipset")]
+pytestmark = [
+    pytest.mark.namespaces,
+    pytest.mark.skipif(os.geteuid() != 0, reason="needs root"),
+    pytest.mark.programs("ip", "nft", "iptables-nft", "ipset"),
+]
 
 
 def shell(line: str) -> str:
@@ -146,3 +149,15 @@ def test_a_ban_starts_no_check(node: Any, options: dict[str, Any], change: str, 
     before = watch.fingerprint()
     shell(change)
     assert (watch.fingerprint() != before) == noticed
+
+
+@pytest.mark.parametrize(("backend", "closing"), [("iptables", "iptables -P INPUT DROP"), ("nftables", CLOSED)])
+def test_the_rules_show_whether_esp_passes(node: Any, options: dict[str, Any], backend: str, closing: str) -> None:
+    own = {"name": "m1", "address": "10.9.0.11", "data_path": "10.9.0.11", "manager": True, "member": True}
+    params = {"own": "m1", "peers": [own], "data_path_port": 4789, "_untested": ["10.9.0.12"]}
+    assert not drops_esp(params, Host())
+    shell(closing)
+    apply(node, options, backend=backend, encrypted=False)
+    assert drops_esp(params, Host())
+    apply(node, options, backend=backend, encrypted=True)
+    assert not drops_esp(params, Host())

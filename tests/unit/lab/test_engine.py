@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
@@ -26,7 +25,7 @@ def test_only_a_lab_with_an_engine_has_a_second_disk() -> None:
     assert added == {f"ubd1r={other.folder}/engine.img"}
 
 
-@pytest.mark.skipif(not shutil.which("debugfs"), reason="e2fsprogs is not installed")
+@pytest.mark.programs("debugfs")
 def test_the_disk_has_the_content_of_linked_programs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(state, "STATE_ROOT", tmp_path)
     lab = state.Lab("one", state.Options(engine=str(tmp_path / "docker")), "", {})
