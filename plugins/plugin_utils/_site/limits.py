@@ -134,8 +134,9 @@ def _obstacle(run: Run, answer: Mapping[str, Any]) -> str:
         return "the host is unreachable"
     if answer.get("failed"):
         return str(answer.get("msg"))
-    is_excluded = answer["firewall_request"]["host"] not in run.targeted and run.own.raw.get("ansible_limit")
-    if answer.get("_lacks") and is_excluded:
+    host = answer["firewall_request"]["host"]
+    may_change = run.own_play.allows(host) if run.own_play else host in run.targeted
+    if answer.get("_lacks") and not may_change:
         return "--limit excludes the host"
     return str(answer.get("_error") or "")
 

@@ -22,6 +22,7 @@ from .._preflight.hosts import REGISTERED
 from .._runtime.messages import without_positions
 from . import cluster, engine, hosts, networks, volumes
 from .groups import CHOICE_VARIABLE
+from .moved_ports import old_limits, plan_limits
 from .node_names import node_names
 from .one_manager import deploy_warnings
 from .phases import PHASES, selected
@@ -62,7 +63,7 @@ def whole_plan(run: Run) -> SitePlan:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
     if manager and manager not in results:
         warnings.append(no_manager_warning(manager))
-    for found in (_plan_members(run, plans), _plan_nodes(run, plans), volumes.loose_databases(run, plans)):
+    for found in (_plan_members(run, plans), _plan_nodes(run, plans), volumes.loose_databases(run, plans), plan_limits(run, plans)):
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
     # with a mistake in a variable, its networks can be incomplete
@@ -110,6 +111,7 @@ def _other_phases(run: Run) -> list[str]:
         "first_images": images and not run.live_manager,
         "choose_again": len(run.view["managers"]) > 1,
         "moved_images": images,
+        "old_limits": any(old_limits(run, name) for name in run.active),
         "udp_flows": bool(run.hosts.new_udp_ports),
         "floating_holders": bool(run.hosts.floating) and not run.selection,
         "compare_local_networks": not run.selection and networks.uses_local_networks(run),

@@ -25,7 +25,7 @@ from .._operations import (
     restarts,
     turns,
 )
-from .._site import cluster, compare, engine, floating, hosts, network_test, networks, one_manager, role_timers, services
+from .._site import cluster, compare, engine, floating, hosts, limits, network_test, networks, one_manager, role_timers, services
 from .._site.run import Run
 from .._verify import role as verify
 from . import own_play
@@ -58,6 +58,7 @@ DECISIONS: Mapping[str, Callable[[Run], Json]] = {
     "gwbridge_members": hosts.gwbridge_members,
     "gwbridge_replacements": restarts.gwbridge,
     "firewall_restart": restarts.firewall,
+    "limits": limits.verdict,
     "backup_manager": restarts.backup_manager,
     "backup_restart": restarts.backup,
     "storage": turns.storage,

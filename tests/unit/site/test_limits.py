@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import encryption, limits, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import OwnPlay
 from fakes.site import report, run_of
 
 NODES = [{"id": f"n{number}", "address": f"10.0.0.{number}", "hostname": "", "role": "worker", "state": "ready"} for number in (1, 2)]
@@ -46,10 +47,12 @@ def test_which_nodes_a_run_asks(swarm: Any, options: Any, asked: list[str]) -> N
     assert [request["host"] for request in run_with(swarm, {}, **options).hosts.limits] == asked
 
 
-def verdict(swarm: Any, answers: Any, **variables: Any) -> Any:
+def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> Any:
     requests = run_with(swarm, variables, **ROLE).hosts.limits
     results = [{**answer, "firewall_request": request} for answer, request in zip(answers, requests, strict=True)]
-    return limits.verdict(run_with(swarm, {**variables, limits.CHECKED: {"results": results}}, **ROLE))
+    return limits.verdict(
+        run_with(swarm, {**variables, limits.CHECKED: {"results": results}}, own_play=OwnPlay("services", limit=allowed), **ROLE)
+    )
 
 
 @pytest.mark.parametrize(
@@ -70,7 +73,7 @@ def test_a_run_stops_only_if_it_would_open_the_port(swarm: Any, answers: Any, ki
 
 
 def test_a_host_outside_of_the_limit_does_not_change() -> None:
-    (problem,) = verdict({}, [LACKS, LACKS], ansible_limit="m1")["problems"]
+    (problem,) = verdict({}, [LACKS, LACKS], allowed=["m1"])["problems"]
     assert problem.startswith("w1: swarm_published limits 9000/tcp, but this run cannot set the limit: --limit excludes")
 
 
