@@ -22,7 +22,7 @@ options:
     description: What to do.
     type: str
     required: true
-    choices: [admit, first_start, hold, locate, note, service, temporary]
+    choices: [admit, first_start, hold, jobs, locate, note, service, temporary]
   state:
     description:
       - With V(service), whether the service is stopped, or runs on the new or the old data.

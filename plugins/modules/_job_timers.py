@@ -45,6 +45,9 @@ options:
     description: Whether the run removes the other services that this collection created.
     type: bool
     default: false
+  exclusive_team:
+    description: Limits O(exclusive) to the services of this team.
+    type: str
   only_listed:
     description: Change only the timers of O(schedules) and O(unscheduled).
     type: bool

@@ -217,6 +217,10 @@ options:
     type: list
     elements: str
     default: []
+  _removals:
+    description: Private. The services that the run removes later. A job among them is removed before its network is replaced.
+    type: dict
+    default: {}
   planned_services:
     description:
       - Services that a later task of the same play changes, each with the list of its networks after that. The list of a removed service is

@@ -15,13 +15,18 @@ from types import SimpleNamespace
 @contextmanager
 def receiver():
     """Yield an object with the `url`, the `requests` so far, and the `statuses` of the next answers."""
-    state = SimpleNamespace(requests=[], statuses=[])
+    state = SimpleNamespace(requests=[], statuses=[], location="/login")
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self):
             body = self.rfile.read(int(self.headers["Content-Length"])).decode()
             state.requests.append(SimpleNamespace(path=self.path, body=body, headers=self.headers))
             self.send_response(state.statuses.pop(0) if state.statuses else 200)
+            self.send_header("Location", state.location)
+            self.end_headers()
+
+        def do_GET(self):
+            self.send_response(200)
             self.end_headers()
 
         def log_message(self, *_arguments):

@@ -32,7 +32,10 @@ def plan_entries(
         lists[kind] = [options for stack in stacks for options in getattr(stack, kind)]
         names[kind] = [options["name"] for options in lists[kind]]
     later = {"services_updated_later": names["services"]}
-    entries = [_entry("networks", {"networks": lists["networks"]})]
+    networks: Json = {"networks": lists["networks"]}
+    if pruned:
+        networks["_removals"] = {"pruned": list(pruned), "kept": names["services"]}
+    entries = [_entry("networks", networks)]
     entries += [_entry(kind, {kind: lists[kind], **later}) for kind in CONTENTS]
     earlier = planned or {}
     new: Json = {}

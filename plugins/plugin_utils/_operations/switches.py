@@ -17,7 +17,7 @@ from ...module_utils._backups.restic.job import DRILL, RESTORE
 from ...module_utils._backups.restore_and_move.model import MOVE, UNDO
 from ...module_utils._base.core.table import Json
 from .switch_steps import Operation, Step, StepFailed, Steps, checks, show, with_cleanup
-from .switching import find_service, give_up, switch_data
+from .switching import find_service, give_up, switch_data, wait_for_jobs
 
 KEEP_ANYWAY = "To keep the new data although a check fails, repeat the run with -e swarm_compare=false."
 
@@ -60,22 +60,23 @@ def _move(operation: Operation) -> Steps:
     if operation.check_mode:
         # a real run checks this when it prepares the node
         yield operation.on_node("Check that the new node can take the data", location["target"]["host"], "check", reads=True, plan=plan)
-    yield show("Show the plan", changes=operation.check_mode and location["moves"], msg=planned["lines"])
+    yield show("Show the plan", changes=operation.check_mode and location["moves"], msg=[*planned["lines"], *found.get("job_lines", ())])
     if operation.check_mode:
         return {}
     cleanup = [operation.on_node("Remove the archives", host, "clean", changes=False, plan=plan) for host in planned["hosts"]]
-    replaced = yield from with_cleanup(_move_data(operation, plan), cleanup)
+    replaced = yield from with_cleanup(_move_data(operation, found, plan), cleanup)
     # the copy is identical, and a return to the old node would lose what clients have written meanwhile
     yield checks("Compare with the baseline", "compare")
     return (yield show("Show the result", result=[*planned["result"], *replaced.get("lines", ())]))
 
 
-def _move_data(operation: Operation, plan: Json) -> Steps:
+def _move_data(operation: Operation, found: Json, plan: Json) -> Steps:
     switch = plan["switch"]
     # this also rolls back a switch that an interrupted run has left half done
     yield operation.on_node("Prepare the new node", switch["target"]["host"], "prepare", changes=switch["moves"], plan=plan)
     if not switch["moves"]:
         return (yield operation.service("Start the service if an interrupted run has stopped it", "old", switch))
+    yield from wait_for_jobs(operation, found)
     replaced = yield from switch_data(operation, switch, _copy(operation, plan))
     yield operation.data("Keep the copy", "confirm", switch)
     return replaced
@@ -92,7 +93,13 @@ class _Restore:
     """A restore, a drill or an undo that knows the nodes of its service."""
 
     operation: Operation
-    location: Json
+    found: Json
+    """The result of `find_service`."""
+
+    @property
+    def location(self) -> Json:
+        location: Json = self.found["location"]
+        return location
 
     def step(self, title: str, step: str, host: str = "", **options: Any) -> Step:
         """Build a step, by default for the node that gets the data."""
@@ -115,7 +122,7 @@ class _Restore:
 def _drill(operation: Operation) -> Steps:
     """Yield the steps of a drill. None of them stops a service or replaces data."""
     found = yield from find_service(operation)
-    restore = _Restore(operation, found["location"])
+    restore = _Restore(operation, found)
     planned = yield from _plan(restore)
     if operation.check_mode:
         return {}
@@ -133,7 +140,7 @@ def _restore(operation: Operation) -> Steps:
     reverted = found.get("reverted") or {}
     if (reverted.get("purpose"), reverted.get("backup")) == (RESTORE, request.backup):
         operation = replace(operation, restore=replace(request, is_rolled_back=True))
-    restore = _Restore(operation, found["location"])
+    restore = _Restore(operation, found)
     planned = yield from _plan(restore)
     if operation.check_mode:
         return {}
@@ -146,7 +153,7 @@ def _restore(operation: Operation) -> Steps:
 def _first_start(operation: Operation) -> Steps:
     """Yield the steps by which site restores a new service. They keep data that the node has."""
     found = yield from find_service(operation)
-    restore = _Restore(operation, found["location"])
+    restore = _Restore(operation, found)
     planned = yield from _plan(restore)
     finished: Json = {}
     if "plan" in planned:
@@ -171,7 +178,7 @@ def _plan(restore: _Restore) -> Steps:
             if not failure.result.get("is_lost"):
                 raise
     planned = yield restore.step("Choose the data", "plan", reads=True)
-    yield show("Show the plan", changes=restore.operation.check_mode, msg=planned["lines"])
+    yield show("Show the plan", changes=restore.operation.check_mode, msg=[*planned["lines"], *restore.found.get("job_lines", ())])
     return planned
 
 
@@ -207,6 +214,8 @@ def _replace(restore: _Restore, plan: Json) -> Steps:
     built = yield from _build(restore, plan)
     lines = list(built["lines"])
     switch = built.get("switch")
+    if switch or plan["loads_into_service"]:
+        yield from wait_for_jobs(operation, restore.found)
     if switch:
         replaced = yield from switch_data(operation, switch)
         lines += replaced["lines"]

@@ -37,6 +37,7 @@ def find_service(operation: Operation) -> Steps:
     """Find the service, and end the switch of an interrupted run.
 
     Returns its `location`, the switch that is still `interrupted` in check mode, and the cause of one that is `reverted`.
+    If jobs use the service, `job_lines` has a line for each one that runs.
     """
     request = operation.location
     found = yield operation.on_manager("Find the service and its data", "locate", reads=True, request=asdict(request))
@@ -55,7 +56,14 @@ def find_service(operation: Operation) -> Steps:
     found = yield operation.on_manager("Find the service again", "locate", reads=True, request=asdict(request))
     if ended and not operation.restore.keeps_data:
         yield checks("Note what answers on the earlier data", "note")
-    return {"location": found["location"], "reverted": switch["cause"] if ended else {}}
+    return {**found, "interrupted": None, "reverted": switch["cause"] if ended else {}}
+
+
+def wait_for_jobs(operation: Operation, found: Json) -> Steps:
+    """Wait for the jobs that use the service. One can have started since `find_service`."""
+    if "job_lines" in found:
+        yield operation.on_manager("Wait for running jobs", "jobs", changes=False, request={"service": operation.location.service})
+    return {}
 
 
 def _end_interrupted(operation: Operation, switch: Json, action: str) -> Steps:

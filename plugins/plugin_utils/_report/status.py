@@ -137,6 +137,8 @@ def _scheduled_job(status: Status, job: Document, run: JobResult) -> Row:
         result = f"started {status.ago(run.started)}"
     if run.is_overdue:
         result += "; overdue"
+    if run.is_paused:
+        result += "; paused"
     return Row((f"{job['name']} ({run.schedule})", result, _image(job)), not (run.error or run.is_overdue))
 
 

@@ -156,6 +156,8 @@ def networks(run: Run) -> Json | None:
     options = {"networks": own.networks_list, "planned_services": later, **own.options("networks", "wait_timeout")}
     options.update(exclusive_options(run, "networks"))
     can_replace = any(network.get("replace", "never") != "never" for network in own.networks_list)
+    if can_replace and _services_follow(run):
+        options["_removals"] = {"absent": [service["name"] for service in absent(own.services_list)]}
     rolling = run.active if can_replace else ()
     nodes = [listed_node(run, name).get("id") for name in rolling if availability(run, name) == "active"]
     if rolling and "preflight" not in run.skipped_tags:

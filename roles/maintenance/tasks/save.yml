@@ -2,12 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Record what runs in the swarm
+- name: Wait for running jobs, and record what runs in the swarm
   meshwork.swarm._maintenance_swarm:
     step: note
     nodes: "{{ __maintenance_ids }}"
     resumed: "{{ __maintenance_resumed }}"
     storage: "{{ __maintenance_storage }}"
+    seconds: "{{ maintenance_wait_timeout }}"
   register: maintenance_info
   run_once: true
   delegate_to: "{{ maintenance_manager }}"

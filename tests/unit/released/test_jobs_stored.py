@@ -9,9 +9,10 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers import apply_run
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.model import Timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.read_results import last_result
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.read_timers import installed_timers
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import JobResult, last_result
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import JobResult
 
 # as 1.6.0 writes them
 RUN = (

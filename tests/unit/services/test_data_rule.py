@@ -134,7 +134,7 @@ CASES = {
     "other node with a folder": (WEB | mount("/var/log/web", "/log"), on("node3"), ("warned", "is on node2")),
     "other node with a share": (DB | mount("db", **NFS), on("node3"), SILENT),
     "wider constraint": (DB, {"placement": {"constraints": ["node.role == worker"]}}, ("warned", "database is not pinned")),
-    "any node": (FREE_DB, NEW_ENV, ("warned", "Set `pinned`")),
+    "any node": (FREE_DB, NEW_ENV, ("warned", "this run pins it there")),
 }
 
 

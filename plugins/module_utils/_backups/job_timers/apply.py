@@ -6,10 +6,13 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shutil
+import time
 from contextlib import suppress
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command, Commands, RemoveFile, RemoveFolder, WriteFile
@@ -29,30 +32,31 @@ from ..._services.spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, Service, 
 from ..restic.apply_files import save
 from ..restic.apply_programs import next_run_after
 from ..restic.model import URL_FIX, Failed, is_url
-from . import apply_run
+from . import apply_run, apply_watch
 from .model import (
     FOLDER,
     LAUNCHER,
     NOTIFICATIONS,
     PACKAGE,
     PROGRAM,
+    RELOAD,
     UNITS,
     URLS,
+    WATCHER,
     Timer,
     manual_unit,
     scheduled_unit,
     timer_unit,
     unit_files,
+    watcher_files,
 )
 from .plan import RequestedTimers, Timers, plan_timers, wanted_timers
-from .read_timers import active_timers, installed_timers
-
-RELOAD = Command(("systemctl", "daemon-reload"))
+from .read_timers import active_timers, active_units, installed_timers, settings_file
 
 
 def program_files() -> dict[str, str]:
     """Return the source of the program of the timers, by its path on the host."""
-    return {**sources_of(apply_run.__name__, f"{FOLDER}/{PACKAGE}"), PROGRAM: LAUNCHER}
+    return {**sources_of(apply_watch.__name__, f"{FOLDER}/{PACKAGE}"), PROGRAM: LAUNCHER}
 
 
 def parse_timers(params: Document) -> RequestedTimers:
@@ -66,7 +70,7 @@ def parse_timers(params: Document) -> RequestedTimers:
         for option, url in urls[entry["name"]].items():
             if url and not is_url(url):
                 raise SwarmError(f"{where}.{option}: {URL_FIX}.")
-    names = ("is_manager", "schedules", "unscheduled", "unchanged", "pruned", "exclusive", "only_listed")
+    names = ("is_manager", "schedules", "unscheduled", "unchanged", "pruned", "exclusive", "exclusive_team", "only_listed")
     return RequestedTimers(**{name: params[name] for name in names}, urls=urls)
 
 
@@ -79,18 +83,22 @@ class TimersWork(Reconciliation[Timers]):
         self._host = Host()
 
     def read(self) -> Timers:
-        installed = installed_timers()
+        installed = installed_timers() if os.access(apply_run.SETTINGS, os.R_OK) else {}
         complete = frozenset(name for name in active_timers(self._host, installed) if not self._outdated_files(installed[name]))
+        if complete and not active_units(self._host, [f"{WATCHER}.timer"]):
+            complete = frozenset()
         current = Timers(installed, complete, self._read_jobs())
         bad_schedules = {}
+        past_schedules = set()
         for name, timer in wanted_timers(self.requested, current).items():
             if (name in complete and installed[name] == timer) or not re.fullmatch(CALENDAR_EVENT, timer.schedule):
                 continue
             try:
-                next_run_after(timer.schedule, 0)
+                if not next_run_after(timer.schedule, time.time()):
+                    past_schedules.add(timer.schedule)
             except Failed as error:
                 bad_schedules[timer.schedule] = str(error)
-        return replace(current, bad_schedules=bad_schedules)
+        return replace(current, bad_schedules=bad_schedules, past_schedules=past_schedules)
 
     def _read_jobs(self) -> list[Service] | None:
         """List the jobs with a schedule. None if this host is no live manager, for example before it joins."""
@@ -104,11 +112,16 @@ class TimersWork(Reconciliation[Timers]):
         return None
 
     def _outdated_files(self, timer: Timer) -> list[WriteFile]:
-        files = {**program_files(), **unit_files(timer, lasting_python())}
+        files = {**program_files(), **unit_files(timer, lasting_python()), **watcher_files(lasting_python())}
         return [WriteFile(path, text) for path, text in files.items() if self._host.read(path) != text]
 
     def plan(self, found: Timers) -> Plan[Timers]:
-        return plan_timers(self.requested, found)
+        plan = plan_timers(self.requested, found)
+        if plan.steps and not _can_install():
+            items = ", ".join(step.item for step in plan.steps)
+            warning = f"{items}: only root can read and install timers, and a job without one never runs. Set `become: true`."
+            return Plan(found, found, problems=plan.problems, warnings=(warning,))
+        return plan
 
     def apply(self, step: Step) -> None:
         try:
@@ -121,8 +134,8 @@ class TimersWork(Reconciliation[Timers]):
 
     def _install(self, timer: Timer) -> None:
         """Install a timer. The settings come first and go last, so that a later run finds what an interrupted one has left."""
-        save(_settings_file(timer.name), timer.settings)
-        start = [Command(("systemctl", verb, timer_unit(timer.name))) for verb in ("enable", "restart")]
+        save(settings_file(timer.name), timer.settings)
+        start = [Command(("systemctl", verb, timer_unit(timer.name), f"{WATCHER}.timer")) for verb in ("enable", "restart")]
         self._host.do(Commands((*self._outdated_files(timer), RELOAD, *start)))
 
     def _remove(self, name: str) -> None:
@@ -131,8 +144,10 @@ class TimersWork(Reconciliation[Timers]):
         for words in (("disable", "--now", timer_unit(name)), ("stop", *services), ("reset-failed", *services)):
             self._host.run(Command(("systemctl", *words)))
         units = [RemoveFile(f"{UNITS}/{unit}") for unit in (timer_unit(name), *services)]
-        self._host.do(Commands((*units, RELOAD, RemoveFile(_settings_file(name)))))
+        self._host.do(Commands((*units, RELOAD, RemoveFile(settings_file(name)))))
         if not installed_timers():
+            self._host.run(Command(("systemctl", "disable", "--now", f"{WATCHER}.timer")))
+            self._host.do(Commands((*map(RemoveFile, watcher_files("")), RELOAD)))
             shutil.rmtree(FOLDER, ignore_errors=True)
             self._host.do(Commands((RemoveFolder(apply_run.SETTINGS),)))
 
@@ -155,8 +170,10 @@ class TimersWork(Reconciliation[Timers]):
         return {"_jobs": jobs}
 
 
-def _settings_file(name: str) -> str:
-    return f"{apply_run.SETTINGS}/{name}.json"
+def _can_install() -> bool:
+    """Return False for a user who only is in the group docker."""
+    folder = Path(apply_run.SETTINGS)
+    return os.access(next(filter(os.path.exists, (folder, *folder.parents))), os.W_OK)
 
 
 def options() -> Json:
@@ -171,6 +188,7 @@ def options() -> Json:
         "unchanged": dict(names),
         "pruned": dict(names),
         "exclusive": {"type": "bool", "default": False},
+        "exclusive_team": {"type": "str"},
         "only_listed": {"type": "bool", "default": False},
         "notifications": NOTIFICATIONS,
     }

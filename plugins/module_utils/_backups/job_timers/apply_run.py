@@ -10,10 +10,10 @@ its end and sends the notice. All of them follow the run, so that any one can be
 
 from __future__ import annotations
 
-import calendar
 import json
 import sys
 import time
+from contextlib import suppress
 from dataclasses import replace
 from http import HTTPStatus
 from pathlib import Path
@@ -22,16 +22,19 @@ from urllib.parse import urlencode
 
 from ..._base.core.errors import SwarmError
 from ..._base.core.waiting import look_until
-from ..._services.spec.schedule import LATE_SECONDS, JobRun, Service, last_run, schedule_of, spec_with_run, timeout_of
+from ..._services.jobs.outcome import Outcome, has_live_task, judge_run
+from ..._services.spec.auto_pin import following_data, share_data
+from ..._services.spec.local_data import STOPPED_LABEL, mounts_of
+from ..._services.spec.schedule import LATE_SECONDS, JobRun, Service, due_time, is_paused, last_run, schedule_of, spec_with_run, timeout_of
 from ..restic.apply_programs import POLL_SECONDS, next_run_after
 from ..restic.model import Failed
 from ..restic.send_engine import EngineRefused, call_engine
 from ..restic.send_notice import notify
-from .outcome import Outcome, has_live_task, judge_run
 
 SETTINGS = "/etc/meshwork-swarm/jobs"
 WHEN_DUE, NOW = "due", "now"
 ANSWER_SECONDS = 30
+RECORD_SECONDS = 10
 
 
 class NoJob(Exception):
@@ -72,11 +75,32 @@ class Runner:
         if look_until(self._try_step, lambda has_ended: has_ended or bool(self._followed.started), LATE_SECONDS, POLL_SECONDS):
             return self._error
         if not self._followed.started:
-            raise Failed(f"Timed out after {LATE_SECONDS} s waiting for its start: {self._obstacle}")
+            return self._give_up(f"Timed out after {LATE_SECONDS} s waiting for its start: {self._obstacle}")
         seconds = self._timeout + LATE_SECONDS
         if look_until(self._try_step, bool, seconds, POLL_SECONDS):
             return self._error
         raise Failed(f"Timed out after {seconds} s waiting for its end: {self._obstacle}")
+
+    def _give_up(self, error: str) -> str:
+        """Record a run that cannot start as a failed one, and send its notice. Returns the error."""
+        began = time.time() - LATE_SECONDS
+        failed = JobRun(started=time.time(), ended=time.time(), error=error)
+
+        def record() -> JobRun | None:
+            with suppress(Failed, OSError):
+                service = self._read_service()
+                if last_run(service).started > began:
+                    return last_run(service)
+                next_run = _next_after(service, due_time(service, next_run_after))
+                _record(service, replace(failed, schedule=schedule_of(service), next_run=next_run))
+                return failed
+            return None
+
+        recorded = look_until(record, bool, RECORD_SECONDS, POLL_SECONDS)
+        # without the swarm, no manager knows whether another one sends it
+        if recorded is None or recorded.started == failed.started:
+            self._report(failed)
+        return error
 
     def log(self, text: str) -> None:
         """Write a line to the journal of the unit."""
@@ -107,16 +131,29 @@ class Runner:
         if self._followed.started and run.started == self._followed.started:
             self._error = run.error
             return True
-        due = _due(service, run)
+        due = due_time(service, next_run_after)
         if not self.is_manual and not 0 < due <= time.time():
+            return True
+        if is_paused(service):
+            self._skip(service, run, due)
             return True
         self._start(service, due)
         return False
 
+    def _skip(self, service: Service, run: JobRun, due: float) -> None:
+        """Let a time of a paused job pass, so that it is not made up after the pause."""
+        if self.is_manual:
+            self._error = "it is paused. Deploy it without `replicas: 0` first"
+            return
+        _record(service, replace(run, schedule=schedule_of(service), next_run=_next_after(service, due)))
+        self.log("it is paused")
+
     def _start(self, service: Service, due: float) -> None:
         if has_live_task(self._read_tasks(service), _get("/nodes")):
             raise Failed("a task of an earlier run has not stopped")
-        run = JobRun(schedule_of(service), _next_after(service, due), started=time.time())
+        if mounts_of(service["Spec"]):
+            service = _with_its_data(service)
+        run = JobRun(schedule_of(service), _next_after(service, due), started=time.time(), is_manual=self.is_manual)
         try:
             _record(service, run)
         except (Failed, OSError):
@@ -150,13 +187,14 @@ class Runner:
         except (OSError, ValueError):
             self.log("warning: its settings are damaged, so no URL gets the result. Run the playbook site")
             return
-        notify(f"job {self.name}", run.error, settings.get("healthchecks_url", ""), settings.get("ntfy_url", ""))
+        notify(f"job {self.name}", run.error, settings.get("healthchecks_url", ""), settings.get("ntfy_url", ""), run.is_manual)
 
     def _read_service(self) -> Service:
         try:
             service: Service = _get(f"/services/{self.name}")
         except EngineRefused as error:
-            if error.status == HTTPStatus.NOT_FOUND:
+            # a host keeps its timers when it leaves the managers
+            if error.status == HTTPStatus.NOT_FOUND or "not a swarm manager" in str(error):
                 raise NoJob from None
             raise
         # Docker also finds a service by the beginning of its ID
@@ -178,13 +216,14 @@ def _record(service: Service, run: JobRun) -> None:
     call_engine("POST", path, spec_with_run(service, run), ANSWER_SECONDS)
 
 
-def _due(service: Service, run: JobRun) -> float:
-    """Return when the next run is due, 0 if never. A new schedule counts from its deploy."""
-    schedule = schedule_of(service)
-    if run.schedule == schedule:
-        return run.next_run
-    deployed = calendar.timegm(time.strptime(service["UpdatedAt"][:19], "%Y-%m-%dT%H:%M:%S"))
-    return next_run_after(schedule, deployed)
+def _with_its_data(job: Service) -> Service:
+    """Return the job on the node that has its data now. Raises Failed while a restore or a move replaces that data."""
+    others = [service["Spec"] for service in _get("/services")]
+    for spec in others:
+        is_stopped = spec["Mode"].get("Replicated", {}).get("Replicas") == 0
+        if is_stopped and STOPPED_LABEL in spec["Labels"] and share_data(job["Spec"], spec):
+            raise Failed(f"a restore or a move has stopped service {spec['Name']}, whose data it mounts")
+    return {**job, "Spec": following_data(job["Spec"], others)}
 
 
 def _next_after(service: Service, due: float) -> float:

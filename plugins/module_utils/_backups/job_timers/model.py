@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from dataclasses import asdict, dataclass, field
 
+from ..._base.core.commands import Command
 from ..._base.core.formats import write_json
 from ..._base.core.table import Json
 
@@ -23,10 +24,13 @@ import sys
 
 sys.dont_write_bytecode = True
 sys.path.append(os.path.dirname(__file__))
-from {PACKAGE}._backups.job_timers.apply_run import main
+from {PACKAGE}._backups.job_timers.apply_watch import main
 
 raise SystemExit(main(*sys.argv[1:]))
 """
+WATCH = "watch"
+WATCHER = "meshwork-jobs"
+RELOAD = Command(("systemctl", "daemon-reload"))
 URLS = ("healthchecks_url", "ntfy_url")
 NOTIFICATIONS: Json = {
     "type": "list",
@@ -67,15 +71,39 @@ def manual_unit(name: str) -> str:
 
 def unit_files(timer: Timer, python: str) -> dict[str, str]:
     """Write the units of a job, by path."""
-    head = f"# Managed by meshwork.swarm\n[Unit]\nDescription=Job {timer.name} of the swarm\n"
-    files = {}
+    files = {f"{UNITS}/{timer_unit(timer.name)}": timer_text(timer)}
     for unit, action in ((scheduled_unit(timer.name), "due"), (manual_unit(timer.name), "now")):
-        files[f"{UNITS}/{unit}"] = (
-            f"{head}After=network-online.target docker.service\nStartLimitIntervalSec=0\n\n"
-            f'[Service]\nType=oneshot\nUser=root\nExecStart="{python}" -I {PROGRAM} {action} {timer.name}\n'
-        )
-    # the swarm knows whether a run is due. So after a boot, the program makes up for a missed one, or follows one that has begun
-    files[f"{UNITS}/{timer_unit(timer.name)}"] = (
-        f"{head}\n[Timer]\nOnCalendar={timer.schedule}\nOnBootSec=60\nAccuracySec=1s\n\n[Install]\nWantedBy=timers.target\n"
-    )
+        files[f"{UNITS}/{unit}"] = _service_text(f"Job {timer.name}", python, f"{action} {timer.name}")
     return files
+
+
+def timer_text(timer: Timer) -> str:
+    """Write the timer of a job. After a boot, its program makes up for a missed run, or follows one that has begun."""
+    return _timer_text(f"Job {timer.name}", f"OnCalendar={timer.schedule}\nOnBootSec=60")
+
+
+def watcher_files(python: str) -> dict[str, str]:
+    """Write the units of the watcher, by path. It logs only its errors."""
+    title = "Watcher of the jobs"
+    # a call to the socket would start a Docker that a backup or the user has stopped
+    options = "ExecCondition=systemctl --quiet is-active docker.service snap.docker.dockerd.service\n"
+    options += "TimeoutStartSec=300\nSyslogLevel=warning\nLogLevelMax=notice\n"
+    return {
+        f"{UNITS}/{WATCHER}.service": _service_text(title, python, WATCH) + options,
+        f"{UNITS}/{WATCHER}.timer": _timer_text(title, "OnActiveSec=60\nOnUnitInactiveSec=60"),
+    }
+
+
+def _head(title: str) -> str:
+    return f"# Managed by meshwork.swarm\n[Unit]\nDescription={title} of the swarm\n"
+
+
+def _service_text(title: str, python: str, arguments: str) -> str:
+    return (
+        f"{_head(title)}After=network-online.target docker.service\nStartLimitIntervalSec=0\n\n"
+        f'[Service]\nType=oneshot\nUser=root\nExecStart="{python}" -I {PROGRAM} {arguments}\n'
+    )
+
+
+def _timer_text(title: str, times: str) -> str:
+    return f"{_head(title)}\n[Timer]\n{times}\nAccuracySec=1s\n\n[Install]\nWantedBy=timers.target\n"

@@ -13,10 +13,11 @@ from dataclasses import dataclass, field, replace
 from ..._base.core.item import owned
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.stack import stack_of
+from ..._networks.definitions.access import TEAM_LABEL
 from ..._services.spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, Service, schedule_of
 from .model import Timer, timer_unit
 
-SCHEDULE_FIX = "Use a calendar event of systemd.time(7), such as '03:00' or 'Sun 02:30'"
+SCHEDULE_FIX = "Use a calendar event of systemd.time(7), such as '03:00' or 'Sun 05:00'"
 
 
 @dataclass(frozen=True)
@@ -33,6 +34,7 @@ class RequestedTimers:
     unchanged: Collection[str] = ()
     pruned: Collection[str] = ()
     exclusive: bool = False
+    exclusive_team: str | None = None
     only_listed: bool = False
     urls: Mapping[str, Mapping[str, str]] = field(default_factory=dict, repr=False)
 
@@ -42,13 +44,14 @@ class Timers:
     """The timers of a host by name. `complete` are those whose files are up to date, and that run.
 
     `jobs` are the services of the swarm with a schedule, or None if this host cannot list them.
-    `bad_schedules` has the error of systemd for each schedule that it refuses.
+    `bad_schedules` has the error of systemd for each schedule that it refuses. `past_schedules` have no time in the future.
     """
 
     installed: Mapping[str, Timer] = field(default_factory=dict)
     complete: frozenset[str] = frozenset()
     jobs: Sequence[Service] | None = None
     bad_schedules: Mapping[str, str] = field(default_factory=dict)
+    past_schedules: Collection[str] = ()
 
 
 @dataclass(frozen=True)
@@ -83,7 +86,9 @@ def _stays(job: Service, requested: RequestedTimers) -> bool:
     name = job["Spec"]["Name"]
     if name in requested.unchanged:
         return True
-    is_unlisted = requested.exclusive and owned(job["Spec"]["Labels"])
+    labels = job["Spec"]["Labels"]
+    is_of_team = requested.exclusive_team in (None, labels.get(TEAM_LABEL, ""))
+    is_unlisted = requested.exclusive and is_of_team and owned(labels)
     return not (name in requested.unscheduled or stack_of(job) in requested.pruned or is_unlisted)
 
 
@@ -97,6 +102,10 @@ def plan_timers(requested: RequestedTimers, current: Timers) -> Plan[Timers]:
     for name, timer in wanted.items():
         if name in current.complete and current.installed[name] == timer:
             continue
+        if timer.schedule in current.past_schedules:
+            warnings.append(
+                f"service {name}: its schedule {timer.schedule!r} has no time in the future, so no timer starts it. {SCHEDULE_FIX}."
+            )
         mistake = _mistake(timer, current)
         if not mistake:
             steps.append(_install_step(timer, "update" if name in current.installed else "create"))

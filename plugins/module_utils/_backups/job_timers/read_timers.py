@@ -18,6 +18,10 @@ from . import apply_run
 from .model import FORMAT, Timer, timer_unit
 
 
+def settings_file(name: str) -> str:
+    return f"{apply_run.SETTINGS}/{name}.json"
+
+
 def installed_timers() -> dict[str, Timer]:
     """Read the settings by the name of the job. A damaged file gives a timer without a schedule. Raises SwarmError."""
     timers = {}
@@ -30,11 +34,17 @@ def installed_timers() -> dict[str, Timer]:
 
 def active_timers(host: Host, names: Collection[str]) -> set[str]:
     """Return those of these jobs whose timer runs, now and after a boot."""
-    if not names:
+    active = active_units(host, [timer_unit(name) for name in names])
+    return {name for name in names if timer_unit(name) in active}
+
+
+def active_units(host: Host, units: Collection[str]) -> set[str]:
+    """Return those of these units that are active and enabled."""
+    if not units:
         return set()
-    shown = host.run(Command(("systemctl", "show", "--property=Id,ActiveState,UnitFileState", *map(timer_unit, names))))
-    units = [set(block.split()) for block in shown.output.split("\n\n")]
-    return {name for name in names if {f"Id={timer_unit(name)}", "ActiveState=active", "UnitFileState=enabled"} in units}
+    shown = host.run(Command(("systemctl", "show", "--property=Id,ActiveState,UnitFileState", *units)))
+    states = [set(block.split()) for block in shown.output.split("\n\n")]
+    return {unit for unit in units if {f"Id={unit}", "ActiveState=active", "UnitFileState=enabled"} in states}
 
 
 def running_schedules(host: Host) -> dict[str, str]:

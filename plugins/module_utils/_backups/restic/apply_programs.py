@@ -189,5 +189,10 @@ def next_run_after(schedule: str, base: float) -> int:
 
 def _elapse(schedule: str, *options: str) -> int:
     output = Programs(60).run("systemd-analyze", "calendar", *options, "--", schedule)
-    times = re.findall(r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) UTC$", output, re.MULTILINE)
-    return calendar.timegm(time.strptime(times[-1], "%Y-%m-%d %H:%M:%S")) if times else 0
+    # in each zone without an offset, such as GMT, systemd leaves the second line out
+    times = re.findall(r"(?:Next elapse|\(in UTC\)): \S+ (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)", output)
+    if times:
+        return calendar.timegm(time.strptime(times[-1], "%Y-%m-%d %H:%M:%S"))
+    if "never" not in output:
+        raise Failed(f"`systemd-analyze calendar` names no next time: {last_lines(output)}")
+    return 0

@@ -56,7 +56,7 @@ def _make(backup: Backup) -> None:
         _record_end(backup, str(error))
         raise
     else:
-        _record_end(backup, "")
+        _record_end(backup, "", manual)
         backup.log(f"snapshot {snapshot} is saved")
         if backup.status().warning:
             backup.log(f"warning: {backup.status().warning}")
@@ -79,12 +79,12 @@ def _await_task(backup: Backup) -> None:
     look_until(has_started, bool, seconds, POLL_SECONDS)
 
 
-def _record_end(backup: Backup, error: str) -> None:
+def _record_end(backup: Backup, error: str, is_manual: bool = False) -> None:
     with backup.recording() as status:
         status.running = False
         status.last_attempt = time.time()
         status.error = error
-    notify(f"backup {backup.name}", error, backup.settings.healthchecks_url, backup.settings.ntfy_url)
+    notify(f"backup {backup.name}", error, backup.settings.healthchecks_url, backup.settings.ntfy_url, is_manual)
 
 
 def _result() -> str:

@@ -14,6 +14,7 @@ import threading
 import urllib.error
 import urllib.request
 from collections.abc import Mapping
+from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from ..._base.core.waiting import look_until
@@ -21,10 +22,32 @@ from .apply_programs import POLL_SECONDS
 
 ANSWER_SECONDS = 10
 RETRY_SECONDS = 15
+HEADERS = {"Content-Type": "text/plain; charset=utf-8", "User-Agent": "meshwork.swarm"}
+"""Some proxies refuse the default agent of urllib."""
 
 
-def notify(subject: str, error: str, healthchecks_url: str, ntfy_url: str) -> None:
-    """Send the result of a run, such as "backup db". Healthchecks gets each result, and ntfy only failures. Raises nothing."""
+class _PostAgain(urllib.request.HTTPRedirectHandler):
+    """Repeats a notice after a redirect to HTTPS, and refuses any other redirect.
+
+    urllib would send a GET without the body, which ntfy and login pages answer with a success.
+    """
+
+    http_error_308 = urllib.request.HTTPRedirectHandler.http_error_302
+
+    def redirect_request(
+        self, req: urllib.request.Request, fp: Any, code: int, msg: str, headers: Any, newurl: str
+    ) -> urllib.request.Request | None:
+        old, new = urlsplit(req.full_url), urlsplit(newurl)
+        if (new.scheme, new.hostname, new.path) != ("https", old.hostname, old.path):
+            return None
+        return urllib.request.Request(newurl, req.data, dict(req.header_items()) | {"Host": new.netloc})
+
+
+def notify(subject: str, error: str, healthchecks_url: str, ntfy_url: str, is_manual: bool = False) -> None:
+    """Send the result of a run, such as "backup db". Raises nothing.
+
+    Healthchecks gets each result. ntfy gets a success only of a manual run, which tests its URL.
+    """
     title = f"{subject} {'failed' if error else 'succeeded'}"
     text = f"{title}, reported by {os.uname().nodename}" + (f": {error}" if error else "")
     requests = {}
@@ -32,6 +55,8 @@ def notify(subject: str, error: str, healthchecks_url: str, ntfy_url: str) -> No
         requests["Healthchecks"] = _request(healthchecks_url, "/fail" if error else "", text, {})
     if ntfy_url and error:
         requests["ntfy"] = _request(ntfy_url, "", text, {"Title": title, "Priority": "high", "Tags": "warning"})
+    elif ntfy_url and is_manual:
+        requests["ntfy"] = _request(ntfy_url, "", text, {"Title": title})
     for receiver, request in requests.items():
         failure = _send_in_time(request)
         if failure:
@@ -43,7 +68,7 @@ def _request(address: str, suffix: str, text: str, headers: Mapping[str, str]) -
     login, _at, server = url.netloc.rpartition("@")
     path = url.path.rstrip("/") + suffix if suffix else url.path
     target = url._replace(netloc=server, path=path).geturl()
-    request = urllib.request.Request(target, text.encode(), {"Content-Type": "text/plain; charset=utf-8", **headers})
+    request = urllib.request.Request(target, text.encode(), {**HEADERS, **headers})
     if login:
         request.add_unredirected_header("Authorization", f"Basic {base64.b64encode(unquote(login).encode()).decode()}")
     return request
@@ -70,12 +95,15 @@ def _send_in_time(request: urllib.request.Request) -> str:
 def _send(request: urllib.request.Request) -> tuple[str, bool]:
     """Return the error of one attempt without the URL, and whether another attempt would have it, too."""
     try:
-        # Timers run this file without Ansible's open_url. The default handlers use proxies, verify certificates and follow redirects.
-        opener = urllib.request.build_opener()
+        # Timers run this file without Ansible's open_url. The default handlers use proxies and verify certificates.
+        opener = urllib.request.build_opener(_PostAgain)
         opener.open(request, timeout=ANSWER_SECONDS).close()
     except urllib.error.HTTPError as error:
         error.close()
-        return f"it answered with status {error.code}", error.code < http.client.INTERNAL_SERVER_ERROR
+        if error.code < http.client.BAD_REQUEST:
+            return f"it answered with a redirect (status {error.code}). Use the final URL", True
+        is_temporary = error.code >= http.client.INTERNAL_SERVER_ERROR or error.code == http.client.TOO_MANY_REQUESTS
+        return f"it answered with status {error.code}", not is_temporary
     except (OSError, ValueError, http.client.HTTPException) as error:
         cause = getattr(error, "reason", error)
         return getattr(cause, "strerror", None) or type(cause).__name__, False

@@ -17,9 +17,9 @@ from . import apply_first_start
 from .apply_missing_data import HoldWork, admit_clients, note_volumes
 from .apply_service import ON_NEW_DATA, ON_OLD_DATA, STOPPED, ServiceWork
 from .apply_temporary import ABSENT, LOADING, VOLUMES, TemporaryWork
-from .read_location import read_location
+from .read_location import await_jobs, read_location
 
-READING = {"locate": read_location, "note": note_volumes, "admit": admit_clients}
+READING = {"locate": read_location, "jobs": await_jobs, "note": note_volumes, "admit": admit_clients}
 CHANGING: Mapping[str, Callable[[Any], Reconciliation[Any]]] = {
     "service": ServiceWork,
     "temporary": TemporaryWork,

@@ -22,7 +22,8 @@ from ..._base.core.table import Document, Json
 from ..._cluster.nodes.model import node_name
 from ..._operations.maintenance.move import constraints, replicas, with_placement
 from ..._operations.maintenance.workload import Service
-from ..._services.local_data.pinning import ONE_NODE, Pins, labeled_nodes
+from ..._services.local_data.pinning import Pins, labeled_nodes
+from ..._services.spec.auto_pin import ONE_NODE
 from ..._services.spec.local_data import PINNED_LABEL, STOPPED_LABEL, is_pinned
 from ..restic.records import read_record
 from .model import Cause

@@ -84,7 +84,7 @@ def _install_step(backup: RequestedBackup, action: str) -> Step:
 
 
 def _problems(present: Sequence[RequestedBackup], current: Timers) -> Iterator[Problem]:
-    fix = "Use a calendar event of systemd.time(7), such as '03:00' or 'Sun 02:30'"
+    fix = "Use a calendar event of systemd.time(7), such as '03:00' or 'Sun 05:00'"
     for backup in present:
         for option, schedule in (("schedule", backup.settings.schedule), ("test_schedule", backup.settings.test_schedule)):
             if schedule in current.bad_schedules:

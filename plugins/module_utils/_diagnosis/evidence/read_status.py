@@ -13,6 +13,7 @@ from contextlib import closing
 from dataclasses import asdict
 from typing import Any
 
+from ..._backups.job_timers.read_results import last_result
 from ..._base.core.errors import SwarmError
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
@@ -22,7 +23,7 @@ from ..._cluster.membership.model import instant
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._services.spec.image_names import image_of
 from ..._services.spec.model import is_job
-from ..._services.spec.schedule import last_result
+from ..._services.spec.tasks import created, of_template
 from .read_backups import read_backups
 
 SERVICE_LABEL = "com.docker.swarm.service.name"
@@ -56,13 +57,32 @@ def read_status(module: Any) -> Json:
 def read_swarm(engine: Engine) -> Json:
     """Return the nodes and the services, with three calls."""
     services = engine.get("/services", {"status": "true"}) or ()
-    jobs = [service["ID"] for service in services if is_job(service)]
-    tasks = engine.get("/tasks", {"filters": {"service": jobs}}) or () if jobs else ()
-    nodes = [show_node(node) for node in list_nodes(engine)]
-    return {"nodes": nodes, "services": [_service(service, tasks) for service in services]}
+    tasks: dict[str, list[Document]] = {service["ID"]: [] for service in services}
+    for task in engine.get("/tasks") or ():
+        tasks.get(task.get("ServiceID", ""), []).append(task)
+    nodes = list_nodes(engine)
+    documents = [node.document for node in nodes]
+    shown = [_service(service, tasks[service["ID"]], documents) for service in services]
+    return {"nodes": [show_node(node) for node in nodes], "services": shown}
 
 
-def _service(service: Document, job_tasks: Sequence[Document]) -> Json:
+def _changed(service: Document, tasks: Sequence[Document]) -> float | None:
+    """Return when the tasks of a service last got a new spec.
+
+    Each new leader sets UpdatedAt, and an update that replaces no task clears UpdateStatus.
+    """
+    if not service.get("PreviousSpec"):
+        return instant(service.get("CreatedAt") or "")
+    started = instant(dig(service, ("UpdateStatus", "StartedAt")) or "")
+    if started:
+        return started
+    current = {task["ID"] for task in of_template(service, tasks)}
+    replaced = max((created(task) for task in tasks if task["ID"] not in current), default=0)
+    times = [created(task) for task in tasks if created(task) > replaced]
+    return min(filter(None, [*times, instant(service.get("UpdatedAt") or "")]), default=None)
+
+
+def _service(service: Document, tasks: Sequence[Document], nodes: Sequence[Document]) -> Json:
     counts = service.get("ServiceStatus") or {}
     update = service.get("UpdateStatus") or {}
     shown = {
@@ -72,14 +92,13 @@ def _service(service: Document, job_tasks: Sequence[Document]) -> Json:
         "running": counts.get("RunningTasks") or 0,
         "desired": counts.get("DesiredTasks") or 0,
         "update": update.get("State") or "",
-        "changed": instant(service.get("UpdatedAt") or ""),
+        "changed": _changed(service, tasks),
         "is_job": is_job(service),
     }
-    scheduled = last_result(service, time.time())
+    scheduled = last_result(service, time.time(), tasks, nodes)
     if scheduled:
         return {**shown, "scheduled": asdict(scheduled)}
-    tasks = [task for task in job_tasks if task["ServiceID"] == service["ID"]]
-    if tasks:
+    if tasks and is_job(service):
         last = max(tasks, key=lambda task: instant(task.get("CreatedAt") or "") or 0)["Status"]
         exit_code = dig(last, ("ContainerStatus", "ExitCode")) or 0
         shown["last_run"] = {"state": last["State"], "exit_code": exit_code, "time": instant(last.get("Timestamp") or "")}

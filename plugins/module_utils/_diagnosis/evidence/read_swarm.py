@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
 
+from ..._backups.job_timers.read_results import last_result
 from ..._base.core.credentials import without_credentials
 from ..._base.core.errors import EngineError
 from ..._base.core.item import Item
@@ -23,12 +24,12 @@ from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import read_network, subnets_of
 from ..._networks.definitions.pools import read_default_pools
 from ..._services.http_checks.model import check_labels, collect_checks
+from ..._services.jobs.reservations import leftovers
 from ..._services.rollout.convergence import tasks_by_service
 from ..._services.spec.completion import completed_tasks
 from ..._services.spec.local_data import ABANDON_LABEL, HOLD_LABEL, label_entries, local_data
 from ..._services.spec.names import aliases_of
 from ..._services.spec.placement import meets
-from ..._services.spec.schedule import last_result
 from .cluster import CURRENT, ENDED
 from .read_engine import Shown, owner_labels, without_prefix
 from .references import hosts_entries, references
@@ -55,7 +56,9 @@ def read_swarm(engine: Any, clock: float) -> Shown:
     specs = {str(service["ID"]): service["Spec"] for service in services}
     own = tasks_by_service(tasks)
     completed = {task["ID"] for service in services for task in completed_tasks(service, own.get(service["ID"], ()))}
-    jobs = {service["ID"]: result for service in services if (result := last_result(service, clock))}
+    results = {service["ID"]: last_result(service, clock, own.get(service["ID"], ()), nodes) for service in services}
+    jobs = {service: result for service, result in results.items() if result}
+    reservations = [asdict(leftover) for leftover in leftovers(items, tasks, specs)]
     # the result of a job with a schedule stands for its ended tasks
     tasks = [task for task in tasks if task.get("ServiceID") not in jobs or task["Status"]["State"] not in ENDED]
     shown_jobs = [{"result": asdict(result), "tasks": len(own.get(service, ()))} for service, result in jobs.items()]
@@ -69,6 +72,7 @@ def read_swarm(engine: Any, clock: float) -> Shown:
     ]
     return {
         "jobs": shown_jobs,
+        "job_reservations": reservations,
         "data_path_port": int(cluster.get("DataPathPort") or 4789),
         "pools": list(pools.subnets),
         "subnet_size": pools.size,

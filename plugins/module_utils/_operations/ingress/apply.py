@@ -26,6 +26,7 @@ from ..._services.rollout.port_change import for_all_tasks
 from ..._services.rollout.service_progress import Progress, unfinished
 from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
+from ..._services.volumes.read_pins import with_database_pins
 from . import bypass
 from .model import Ingress, RequestedIngress
 from .plan import SET_UP_LABEL, NodeRefresh, PortUpdate, describe_wait, is_settled, plan_ingress, seconds_suspended
@@ -88,7 +89,9 @@ class IngressWork(ManagerWork[Ingress]):
         plan = plan_ingress(self.requested, found, self._host_addresses)
         if self._bypass:
             plan = bypass.with_bypass(self._bypass, plan, self._host_addresses)
-        return self.with_assumption(plan)
+        ids = {step.call.service for step in plan.steps if isinstance(step.call, (PortUpdate, bypass.NetworkUpdate))}
+        updated = {service.id: service.document for service in found.all_services if service.id in ids}
+        return self.with_assumption(with_database_pins(self.engine, plan, updated.values()))
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, NodeRefresh):

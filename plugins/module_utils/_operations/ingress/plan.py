@@ -344,7 +344,7 @@ def _lost_options(requested: Item, existing: Item) -> list[str]:
 def _data_verdict(services: Sequence[Item], current: Ingress) -> DataReport:
     """Judge the risk for local data. Docker replaces the tasks of a service when its ports are suspended, and when they are restored."""
     specs = [service.document["Spec"] for service in services]
-    return judge(*(Change(spec, spec, current.nodes) for spec in specs))
+    return judge(*(Change(spec, spec, current.nodes, pins_database=True) for spec in specs))
 
 
 def _warnings(current: Ingress) -> list[str]:

@@ -20,7 +20,7 @@ from ..._cluster.nodes.read import list_nodes
 from ..._services.spec.local_data import HOLD_LABEL
 from .apply_move import apply_move, update_twice
 from .baseline import ServiceBaselines, missing_services, remaining_baselines
-from .data import DRAIN, REMOVAL, changes_constraints, data_problems, hold_steps, release_steps, with_evictions
+from .data import DRAIN, REMOVAL, changes_constraints, data_problems, hold_steps, release_steps, unpin_steps, with_evictions
 from .drain import newly_drained, with_moves
 from .hold import Hold, held_spec
 from .move import Move, interrupted, is_moving
@@ -79,7 +79,7 @@ class NodesWork(nodes.NodesWork):
         drained_ids = {node.id for node in drained}
         away = {node: kind for node, kind in self._away.items() if kind != DRAIN or node in drained_ids}
         left_over = [*interrupted(service.document for service in services), *release_steps(services, away)]
-        holds = list(hold_steps(found, services, away))
+        holds = [*hold_steps(found, services, away), *unpin_steps(found, services, away, self._accepted)]
         if drained:
             plan = with_moves(plan, drained, services, away)
         moved = {step.item for step in plan.steps if step.action == "move"}

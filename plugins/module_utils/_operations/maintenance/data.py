@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from ..._base.core.item import OUR_LABELS, Item
-from ..._base.core.plan import Plan, Problem, Step
+from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import write
 from ..._cluster.nodes.model import NODE, Nodes, node_name, ready
 from ..._services.local_data.data_change import Change
@@ -19,6 +19,7 @@ from ..._services.local_data.data_rule import judge, with_order
 from ..._services.local_data.lost_data import anonymous_volume
 from ..._services.local_data.risks import report
 from ..._services.rollout.convergence import progress
+from ..._services.spec.auto_pin import has_auto_pin, without_auto_pin
 from ..._services.spec.local_data import DISPOSABLE_LABEL, SHARED_LABEL, Storage
 from .hold import Hold
 from .move import constraints, replicas, uses_slots
@@ -83,6 +84,17 @@ def release_steps(services: Sequence[Service], away: Away) -> Iterator[Step]:
         if not needed or any(away.get(node) == REMOVAL for node in service.held):
             text = f"remove the temporary constraints that have kept service {service.name} with its data"
             yield Step("update", f"service {service.name}", text, Hold(service.id))
+
+
+def unpin_steps(nodes: Sequence[Item], services: Sequence[Service], away: Away, accepted: Collection[str]) -> Iterator[Step]:
+    """Yield the removal of each automatic pin to a node that goes for good, if the user has `accepted` the loss."""
+    gone = [node for node in nodes if away.get(node.id) in (DRAIN, REMOVAL)]
+    for service in services:
+        if service.name in accepted and has_auto_pin(service.spec) and service.suitable(gone):
+            version = {"version": service.document["Version"]["Index"]}
+            call = Call("POST", f"/services/{service.id}/update", version, without_auto_pin(service.spec))
+            text = f"unpin service {service.name}"
+            yield Step("update", f"service {service.name}", text, call, f"it starts without its {service.data_names}")
 
 
 def homes(service: Service, nodes: Sequence[Item]) -> set[str]:

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ..._base.core.errors import EngineError, EngineUnreachable, SwarmError
@@ -19,6 +19,8 @@ from ..._base.engine.client import Engine
 from ..._base.engine.plain import reading_engine
 from ..._cluster.nodes.model import node_name, reachable, ready
 from ..._cluster.nodes.read import list_nodes, show_node
+from ..._services.jobs.read_running import read_running_jobs, wait_for_jobs
+from ..._services.jobs.running import Outage
 from ..._services.rollout.convergence import progress
 from .baseline import (
     missing_services,
@@ -48,7 +50,20 @@ def read_impact(module: Any) -> Mapping[str, Any]:
     ids = [node for batch in batches for node in batch]
     problems = _refusals(engine, nodes, services, dict.fromkeys(ids, params["away"]), params)
     remaining = {"remaining": show_service_baselines(remaining_baselines(nodes, services, ids))} if params["away"] == REMOVAL else {}
-    return {"downtimes": downtimes(nodes, services, batches, params["away"], params["undrained"]), "problems": problems, **remaining}
+    lines = downtimes(nodes, services, batches, params["away"], params["undrained"])
+    if params["away"] == RESTART:
+        lines += [job.line for job in read_running_jobs(engine, _outage(services, ids))]
+    return {"downtimes": lines, "problems": problems, **remaining}
+
+
+def _outage(services: Sequence[Service], nodes: Collection[str]) -> Outage:
+    """Describe what stops with these nodes. A job can use a service without data while it has a task elsewhere."""
+    stopped = []
+    for service in services:
+        leaving = [node in nodes for node in service.placed]
+        if any(leaving) and (all(leaving) or service.data):
+            stopped.append(service.spec)
+    return Outage(nodes, stopped)
 
 
 def _refusals(engine: Engine, nodes: Sequence[Item], services: Sequence[Service], away: Mapping[str, str], params: Params) -> list[str]:
@@ -71,6 +86,8 @@ def read_step(module: Any) -> Mapping[str, Any]:
 def _baseline(params: Params) -> Mapping[str, Any]:
     engine, away = reading_engine(params), dict.fromkeys(params["nodes"], RESTART)
     nodes, services = list_nodes(engine), list_services(engine, params["storage"])
+    if away and wait_for_jobs(engine, _outage(services, away), params["seconds"]):
+        nodes, services = list_nodes(engine), list_services(engine, params["storage"])
     result: dict[str, Any] = {
         "nodes": [show_node(node) for node in nodes],
         "services": show_service_baselines(service_baselines(nodes, services, away)),

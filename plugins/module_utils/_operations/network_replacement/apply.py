@@ -26,11 +26,16 @@ from ..._networks.definitions.allocation import describe_missing_subnet
 from ..._networks.definitions.model import NETWORK, POLICY, Networks, RequestedNetworks, check_network, is_allocated
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
+from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
+from ..._services.jobs.running import Outage
+from ..._services.spec.schedule import schedule_of
+from ..._services.volumes.read_pins import with_database_pins
 from .connectivity_test import ConnectivityTest
 from .containers import ContainerMove
 from .model import UsedNetworks
 from .plan import UPDATED, describe_wait, find_replacements, is_settled, plan_networks
 from .read import read_network_service, read_used_networks
+from .removed_jobs import Removals, without_removed_jobs
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
 
 READS_BEFORE_JOURNAL = 5
@@ -48,6 +53,7 @@ class NetworksWork(ManagerWork[Networks]):
         services = {name: frozenset(networks) for name, networks in module.params["planned_services"].items()}
         self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(module.params["_declared"]))
         self.used = UsedNetworks()
+        self._removals = Removals(**module.params["_removals"])
         self._former: dict[str, Item] = {}
         self._updated_earlier = frozenset(module.params["services_updated_earlier"] if module.check_mode else ())
         nodes = module.params["_container_nodes"]
@@ -87,7 +93,13 @@ class NetworksWork(ManagerWork[Networks]):
         return super().swarm_locks(holder) if self.requested.scope == "swarm" else ()
 
     def plan(self, found: Networks) -> Plan[Networks]:
+        removals: list[Step] = []
+        if isinstance(found, UsedNetworks):
+            found, removals = without_removed_jobs(found, self._removals)
         plan = plan_networks(self.requested, found, self._host_addresses)
+        moved = {step.call.service for step in plan.steps if isinstance(step.call, ServiceMove) and step.impact}
+        updated = [self.used.services[name].document for name in sorted(moved)]
+        plan = with_database_pins(self.engine, replace(plan, steps=(*removals, *plan.steps)), updated)
         # only a replacement with a parallel network leaves enough in the swarm for the next run to continue
         self.uninterruptible = not any(isinstance(step.call, (ServiceMove, ContainerMove)) for step in plan.steps)
         if not self._checking:
@@ -100,9 +112,22 @@ class NetworksWork(ManagerWork[Networks]):
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, ServiceMove):
+            self._await_jobs(step.call.service)
             move_service(self.engine, step, step.call, self.used)
         else:
             super().apply(step)
+
+    def _await_jobs(self, name: str) -> None:
+        """Wait for the runs that an update of this service would interrupt. A timer can start one at any time."""
+        services = self.used.services
+        if name not in services or not any(schedule_of(service.document) for service in services.values()):
+            return
+        service = services[name]
+        if schedule_of(service.document):
+            idle = replace(service, document=read_idle_job(self.engine, service.document, self.deadline))
+            self.used = replace(self.used, services={**services, name: idle})
+        else:
+            wait_for_jobs(self.engine, Outage(services=[service.spec]), self.deadline)
 
     def settled(self, awaited: str, found: Networks) -> bool:
         return is_settled(awaited, found)
@@ -175,6 +200,7 @@ def options() -> dict[str, Any]:
         "_declared": {"type": "list", "elements": "str", "default": []},
         "services_updated_earlier": {"type": "list", "elements": "str", "default": []},
         "planned_services": {"type": "dict", "default": {}},
+        "_removals": {"type": "dict", "default": {}},
         "_proved": {"type": "dict"},
         "_container_nodes": {"type": "list", "elements": "str"},
     }

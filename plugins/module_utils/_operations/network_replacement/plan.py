@@ -107,8 +107,8 @@ def _interrupted_warnings(requested: RequestedNetworks, current: Networks) -> li
     """Warn about interrupted replacements of networks that are not in the list."""
     names = {item.name for item in requested.items if item.state == "present"}
     return [
-        f"network {name}: its replacement was interrupted, and the network is not in the list. "
-        f"Add it with `replace: rolling` to move its services back and to remove {parallel.name}."
+        f"network {name}: its replacement is not complete, and the network is not in the list. "
+        f"Unless another run is replacing it now, add it with `replace: rolling` to move its services back and to remove {parallel.name}."
         for name, parallel in parallel_networks(current).items()
         if name not in names and requested.scope == "swarm"
     ]

@@ -20,6 +20,7 @@ from ..._networks.definitions.problems import USE_INGRESS_MODULE, vni_problems, 
 from ..._services.local_data.data_change import Change, publishes_host_port
 from ..._services.local_data.data_rule import DataReport, judge, must_stop_first, with_order
 from ..._services.spec.model import is_job
+from ..._services.spec.schedule import schedule_of
 from ..._services.spec.traefik import traefik_gap
 from .model import NetworkService, Replacement, UsedNetworks
 from .service import exclusive_data, stops_first
@@ -53,6 +54,8 @@ def replacement_problems(replacement: Replacement, stage: Stage, current: UsedNe
 
 
 def _service_problems(where: str, service: NetworkService) -> list[Problem]:
+    if schedule_of(service.document):
+        return []
     if is_job(service.document):
         return [Problem(where, f"service {service.progress.name} is a job, and an update would run it again", "Remove it first")]
     if service.stuck_nodes:
@@ -148,6 +151,8 @@ def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...
     warnings = []
     for service in stage.services:
         spec = current.services[service.name].spec
+        if is_job({"Spec": spec}):
+            continue
         check = (spec["TaskTemplate"].get("ContainerSpec") or {}).get("Healthcheck") or {}
         if not check.get("Test") or check["Test"] == ["NONE"]:
             warnings.append(
@@ -175,5 +180,5 @@ def data_verdict(stage: Stage, current: UsedNetworks) -> DataReport:
     for service in stage.services:
         spec = current.services[service.name].spec
         order = "stop-first" if stops_first(spec) else "start-first"
-        changes.append(Change(spec, with_order(spec, order), current.all_nodes))
+        changes.append(Change(spec, with_order(spec, order), current.all_nodes, pins_database=True))
     return judge(*changes)

@@ -17,6 +17,7 @@ from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes
 from ..._networks.definitions.model import Networks, networks_of
 from ..._networks.definitions.read_containers import show_attachments
 from ..._services.rollout.convergence import progress, tasks_on_paused_nodes
+from ..._services.spec.schedule import between_runs, schedule_of
 from .model import NetworkService, Replacement, UsedNetworks, with_services
 
 
@@ -46,6 +47,9 @@ def read_network_service(engine: Engine, current: UsedNetworks, name: str) -> Us
 def _network_service(service: Document, tasks: Sequence[Document], nodes: Mapping[str, Item], networks: Collection[str]) -> NetworkService:
     """Return one service with its tasks. Tasks on a node that is down have an unknown state and are ignored."""
     node_names = {node.id: node_name(node) for node in nodes.values()}
+    if schedule_of(service):
+        # its tasks belong to its timers
+        return NetworkService(service, progress(between_runs(service), [], node_names))
     paused_nodes = frozenset(node.id for node in nodes.values() if paused(node))
     own = [task for task in tasks if task.get("ServiceID") == service["ID"]]
     stopping = [task for task in own if task.get("DesiredState") != "running" and task["Status"]["State"] in HELD_STATES]

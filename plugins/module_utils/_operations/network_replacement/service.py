@@ -18,7 +18,7 @@ from ..._networks.definitions.model import networks_of
 from ..._services.local_data.data_change import publishes_host_port
 from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.local_data import written_data
-from ..._services.spec.model import DEFAULT_UPDATE
+from ..._services.spec.model import DEFAULT_UPDATE, is_job
 
 SETTINGS_LABEL = JOURNAL + "update-config"
 """The label of a service that holds its own UpdateConfig until the end of the move."""
@@ -87,6 +87,8 @@ def update_settings_for_move(spec: Mapping[str, Any]) -> Json | None:
 
     A service for which `stops_first` is true keeps its order, unless the rule for data refuses it.
     """
+    if is_job({"Spec": spec}):
+        return None
     own: Mapping[str, Any] | None = spec.get("UpdateConfig")
     settings: Json = dict(DEFAULT_UPDATE if own is None else own)
     if must_stop_first(spec):

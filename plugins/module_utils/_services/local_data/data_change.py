@@ -49,6 +49,8 @@ class Change:
     """The Config of the image of a running container. Its tag can have moved since."""
     reverts: bool = False
     """Whether the step returns to the image from before a failed update."""
+    pins_database: bool = False
+    """Whether the module pins a database with one task before this step."""
 
     @cached_property
     def old(self) -> Files:

@@ -196,6 +196,8 @@ def _other_nodes(change: Change) -> Iterator[Risk]:
     databases = [data for data in change.databases(change.new) if data in local]
     # a new folder of the host often has settings, which are on each node
     others = [data for data in local if data in kept or data.kind == "volume"]
+    if databases and change.pins_database and change.tasks_after == 1:
+        return
     if databases:
         yield Risk(
             f"the database is not pinned to the node that has {DATA}. After an update or a crash, it can start empty on another node",

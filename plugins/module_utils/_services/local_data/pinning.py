@@ -20,8 +20,9 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.table import Document, dig, write
 from ..._cluster.nodes.model import DATA_LABELS, hostname, name_and_hostname, node_name
+from ..spec.auto_pin import AUTO, BY_HOSTNAME, ONE_NODE
 from ..spec.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
-from ..spec.model import SERVICE
+from ..spec.model import JOBS, SERVICE
 from ..spec.node_size import fits
 from ..spec.placement import meets
 from ..spec.scheduling import Candidates
@@ -29,12 +30,10 @@ from ..spec.spec import service_spec
 from ..spec.tasks import is_running, last_created
 from .data_change import data_nodes, is_global, started_tasks
 from .database_mounts import database_mounts
-from .sharing import User, group_of, split_warnings, user_of
+from .sharing import User, group_of, names_one_node, split_warnings, user_of
 
 CONSTRAINTS = "placement.constraints"
 _HELD = (CONSTRAINTS, "placement.replicas_max_per_node")
-BY_HOSTNAME = "node.hostname == "
-ONE_NODE = (BY_HOSTNAME, "node.id == ")
 
 
 def node_label(service: str) -> str:
@@ -56,9 +55,14 @@ def _task_pins(task: Document) -> list[str]:
 
 
 def new_pins(before: Sequence[Item], after: Sequence[Item]) -> dict[str, str]:
-    """Return the constraint of each new pinned service. A run that creates them in several waves follows these."""
+    """Return the pin of each new service, and the automatic one of each job. A run in several waves follows these."""
     existing = {service.name for service in before}
-    return {service.name: _pin(service.values) for service in after if service.name not in existing and _pin(service.values)}
+    pins = {}
+    for service in after:
+        follows_others = service.values["pinned"] == AUTO and service.values["mode"] in JOBS
+        if _pin(service.values) and (follows_others or service.name not in existing):
+            pins[service.name] = _pin(service.values)
+    return pins
 
 
 def _pin(values: Mapping[str, Any]) -> str:
@@ -81,18 +85,25 @@ class Pins:
     def __post_init__(self) -> None:
         self.labels = {node.id: dict(node.values["labels"]) for node in self.nodes}
         self._users: dict[str, User] = {}
+        self._jobs: set[str] = set()
 
     def entries(
         self, items: Sequence[Item], known: Mapping[str, Item], exact: Collection[str], removed: Sequence[Item]
     ) -> tuple[Item, ...]:
         """Return all entries with their pins. `known` has the current services, of which the plan has `removed` some."""
         present = {item.name: item for item in items if item.state == "present"}
-        if any(item.values.get("pinned") for item in (*present.values(), *known.values())):
+        services = (*known.values(), *present.values())
+        modes = {item.name: item.values["mode"] for item in services if "mode" in item.values}
+        self._jobs = {name for name, mode in modes.items() if mode in JOBS}
+        if self._jobs or any(item.values.get("pinned") for item in services):
             for name in {**known, **present}:
                 self._add_user(name, present.get(name), known.get(name), name in exact)
         for service in removed:
             self._note_removal(service.name)
-        entries = tuple(self.entry(item, known.get(item.name), item.name in exact) if item.name in present else item for item in items)
+        # a job follows the pins of the services
+        for name in sorted(present, key=lambda name: name in self._jobs):
+            present[name] = self.entry(present[name], known.get(name), name in exact)
+        entries = tuple(present.get(item.name, item) for item in items)
         for service in removed:
             self._users.pop(service.name, None)
         self.warnings += split_warnings([item.name for item in entries if item.values.get("pinned")], known, self._users)
@@ -133,6 +144,8 @@ class Pins:
         else:
             own = tuple(constraint for constraint in before.get(CONSTRAINTS, ()) if constraint != bound)
         if not pinned:
+            if item.name in self._users and bound and "pinned" in item.values:
+                self._users[item.name].is_bound = names_one_node(own, self.nodes)
             if "pinned" in item.values:
                 self.remember(item.name, None)
             return _with(item, {CONSTRAINTS: own}) if "pinned" in item.values and bound else item
@@ -141,18 +154,37 @@ class Pins:
         if str(values.get("mode")).startswith("global"):
             self.problems.append(Problem(item.where, "a global service cannot be pinned, and its tasks never move", "remove `pinned`"))
             return item
-        node = self._bound_node(item, current, bound) if current and bound else self._choose(item, current, values)
+        node = self._node_of(item, current, bound, values)
         if current and node:
             node = self._next_copy(item, current, node, own) or node
         if node and not meets(bound, node):
             bound = ""
         if node:
             if item.name in self._users:
-                self._users[item.name].home = node
+                self._users[item.name].bind(node)
             self._check(item, node, own)
             self.remember(item.name, node)
         constraint = bound or (self.constraint(node) if node else "")
         return _with(item, {"pinned": True, CONSTRAINTS: tuple(sorted({*own, constraint} - {""}))})
+
+    def _node_of(self, item: Item, current: Item | None, bound: str, values: Mapping[str, Any]) -> Item | None:
+        if current and bound:
+            return self._bound_node(item, current, bound)
+        # the tasks of a job say nothing about its data: they can have run on empty volumes
+        return self._node_of_job(item.name, values) or self._choose(item, current, values)
+
+    def _node_of_job(self, name: str, values: Mapping[str, Any]) -> Item | None:
+        """Find the node of the pinned services whose data a job mounts, if the job can run there."""
+        job = self._users.get(name)
+        if name not in self._jobs or job is None:
+            return None
+        servers = [user for user in self._users.values() if user.name not in self._jobs]
+        owners = [user for user in servers if user.is_bound and user.shared_with(job)]
+        owners.sort(key=lambda user: (not user.written & job.mounted, user.name))
+        homes = [node for node in self.nodes if meets(self.planned.get(name, ""), node)]
+        homes += [user.home for user in owners if user.home]
+        suitable = Candidates(self.nodes).suitable(values)
+        return next((node for node in homes if node in suitable), None)
 
     def steps(self) -> list[Step]:
         """Return the updates of the nodes whose labels change."""

@@ -11,9 +11,10 @@ from dataclasses import dataclass
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._base.core.table import Document
+from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import name_and_hostname
 from ..spec.local_data import ABANDON_LABEL, Storage, is_within, local_data, mounts_of
+from ..spec.placement import meets
 from .data_change import data_nodes, requested_tasks, suitable_nodes
 from .database_mounts import Files
 
@@ -32,6 +33,12 @@ class User:
     suitable: Sequence[Item]
     home: Item | None
     """The one node that has its data, if that is known."""
+    is_bound: bool
+    """Whether a pin or a constraint keeps it there."""
+
+    def bind(self, node: Item) -> None:
+        self.home = node
+        self.is_bound = True
 
     def shared_with(self, other: User) -> frozenset[str]:
         return (self.written & other.mounted) | (other.written & self.mounted)
@@ -53,7 +60,15 @@ def user_of(spec: Document, current: Document, tasks: Sequence[Document], nodes:
         serves=Files(spec).runs_server and bool(requested_tasks(spec, nodes)),
         suitable=suitable_nodes(spec, nodes),
         home=homes[0] if len(homes) == 1 else None,
+        is_bound=names_one_node(dig(spec, ("TaskTemplate", "Placement", "Constraints")) or (), nodes),
     )
+
+
+def names_one_node(constraints: Sequence[str], nodes: Sequence[Item]) -> bool:
+    """Return whether there are constraints, and only one node meets them."""
+    if not constraints:
+        return False
+    return sum(all(meets(text, node) for text in constraints) for node in nodes) == 1
 
 
 def group_of(name: str, users: Mapping[str, User]) -> list[User]:

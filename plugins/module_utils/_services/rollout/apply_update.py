@@ -16,6 +16,7 @@ from ..._cluster.membership.apply_manager import apply_call
 from ..endpoints.plan import Cutover
 from ..registries.logins import Logins, NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
+from ..spec.auto_pin import pin_before_update
 from ..spec.image_names import image_of, registry_of
 from ..spec.model import is_job, read_service
 from ..spec.spec import has_placement, with_placement
@@ -45,15 +46,18 @@ class Preparation:
         call = replace(step.call, body=with_placement(step.call.body))
         service = self.listed.by_id[self.ids[step.name]] if step.action == "update" else None
         renews = service is not None and self._can_send_credentials_first(step, service)
+        pinned = None
+        if service and step.name not in self.broken and dig(service, ("UpdateStatus", "State")) not in CAN_ROLL_BACK:
+            pinned = pin_before_update(service["Spec"], call.body)
         # a change of the ports adds the section on its way
-        if service is None or (not renews and (has_placement(service["Spec"]) or isinstance(call, PortChange))):
+        if service is None or (not (renews or pinned) and (has_placement(service["Spec"]) or isinstance(call, PortChange))):
             return replace(step, call=call)
         if not has_placement(step.call.body) or is_job(service):
             return step
         # this spec becomes the previous one
-        first = replace(step, call=replace(call, body=with_placement(service["Spec"])))
+        first = replace(step, call=replace(call, body=pinned or with_placement(service["Spec"])))
         if renews:
-            first = self.with_credentials(replace(step, call=replace(call, body=self.logins.labeled(service["Spec"]))))
+            first = self.with_credentials(replace(step, call=replace(call, body=self.logins.labeled(pinned or service["Spec"]))))
         apply_call(self.engine, first)
         (updated,) = self.engine.get("/services", {"filters": {"id": [service["ID"]]}})
         return replace(step, call=replace(call, query={"version": updated["Version"]["Index"]}))

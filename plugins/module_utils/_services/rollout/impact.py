@@ -10,11 +10,11 @@ from collections.abc import Sequence
 
 from ..._base.core.item import Item
 from ..._base.core.table import Difference
+from ..local_data.auto_pins import KEEPS_TASKS
 from ..registries.logins import Logins
 from ..spec.model import JOBS
 
-TASK_OPTIONS = frozenset({"mode", "replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
-"""Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""
+TASK_OPTIONS = KEEPS_TASKS | {"mode"}
 
 
 def update_impact(changes: Sequence[Difference], current: Item, tasks: int, logins: Logins, registry: str) -> str:
@@ -43,6 +43,9 @@ def _job_impact(changes: Sequence[Difference], current: Item) -> str:
     completions = next(
         (change.requested for change in changes if change.option == "total_completions"), current.values["total_completions"]
     )
+    for change in changes:
+        if completions == 0 and change.option == "max_concurrent":
+            return "resumes its schedule" if change.requested else "pauses its schedule"
     return "" if completions == 0 else "runs the job again"
 
 

@@ -18,13 +18,17 @@ from ..._networks.definitions.capacity import NetworkSpace, check_capacity, take
 from ..._networks.definitions.parallel import without_moving_options
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
+from ..jobs.entries import JobEntries
+from ..jobs.scheduled import with_schedules
+from ..local_data.auto_pins import AutoPins
 from ..local_data.data_steps import DataFacts, judge_first_starts, judge_steps
-from ..local_data.pinning import ONE_NODE, Pins, declaration_warnings
+from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
 from ..secrets.model import Named
 from ..secrets.use import IN_PROGRESS
+from ..spec.auto_pin import ONE_NODE
 from ..spec.labels import label_warnings
-from ..spec.model import SERVICE, forced_updates, has_completed, is_job, with_forced
+from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.node_size import check_sizes
 from ..spec.placement import meets
 from ..spec.ports import Port, ports_text
@@ -59,7 +63,6 @@ from .problems import (
     start_first_warnings,
     suspended_ports,
 )
-from .scheduled import with_schedules
 
 STAGES = {"remove": 1, "create": 2, "update": 3}
 """Steps of one stage run in parallel. Updates that need a port of another service have later stages."""
@@ -189,14 +192,16 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     unlisted = find_unlisted(requested.items, found.items, requested.reach) if requested.exclusive else Unlisted()
     removed = [by_name[item.name] for item in requested.items if item.state == "absent" and item.name in by_name]
     removed += unlisted.services
-    pins = Pins(found.nodes, {**found.data.tasks, **found.tasks}, found.data.storage, requested.pins)
+    tasks = {**found.data.tasks, **found.tasks}
+    pins = AutoPins(found.nodes, tasks, found.data.storage, requested.pins, facts=found.data, force=requested.force, stale=found.stale)
     exact = requested.exact - moving
     known = {**requested.former, **by_name}
-    items = pins.entries(items, known, exact, removed)
+    jobs = JobEntries(requested.items, found.nodes, exact, requested.force)
+    items = jobs.entries(pins.entries(items, known, exact, removed), by_name)
     requested = replace(requested, items=items, exact=exact)
     present = [item for item in requested.items if item.state == "present"]
     remaining = {item.name: item for item in found.items if item not in removed}
-    draft = _Draft(remaining, pins.problems, [*interrupted, *pins.warnings])
+    draft = _Draft(remaining, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
     draft.problems += mistakes
     draft.problems += unlisted.problems
     draft.warnings += unlisted.warnings
@@ -298,8 +303,6 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     exact = item.name in requested.exact
     values = all_options(item) if exact else item.values
     changes = differences(SERVICE, values, current.values)
-    if exact and _only_limits_completed_job(current, changes) and item.name not in requested.force:
-        changes = ()
     immutable = any(not change.mutable for change in changes)
     draft.problems += stack_problems(item, current, requested.stacks.get(item.name, ""), changes)
     if has_suspended_ports(current.document.get("Spec") or {}):
@@ -339,16 +342,6 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     renewed = exact and any(change.option.partition(".")[0] not in TASK_OPTIONS for change in changes)
     spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
     draft.updates.append(_update(item, current, changes, spec, found, requested.logins))
-
-
-def _only_limits_completed_job(current: Item, changes: Sequence[Difference]) -> bool:
-    """Return whether a completed job would run again only to get its first restart policy.
-
-    `docker stack deploy` and releases before 1.4.0 create a job with `restart: "no"` without one.
-    """
-    if not has_completed(current) or dig(current.document, ("Spec", "TaskTemplate", "RestartPolicy")):
-        return False
-    return all(change.option.startswith("restart_policy.") for change in changes)
 
 
 def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices, found: Services) -> None:
@@ -439,6 +432,7 @@ def describe(item: Item, nodes: Sequence[Item] = ()) -> str:
     }
     if SCHEDULE_LABEL in (values.get("labels") or {}):
         counts["replicated-job"] = f"job with the schedule {values['labels'][SCHEDULE_LABEL]}"
+        counts["replicated-job"] += " (paused)" if values.get("max_concurrent") == 0 else ""
     parts = [str(values["image"])] if values.get("image") else []
     parts.append(counts.get(values.get("mode", ""), f"{replicas} replica" + ("" if replicas == 1 else "s")))
     if values.get("networks"):

@@ -28,6 +28,8 @@ from ..secrets.read import has_content, needs_comparison
 from ..secrets.use import IN_PROGRESS, previous_users, with_successors
 from ..spec.local_data import local_data
 from ..spec.model import is_job
+from ..spec.schedule import has_running_run
+from ..volumes.read_pins import with_database_pins
 from .model import UPDATED, Contents, Move, RequestedContents
 from .plan import plan_contents
 
@@ -103,7 +105,10 @@ class ContentsWork(ManagerWork[Contents]):
             current = generations(found.items)
             newer_than = {name: generation(current[name][-1]) if name in current else 0 for name in self._forced}
             self.requested, self._forced = replace(self.requested, newer_than=newer_than), frozenset()
-        return self.with_assumption(plan_contents(self.family, self.requested, found))
+        plan = plan_contents(self.family, self.requested, found)
+        moved = {step.call.id for step in plan.steps if isinstance(step.call, Move)}
+        updated = [service for service in found.services if service["ID"] in moved]
+        return self.with_assumption(with_database_pins(self.engine, plan, updated))
 
     def apply(self, step: Step) -> None:
         """Apply a step. Raises EngineError."""
@@ -153,7 +158,9 @@ class ContentsWork(ManagerWork[Contents]):
         if condition == UPDATED:
             return unfinished(self.listed.progress(names)) if self.listed else []
         busy = [service["Spec"]["Name"] for service in found.services if dig(service, ("UpdateStatus", "State")) in IN_PROGRESS]
-        return [f"service {name}: the update has not ended" for name in names if name in busy]
+        running = [service["Spec"]["Name"] for service in found.services if has_running_run(service)]
+        remaining = [f"service {name}: the update has not ended" for name in names if name in busy]
+        return remaining + [f"job {name}: its run has not ended" for name in names if name in running]
 
     def show(self, state: Contents) -> Mapping[str, Any]:
         return {name: self._shown(objects) for name, objects in generations(state.items).items()}

@@ -72,7 +72,7 @@ def plan_contents(family: Family, requested: RequestedContents, found: Contents)
     after = tuple(plan_removals(draft, _plan_moves(draft), requested))
     moved = {step.name for step in draft.moves}
     specs = [service["Spec"] for service in found.services if service["Spec"]["Name"] in moved]
-    data_report = judge(*(Change(spec, spec, found.nodes) for spec in specs))
+    data_report = judge(*(Change(spec, spec, found.nodes, pins_database=True) for spec in specs))
     draft.problems += data_report.problems
     draft.warnings += data_report.warnings
     steps = (*draft.creations, *draft.labels, *draft.waits, *draft.moves, *draft.removals)
@@ -245,12 +245,16 @@ def _wait_for_services(draft: Draft, services: Sequence[Mapping[str, Any]]) -> S
 
 
 def _wait_for_update(service: Mapping[str, Any]) -> list[Step]:
-    """Return the wait for an update that is already in progress. Another update would interrupt it."""
+    """Return the wait for an update that is already in progress, or the run of a job. Another update would interrupt it."""
     name = str(service["Spec"]["Name"])
-    if (service.get("UpdateStatus") or {}).get("State") not in IN_PROGRESS:
+    if has_running_run(service):
+        awaited = f"run of job {name}"
+    elif (service.get("UpdateStatus") or {}).get("State") in IN_PROGRESS:
+        awaited = f"update of service {name}"
+    else:
         return []
-    description = f"wait until the current update of service {name} has ended"
-    wait = Wait(f"the update of service {name} has ended")
+    description = f"wait until the current {awaited} has ended"
+    wait = Wait(f"the {awaited} has ended")
     return [Step("wait", f"service {name}", description, wait, awaits=f"{ENDED}:{name}", name=name)]
 
 
@@ -262,7 +266,7 @@ def _move(draft: Draft, service: Mapping[str, Any], successors: Mapping[str, str
     noun = "task" if tasks == 1 else "tasks"
     impact = f"replaces {tasks} {noun} in a rolling update" if tasks else ""
     if is_job(service):
-        impact = "" if schedule_of(service) and not has_running_run(service) else "runs the job again"
+        impact = "" if schedule_of(service) else "runs the job again"
     stack = stack_of(service)
     if stack:
         draft.warnings.append(

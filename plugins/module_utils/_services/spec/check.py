@@ -19,6 +19,7 @@ from ..._base.core.item import Item, check_labels
 from ..http_checks.model import label_problem
 from .model import JOBS
 from .ports import Port, ranges
+from .schedule import SCHEDULE_LABEL
 
 Values = Mapping[str, Any]
 LONGEST_NAME = 63
@@ -58,7 +59,8 @@ def conflicts(values: Values) -> tuple[Conflict, ...]:
 
 def _mode_conflicts(values: Values) -> Iterator[Conflict]:
     mode = values.get("mode", "replicated")
-    if mode != "replicated" and "replicas" in values:
+    has_schedule = mode == "replicated-job" and SCHEDULE_LABEL in values.get("labels", ())
+    if mode != "replicated" and "replicas" in values and not has_schedule:
         expected = f"this option only in mode replicated, not {mode}"
         if mode == "replicated-job":
             expected = "total_completions and max_concurrent for a job"

@@ -15,6 +15,7 @@ from ..._base.core.table import Json, Kind, Row, Table, dig, get, nested, read
 from ..._base.core.values import BOOLEAN, COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
 from ..._networks.definitions.access import team_row
 from . import container
+from .auto_pin import AUTO, has_auto_pin
 from .local_data import PINNED_LABEL, is_pinned
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
 from .ports import ATTACHMENTS, PUBLISH, put_ports
@@ -140,15 +141,24 @@ def _put_generic(document: Json, value: Mapping[str, int]) -> None:
     reservations[name] = named + [{"DiscreteResourceSpec": {"Kind": kind, "Value": count}} for kind, count in value.items()]
 
 
-def _get_pinned(document: Mapping[str, Any]) -> bool:
-    return is_pinned(document.get("Spec") or {})
+def _get_pinned(document: Mapping[str, Any]) -> bool | str:
+    spec = document.get("Spec") or {}
+    return AUTO if has_auto_pin(spec) else is_pinned(spec)
 
 
-def _put_pinned(document: Json, value: bool) -> None:
+def _same_pin(requested: Any, found: Any) -> bool:
+    return requested == found or (requested, found) == (True, AUTO)
+
+
+def _put_pinned(document: Json, value: bool | str) -> None:
     """Set only the label. pinning.py adds the constraint to the entry."""
     labels = nested(document, ("Spec", "Labels"))
     labels.pop(PINNED_LABEL, None)
-    labels.update({PINNED_LABEL: "true"} if value else {})
+    if value:
+        labels[PINNED_LABEL] = AUTO if value == AUTO else "true"
+
+
+PINNED = Kind("bool", BOOLEAN.parse, show=bool, same=_same_pin)
 
 
 SERVICE: Table = (
@@ -159,7 +169,7 @@ SERVICE: Table = (
     *container.ROWS,
     labels_row("labels", "Spec/Labels"),
     team_row("Spec/Labels"),
-    Row("pinned", f"Spec/Labels/{PINNED_LABEL}", BOOLEAN, absent=False, quiet=True, get=_get_pinned, put=_put_pinned),
+    Row("pinned", f"Spec/Labels/{PINNED_LABEL}", PINNED, absent=False, quiet=True, get=_get_pinned, put=_put_pinned),
     ATTACHMENTS.row("networks", TASK + "Networks"),
     Row("endpoint_mode", "Spec/EndpointSpec/Mode", choice("vip", "dnsrr"), absent="vip"),
     Row("publish", "Spec/EndpointSpec/Ports", PUBLISH, absent=(), put=put_ports),

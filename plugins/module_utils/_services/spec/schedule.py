@@ -5,11 +5,14 @@
 """A job with a schedule, as the labels of its service describe it.
 
 Each update of a job starts it. So between its runs, the job asks for 0 completions, and a timer sets 1 for one run.
+A paused job also allows 0 tasks at a time, as `replicas: 0` of a Compose file does.
 The managers run a copy of this file.
 """
 
 from __future__ import annotations
 
+import calendar
+import time
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, fields
 from typing import Any
@@ -39,6 +42,7 @@ class JobRun:
     started: float = 0
     ended: float = 0
     error: str = ""
+    is_manual: bool = False
 
     @property
     def is_running(self) -> bool:
@@ -47,7 +51,7 @@ class JobRun:
 
 @dataclass(frozen=True)
 class JobResult:
-    """What `status` and `doctor` show of a job at the time `now`. `next_run` is 0 if no run has noted it."""
+    """What `status` and `doctor` show of a job at the time `now`. `next_run` is 0 if the schedule has no further time."""
 
     name: str
     schedule: str
@@ -58,6 +62,7 @@ class JobResult:
     next_run: float = 0
     error: str = ""
     is_overdue: bool = False
+    is_paused: bool = False
 
     def text(self, duration: Callable[[float], str]) -> str:
         """Describe the last run. `duration` turns seconds into words."""
@@ -91,7 +96,9 @@ def last_run(service: Service) -> JobRun:
         record = read_json(FORMAT, _labels(service).get(RUN_LABEL, "null"), f"the label {RUN_LABEL} of service {service['Spec']['Name']}")
         values = {field.name: record[field.name] for field in fields(JobRun) if field.name in record}
         texts = {name: str(values.pop(name, "")) for name in ("schedule", "error")}
-        return JobRun(schedule=texts["schedule"], error=texts["error"], **{name: float(value) for name, value in values.items()})
+        is_manual = bool(values.pop("is_manual", False))
+        times = {name: float(value) for name, value in values.items()}
+        return JobRun(schedule=texts["schedule"], error=texts["error"], is_manual=is_manual, **times)
     except (ValueError, TypeError):
         return JobRun()
 
@@ -104,30 +111,56 @@ def has_running_run(service: Service) -> bool:
 def spec_with_run(service: Service, run: JobRun) -> dict[str, Any]:
     """Return the spec that records a run, and that starts or ends its task."""
     labels = {**_labels(service), RUN_LABEL: write_json(FORMAT, asdict(run))}
-    return {**service["Spec"], "Labels": labels, "Mode": _mode(int(run.is_running))}
+    return {**service["Spec"], "Labels": labels, "Mode": _mode(service, int(run.is_running))}
 
 
 def between_runs(service: Service) -> Service:
     """Return a service as a deploy sees it. So a run is no difference, and an update does not repeat it."""
     if not has_running_run(service):
         return service
-    return {**service, "Spec": {**service["Spec"], "Mode": _mode(0)}}
+    return {**service, "Spec": {**service["Spec"], "Mode": _mode(service, 0)}}
 
 
-def _mode(completions: int) -> dict[str, Any]:
-    return {"ReplicatedJob": {"MaxConcurrent": 1, "TotalCompletions": completions}}
+def is_paused(service: Service) -> bool:
+    """Return whether the user has paused a job with a schedule."""
+    return bool(service["Spec"]["Mode"]["ReplicatedJob"].get("MaxConcurrent") == 0)
 
 
-def last_result(service: Service, now: float) -> JobResult | None:
-    """Return the last result of a job at the time `now`, or None if the service has no schedule."""
-    schedule = schedule_of(service)
-    if not schedule:
-        return None
+def _mode(service: Service, completions: int) -> dict[str, Any]:
+    at_a_time = 0 if is_paused(service) else 1
+    return {"ReplicatedJob": {"MaxConcurrent": at_a_time, "TotalCompletions": completions}}
+
+
+def seconds_of(timestamp: str) -> int:
+    """Convert a time of the swarm, which is in UTC, to whole seconds since 1970."""
+    return calendar.timegm(time.strptime(timestamp[:19], "%Y-%m-%dT%H:%M:%S"))
+
+
+def due_time(service: Service, next_after: Callable[[str, float], float]) -> float:
+    """Return when the next run is due, 0 if never. `next_after` finds the first time of a schedule after another time."""
     run = last_run(service)
-    next_run = run.next_run if run.schedule == schedule else 0
-    expected = run.started + timeout_of(service) if run.is_running else next_run
-    is_overdue = bool(expected) and now > expected + LATE_SECONDS
-    return JobResult(service["Spec"]["Name"], schedule, _state(run), now, run.started, run.ended, next_run, run.error, is_overdue)
+    if run.schedule == schedule_of(service):
+        return run.next_run
+    # a new schedule counts from its deploy. Only an update sets LastExecution, and each election UpdatedAt
+    deployed = (service.get("JobStatus") or {}).get("LastExecution") or service["UpdatedAt"]
+    return next_after(schedule_of(service), seconds_of(deployed))
+
+
+def result_of(service: Service, run: JobRun, now: float) -> JobResult:
+    """Describe a job with this last run at the time `now`."""
+    expected = run.started + timeout_of(service) if run.is_running else run.next_run
+    return JobResult(
+        service["Spec"]["Name"],
+        schedule_of(service),
+        _state(run),
+        now,
+        run.started,
+        run.ended,
+        run.next_run,
+        run.error,
+        is_overdue=0 < expected < now - LATE_SECONDS and not is_paused(service),
+        is_paused=is_paused(service),
+    )
 
 
 def _state(run: JobRun) -> str:

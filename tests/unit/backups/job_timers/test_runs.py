@@ -14,10 +14,15 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers import apply, apply_run
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers import apply, apply_run, apply_watch, read_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.apply_run import Runner
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.model import Timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.read_results import last_result
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_programs
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.send_engine import EngineRefused
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL, last_result
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import pin_of, with_auto_pin
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import STOPPED_LABEL
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL
 
 HOUR = 3600
 
@@ -29,6 +34,8 @@ class Swarm:
         self.now = HOUR
         self.tasks = []
         self.notices = []
+        self.others = []
+        self.configs = []
         self.node = {"ID": "n1", "Status": {"State": "ready"}, "Description": {"Hostname": "node1"}}
         self.loses_answer = False
         self.before_update = []
@@ -46,7 +53,8 @@ class Swarm:
 
     def call(self, method, path, body=None, seconds=0):
         if method == "GET":
-            answers = {"services": self.service, "tasks": self.tasks, "nodes": [self.node]}
+            answers = {"services/": self.service, "services": [self.service, *self.others]}
+            answers.update(tasks=self.tasks, nodes=[self.node], configs=self.configs)
             return copy.deepcopy(next(answer for name, answer in answers.items() if path.startswith(f"/{name}")))
         if self.before_update:
             self.before_update.pop()()
@@ -64,7 +72,7 @@ class Swarm:
             self.tasks.append({"JobIteration": version, "NodeID": "n1", "Status": {"State": "running"}})
 
     def end_task(self, state="complete", error=""):
-        self.tasks[-1]["Status"] = {"State": state, "Err": error}
+        self.tasks[-1]["Status"] = {"State": state, "Err": error, "Timestamp": "1970-01-01T01:00:09Z"}
 
     @property
     def result(self):
@@ -76,9 +84,11 @@ def swarm(monkeypatch, tmp_path):
     simulated = Swarm()
     (tmp_path / "cleanup.json").write_text("{}")
     monkeypatch.setattr(apply_run, "SETTINGS", str(tmp_path))
-    monkeypatch.setattr(apply_run, "call_engine", simulated.call)
-    monkeypatch.setattr(apply_run, "time", SimpleNamespace(time=simulated.clock, strptime=apply_run.time.strptime))
-    monkeypatch.setattr(apply_run, "next_run_after", lambda _schedule, base: (base // HOUR + 1) * HOUR)
+    for module in (apply_run, apply_watch):
+        monkeypatch.setattr(module, "call_engine", simulated.call)
+        monkeypatch.setattr(module, "time", SimpleNamespace(time=simulated.clock))
+    for module in (apply_run, apply_watch, read_results):
+        monkeypatch.setattr(module, "next_run_after", lambda _schedule, base: (base // HOUR + 1) * HOUR)
     monkeypatch.setattr(apply_run, "notify", lambda _subject, error, *_urls: simulated.notices.append(error))
     return simulated
 
@@ -203,7 +213,89 @@ def test_the_copy_of_the_program_has_all_that_it_imports(tmp_path):
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(text)
     program = (
-        f"import sys; sys.path.append({json.dumps(f'{tmp_path}{apply.FOLDER}')}); import {apply.PACKAGE}._backups.job_timers.apply_run"
+        f"import sys; sys.path.append({json.dumps(f'{tmp_path}{apply.FOLDER}')}); import {apply.PACKAGE}._backups.job_timers.apply_watch"
     )
     done = subprocess.run([sys.executable, "-BIS", "-c", program], capture_output=True, text=True, check=False)
     assert done.stderr == ""
+
+
+@pytest.mark.parametrize("has_docker", [True, False])
+def test_a_job_that_cannot_start_sends_a_failure(swarm, monkeypatch, has_docker):
+    def refuse(*_arguments, **_options):
+        raise ConnectionRefusedError
+
+    swarm.tasks.append({"NodeID": "n1", "Status": {"State": "running"}})
+    for name in ("LATE_SECONDS", "RECORD_SECONDS"):
+        monkeypatch.setattr(apply_run, name, 0)
+    if not has_docker:
+        monkeypatch.setattr(apply_run, "call_engine", refuse)
+    assert "waiting for its start" in apply_run.main("due", "cleanup")
+    assert len(swarm.notices) == 1
+    assert "waiting for its start" in swarm.notices[0]
+    assert swarm.result.state == ("failed" if has_docker else "never")
+
+
+def test_a_missed_first_time_is_overdue_and_is_made_up_in_spite_of_an_election(swarm):
+    swarm.now = 2 * HOUR - 60
+    swarm.service.update(JobStatus={"LastExecution": swarm.service["UpdatedAt"]}, UpdatedAt="1970-01-01T01:58:00Z")
+    assert swarm.result.is_overdue
+    fire()
+    assert len(swarm.tasks) == 1
+
+
+def test_a_paused_job_does_not_run_and_makes_nothing_up(swarm):
+    swarm.service["Spec"]["Mode"]["ReplicatedJob"]["MaxConcurrent"] = 0
+    swarm.now = 2 * HOUR - 60
+    assert not swarm.result.is_overdue
+    assert fire(3) == []
+    assert "it is paused" in apply_run.main("now", "cleanup")
+    swarm.service["Spec"]["Mode"]["ReplicatedJob"]["MaxConcurrent"] = 1
+    assert fire() + swarm.tasks + swarm.notices == []
+
+
+def test_a_run_without_a_follower_shows_the_result_of_its_task(swarm):
+    fire()
+    swarm.end_task()
+    result = last_result(swarm.service, 9 * HOUR, swarm.tasks, [swarm.node])
+    assert (result.state, result.ended) == ("succeeded", HOUR + 9)
+
+
+def test_a_job_waits_for_a_move_of_its_data_and_follows_it(swarm):
+    job = swarm.service["Spec"]
+    job["TaskTemplate"]["ContainerSpec"] = {"Mounts": [{"Type": "volume", "Source": "files"}]}
+    swarm.service["Spec"] = with_auto_pin(job, "node.hostname == old")
+    stopped = {"Name": "files", "Mode": {"Replicated": {"Replicas": 0}}, "Labels": {STOPPED_LABEL: "{}"}}
+    server = with_auto_pin(job | stopped, "node.hostname == new")
+    swarm.others.append({"Spec": server})
+    waiting = fire()
+    assert swarm.tasks == []
+    server["Mode"]["Replicated"]["Replicas"] = 1
+    steps(waiting)
+    assert (len(swarm.tasks), pin_of(swarm.service["Spec"])) == (1, "node.hostname == new")
+
+
+def test_the_watcher_corrects_the_timer_that_a_failed_deploy_has_left(swarm, monkeypatch, tmp_path):
+    settings = tmp_path / "cleanup.json"
+    settings.write_text(Timer("cleanup", "weekly", "https://hc.example.org/a").settings)
+    monkeypatch.setattr(apply_watch, "active_timers", lambda _host, names: set(names))
+    done = []
+    swarm.configs.append({"Spec": {"Name": "meshwork.swarm.lock"}})
+    assert apply_watch.watch(SimpleNamespace(do=done.append)) is None
+    assert list(map(str, done)) == ["systemctl start --no-block meshwork-job-cleanup.service"]
+    swarm.configs.clear()
+    apply_watch.watch(SimpleNamespace(do=done.append))
+    assert "systemctl restart meshwork-job-cleanup.timer" in str(done[-1])
+    assert settings.read_text() == Timer("cleanup", "hourly", "https://hc.example.org/a").settings
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        ("Next elapse: Thu 1970-01-01 03:00:00 GMT", 3 * HOUR),
+        ("Next elapse: Thu 1970-01-01 03:00:00 CET\n   (in UTC): Thu 1970-01-01 02:00:00 UTC", 2 * HOUR),
+        ("Normalized form: 1970-01-01 03:00:00 UTC\nNext elapse: never", 0),
+    ],
+)
+def test_the_next_time_in_any_time_zone(monkeypatch, lines, expected):
+    monkeypatch.setattr(apply_programs.Programs, "run", lambda *_argv: lines)
+    assert apply_programs.next_run_after("03:00", 10) == expected

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import http.client
 import threading
 from types import SimpleNamespace
 
@@ -126,3 +127,26 @@ def test_the_plan_and_the_diff_hide_the_urls():
     diff = hide(BackupsWork(SimpleNamespace(params={"backups": []})).show(plan.after))
     assert diff["db"]["env"]["healthchecks_url"] == "(hidden)"
     assert "hunter24" not in f"{diff} {plan}"
+
+
+@pytest.mark.parametrize("status", [301, 302, 307, 308])
+def test_a_redirect_to_another_page_is_a_warning(server, capsys, status):
+    server.statuses = [status]
+    send_notice.notify("job cleanup", "exit 3", "", f"{server.url}/topic")
+    assert f"ntfy did not get the result: it answered with a redirect (status {status})" in capsys.readouterr().out
+
+
+def test_a_redirect_to_https_gets_the_whole_notice(server, monkeypatch):
+    monkeypatch.setattr(http.client.HTTPSConnection, "connect", http.client.HTTPConnection.connect)
+    server.statuses = [301]
+    server.location = server.url.replace("http", "https") + "/topic"
+    send_notice.notify("job cleanup", "exit 3", "", server.url.replace("//", "//:tk_1@") + "/topic")
+    first, second = server.requests
+    assert (second.body, second.headers["Authorization"]) == (first.body, "Basic OnRrXzE=")
+
+
+def test_a_manual_run_tests_ntfy_also_behind_a_rate_limit(server):
+    server.statuses = [429]
+    send_notice.notify("job cleanup", "", "", f"{server.url}/topic", is_manual=True)
+    assert paths(server) == ["/topic", "/topic"]
+    assert server.requests[-1].headers["User-Agent"] == "meshwork.swarm"

@@ -12,6 +12,9 @@ steps:
       TaskTemplate:
         ContainerSpec:
           Image: nginx:1.27
+          Healthcheck:
+            Test:
+              - NONE
       Mode:
         ReplicatedJob:
           TotalCompletions: 5
@@ -28,6 +31,9 @@ steps:
       TaskTemplate:
         ContainerSpec:
           Image: nginx:1.27
+          Healthcheck:
+            Test:
+              - NONE
       Mode:
         GlobalJob: {}
 gone: []
@@ -39,6 +45,8 @@ after:
     image: nginx:1.27
     read_only: false
     stop_grace_period: 10s
+    healthcheck:
+      disable: true
     endpoint_mode: vip
     restart_policy:
       condition: any
@@ -48,6 +56,8 @@ after:
     image: nginx:1.27
     read_only: false
     stop_grace_period: 10s
+    healthcheck:
+      disable: true
     endpoint_mode: vip
     restart_policy:
       condition: any

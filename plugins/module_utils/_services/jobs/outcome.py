@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ..._services.spec.schedule import TIMEOUT_LABEL, Service, last_run, timeout_of
+from ..spec.schedule import TIMEOUT_LABEL, Service, last_run, timeout_of
 
 Document = Mapping[str, Any]
 FAILED_STATES = ("failed", "rejected", "orphaned", "shutdown")

@@ -14,7 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, TIMEOUT_LABEL, schedule_of
 
-COUNTS = ("total_completions", "max_concurrent")
+COUNTS = ("replicas", "total_completions", "max_concurrent")
 
 
 def with_schedules(items: Sequence[Item], existing: Mapping[str, Item]) -> tuple[tuple[Item, ...], list[Problem]]:
@@ -35,7 +35,8 @@ def with_schedules(items: Sequence[Item], existing: Mapping[str, Item]) -> tuple
             problems += mistakes
             entries.append(item if mistakes else _idle(item, current))
         elif _is_scheduled(current) and values["mode"] == "replicated-job":
-            entries.append(replace(item, values={"total_completions": item.values.get("max_concurrent", 1), **item.values}))
+            count = item.values.get("max_concurrent", 1)
+            entries.append(replace(item, values={"total_completions": count, "max_concurrent": count, **item.values}))
         else:
             entries.append(item)
     return tuple(entries), problems
@@ -46,9 +47,14 @@ def _is_scheduled(current: Item | None) -> bool:
 
 
 def _idle(item: Item, current: Item | None) -> Item:
-    values = {**item.values, "total_completions": 0, "max_concurrent": 1}
+    values = {**item.values, "total_completions": 0}
     has_policy = any(option.startswith("restart_policy.") for option in values)
     is_complete = "image" in values or not _is_scheduled(current)
+    if "replicas" in values:
+        values["max_concurrent"] = values.pop("replicas")
+    # 0 pauses the schedule, and an entry that changes single options keeps that
+    if is_complete:
+        values.setdefault("max_concurrent", 1)
     # Docker would repeat a failed task without end, and the next run is the next attempt
     if is_complete and not has_policy:
         values["restart_policy.condition"] = "none"
@@ -65,7 +71,7 @@ def _mistakes(item: Item, mode: str, labels: Mapping[str, str]) -> Iterator[Prob
         yield Problem(item.where, "a job with a schedule runs one task", "Remove replicas, total_completions and max_concurrent")
     # YAML reads 3:00 as the number 180, and five fields are those of cron
     if not re.fullmatch(CALENDAR_EVENT, schedule) or schedule.isdecimal() or len(schedule.split()) == 5:
-        fix = "Use a calendar event of systemd.time(7) in quotes, such as '03:00' or 'Sun 02:30'"
+        fix = "Use a calendar event of systemd.time(7) in quotes, such as '03:00' or 'Sun 05:00'"
         yield Problem(item.where, f"the label {SCHEDULE_LABEL} is {schedule!r}, which is not valid", fix)
     timeout = labels.get(TIMEOUT_LABEL, "1")
     if not timeout.isdecimal() or not int(timeout):

@@ -1,0 +1,112 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a deploy adds to the entry of any job. Each update runs a job again, so an addition alone causes none."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from ..._base.core.item import Item
+from ..._base.core.table import Values, differences, dig
+from ..spec.auto_pin import AUTO, ONE_NODE
+from ..spec.model import JOBS, SERVICE, has_completed
+from ..spec.schedule import SCHEDULE_LABEL, schedule_of
+from ..spec.spec import all_options
+from .reservations import counts_completed_tasks
+
+NO_HEALTHCHECK = "healthcheck.disable"
+RESERVATIONS = ("reservations.memory", "reservations.cpus")
+CONSTRAINTS = "placement.constraints"
+
+
+@dataclass
+class JobEntries:
+    """Completes the entries of jobs. `written` has them as the user gave them."""
+
+    written: Sequence[Item]
+    nodes: Sequence[Item]
+    exact: Collection[str]
+    forced: Collection[str]
+    warnings: list[str] = field(default_factory=list)
+
+    def entries(self, items: Sequence[Item], existing: Mapping[str, Item]) -> tuple[Item, ...]:
+        """Return all entries. They must have their schedules and pins."""
+        written = {item.name: item.values for item in self.written}
+        return tuple(self._entry(item, written[item.name], existing.get(item.name)) for item in items)
+
+    def _entry(self, item: Item, written: Values, current: Item | None) -> Item:
+        kept = current.values if current and item.name not in self.exact else {}
+        values = {**kept, **item.values}
+        if item.state != "present" or values.get("mode") not in JOBS:
+            return item
+        added = {**_health_check(written, values), **self._without_reservations(item, values)}
+        self._warn(item, written, values)
+        item = replace(item, values={**item.values, **added})
+        if current is None or schedule_of(current.document) or item.name in self.forced:
+            return item
+        requested = all_options(item) if item.name in self.exact else item.values
+        changed = [change.option for change in differences(SERVICE, requested, current.values)]
+        if all(option in added or self._can_wait(option, requested, current) for option in changed):
+            unchanged = {option: current.values[option] for option in changed}
+            return replace(item, values={**item.values, **unchanged})
+        return item
+
+    def _can_wait(self, option: str, requested: Values, current: Item) -> bool:
+        """Return whether a difference is no reason to run a job again."""
+        if option in ("pinned", CONSTRAINTS):
+            return _own_placement(requested) == _own_placement(current.values)
+        # an older Engine was the reason to leave it out
+        if option in RESERVATIONS:
+            return not current.values[option]
+        # `docker stack deploy` and versions before 1.4.0 create a job with `restart: "no"` without a policy
+        if option.startswith("restart_policy.") and current.name in self.exact:
+            return has_completed(current) and not dig(current.document, ("Spec", "TaskTemplate", "RestartPolicy"))
+        return False
+
+    def _without_reservations(self, item: Item, values: Values) -> dict[str, int]:
+        reserved = [option for option in RESERVATIONS if item.values.get(option)]
+        if not reserved or not counts_completed_tasks(self.nodes):
+            return {}
+        reason = "Before Engine 29.6, completed tasks keep their reservations, until Docker stops other services."
+        # without them, Docker could start all tasks on one node
+        if (values.get("max_concurrent") or 1) > 1:
+            self.warnings.append(f"{item.where}: remove this job when it has completed. {reason}")
+            return {}
+        self.warnings.append(f"{item.where}: new tasks of this job reserve nothing. {reason} Use `limits`, or upgrade the managers.")
+        return dict.fromkeys(reserved, 0)
+
+    def _warn(self, item: Item, written: Values, values: Values) -> None:
+        if written.get("healthcheck.test"):
+            self.warnings.append(
+                f"{item.where}: Docker stops this job if its health check fails, and reports a success if it then exits with 0. "
+                "If the check is meant for a server, set `healthcheck: {disable: true}`."
+            )
+        has_schedule = SCHEDULE_LABEL in (values.get("labels") or {})
+        if has_schedule and written.get("total_completions") == 0 and "max_concurrent" not in written:
+            self.warnings.append(
+                f"{item.where}: total_completions has no effect on a schedule. Remove it. To pause the job, set `replicas: 0`."
+            )
+
+
+def _health_check(written: Values, values: Values) -> dict[str, Any]:
+    """Turn off the check of the image, which is for its server. Docker stops an unhealthy job, and exit code 0 then is a success."""
+    if NO_HEALTHCHECK in written:
+        return {}
+    options = [option for option, value in values.items() if value and option.startswith("healthcheck.")]
+    if any(option in written for option in options):
+        return {NO_HEALTHCHECK: False}
+    if options or "image" not in written:
+        return {}
+    return {NO_HEALTHCHECK: True}
+
+
+def _own_placement(values: Values) -> tuple[bool, list[str]]:
+    """Return `pinned` and the constraints without an automatic pin."""
+    constraints = list(values.get(CONSTRAINTS) or ())
+    if values.get("pinned") == AUTO:
+        return False, [text for text in constraints if not text.startswith(ONE_NODE)]
+    return bool(values.get("pinned")), constraints

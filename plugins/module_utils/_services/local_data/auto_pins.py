@@ -1,0 +1,164 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Pins without the option `pinned`: of a database whose task a run replaces, and of a job on pinned data.
+
+Such a pin stays after the run, since its removal would overwrite the spec that a rollback needs.
+Each plan tests its reason again, and removes a pin that has none.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field, replace
+
+from ..._base.core.item import Item
+from ..._base.core.table import Document, differences, write
+from ..._cluster.nodes.model import hostname, node_name, takes_tasks
+from ..spec.auto_pin import AUTO, BY_HOSTNAME, has_auto_pin, pin_of, without_auto_pin
+from ..spec.local_data import (
+    ABANDON_LABEL,
+    DISPOSABLE_LABEL,
+    HOLD_LABEL,
+    SHARED_LABEL,
+    LocalData,
+    label_entries,
+    local_data,
+    written_data,
+)
+from ..spec.model import SERVICE, forced_updates
+from ..spec.placement import meets
+from ..spec.spec import all_options
+from .data_change import Change, data_nodes
+from .data_steps import DataFacts
+from .pinning import CONSTRAINTS, Pins, labeled_nodes
+from .sharing import names_one_node
+
+KEEPS_TASKS = frozenset({"replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
+"""Options (or sections) whose change alone does not replace running tasks on suitable nodes (swarmkit: IsTaskDirty)."""
+
+
+@dataclass
+class AutoPins(Pins):
+    """Plans pins of both kinds. The run also replaces the tasks of the `stale` services (IDs), and those with a `force` count."""
+
+    facts: DataFacts = field(default_factory=DataFacts)
+    force: Mapping[str, int] = field(default_factory=dict)
+    stale: Collection[str] = ()
+
+    def entry(self, item: Item, current: Item | None, exact: bool) -> Item:
+        spec = current.document["Spec"] if current else {}
+        if item.values.get("pinned") is True or HOLD_LABEL in (spec.get("Labels") or {}):
+            return super().entry(item, current, exact)
+        if has_auto_pin(spec):
+            item = _unpinned(item, pin_of(spec))
+        item = super().entry(item, current, exact)
+        kept = current.values if current and not exact else {}
+        values = {**kept, **item.values}
+        own = values.get(CONSTRAINTS, ())
+        if values.get("pinned") or names_one_node(own, self.nodes):
+            return item
+        pin = ""
+        if values.get("mode") == "replicated-job":
+            node = self._node_of_job(item.name, values)
+            pin = self.constraint(node) if node else ""
+        elif current and current.values["mounts"]:
+            pin = self._pin_of_database(item, current, exact)
+        if not pin:
+            return item
+        self._note_pin(item.name, pin)
+        return replace(item, values={**item.values, "pinned": AUTO, CONSTRAINTS: tuple(sorted({*own, pin}))})
+
+    def _note_pin(self, name: str, pin: str) -> None:
+        """Let jobs follow a pin, and keep the label that a restore or the option has given its node."""
+        for node in self.nodes:
+            if not meets(pin, node):
+                continue
+            if name in self._users:
+                self._users[name].bind(node)
+            if labeled_nodes(name, [node]):
+                self.remember(name, node)
+
+    def _pin_of_database(self, item: Item, current: Item, exact: bool) -> str:
+        values = all_options(item) if exact else item.values
+        changed = {change.option for change in differences(SERVICE, values, current.values)}
+        after = write(SERVICE, {option: values[option] for option in changed}, current.document)["Spec"]
+        change = self.change_of(current.id, current.document["Spec"], after)
+        if has_auto_pin(current.document["Spec"]):
+            return self._kept_pin(change)
+        is_forced = self.force.get(item.name, 0) > forced_updates(current.document)
+        is_updated = any(option.partition(".")[0] not in KEEPS_TASKS for option in changed)
+        # Docker deletes the tasks of a service without replicas, and nothing else names their node
+        is_stopped = "replicas" in changed and not change.tasks_after
+        if not (is_forced or is_updated or is_stopped or current.id in self.stale):
+            return ""
+        return self.new_pin(change)
+
+    def change_of(self, identity: str, before: Document, after: Document) -> Change:
+        """Describe an update with all that can show a database."""
+        name = before["Name"]
+        return Change(
+            before,
+            without_auto_pin(after),
+            self.nodes,
+            tasks=self.tasks.get(identity, ()),
+            storage=self.storage,
+            dumped=any(backup.dump and backup.service == name for backup in self.facts.backups),
+            images=self.facts.images,
+            running_image=self.facts.running_images.get(identity),
+        )
+
+    def new_pin(self, change: Change) -> str:
+        """Return the constraint that keeps a database on its node during an update, "" if it needs none."""
+        databases = [data for data in _kept_data(change) if data in change.new.databases]
+        homes = data_nodes(change.tasks, self.nodes)
+        if not databases or len(homes) != 1 or len(change.suitable) < 2:
+            return ""
+        (home,) = homes
+        if not takes_tasks(home) or not _may_stay(change, home):
+            return ""
+        self.warnings.append(
+            f"service {change.name}: its database is in {databases[0]} on {node_name(home)}, so this run pins it there. "
+            f"If it may start on other nodes, name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}."
+        )
+        return self.constraint(home)
+
+    def _kept_pin(self, change: Change) -> str:
+        """Return the pin if its data is still in use. Not each run can see that this data is a database."""
+        pin = pin_of(change.old.spec)
+        if not _kept_data(change):
+            return ""
+        named = [node for node in self.nodes if meets(pin, node)]
+        # the node can have a new hostname
+        for home in named or data_nodes(change.tasks, self.nodes):
+            if not _may_stay(change, home):
+                return ""
+            return pin if named else self.constraint(home)
+        if pin.removeprefix(BY_HOSTNAME) in label_entries(change.after, ABANDON_LABEL):
+            return ""
+        self.warnings.append(
+            f"service {change.name}: it waits for the node with its database, which has left the swarm. Run restore_volume. "
+            f"To start it without its data, add the service label {ABANDON_LABEL}={pin.removeprefix(BY_HOSTNAME)}."
+        )
+        return pin
+
+
+def _unpinned(item: Item, pin: str) -> Item:
+    """Return an entry that removes the pin. That of a rollback can have it among its constraints."""
+    values = {**item.values, "pinned": False}
+    if item.values.get("pinned") == AUTO and CONSTRAINTS in values:
+        values[CONSTRAINTS] = tuple(text for text in item.values[CONSTRAINTS] if text != pin)
+    return replace(item, values=values)
+
+
+def _kept_data(change: Change) -> list[LocalData]:
+    """List the local data that a service with one task has before and after a change."""
+    if "Replicated" not in change.after["Mode"] or change.tasks_after > 1:
+        return []
+    sources = {data.source for data in written_data(change.old.spec)}
+    return [data for data in local_data(change.after, change.storage) if data.source in sources]
+
+
+def _may_stay(change: Change, node: Item) -> bool:
+    return node in change.suitable and hostname(node) not in label_entries(change.after, ABANDON_LABEL)

@@ -1,0 +1,87 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The pin that a run sets without the option `pinned`, as a spec has it.
+
+It has the label and the constraint of any pin, so restores, moves and drains treat both alike.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from ..._base.core.table import Document, Json, dig
+from .local_data import PINNED_LABEL, is_pinned, mounts_of, written_data
+
+AUTO = "auto"
+"""The value of PINNED_LABEL."""
+BY_HOSTNAME = "node.hostname == "
+ONE_NODE = (BY_HOSTNAME, "node.id == ")
+
+
+def has_auto_pin(spec: Document) -> bool:
+    return bool(dig(spec, ("Labels", PINNED_LABEL)) == AUTO)
+
+
+def pin_of(spec: Document) -> str:
+    """Return the constraint of a pin of either kind, "" without one."""
+    if not is_pinned(spec):
+        return ""
+    return next((text for text in _constraints(spec) if text.startswith(ONE_NODE)), "")
+
+
+def without_auto_pin(spec: Document) -> Document:
+    """Return the spec as the user has defined it."""
+    if not has_auto_pin(spec):
+        return spec
+    own = [text for text in _constraints(spec) if text != pin_of(spec)]
+    labels = {name: value for name, value in spec["Labels"].items() if name != PINNED_LABEL}
+    return {**_with_constraints(spec, own), "Labels": labels}
+
+
+def with_auto_pin(spec: Document, pin: str) -> Json:
+    """Return the spec with this automatic pin, in place of an earlier one."""
+    spec = without_auto_pin(spec)
+    labels = {**(spec.get("Labels") or {}), PINNED_LABEL: AUTO}
+    return {**_with_constraints(spec, sorted({*_constraints(spec), pin})), "Labels": labels}
+
+
+def pin_before_update(current: Document, requested: Document) -> Json | None:
+    """Return the current spec with the automatic pin that an update adds, None if it adds none.
+
+    As the previous spec, it keeps the service on its node when Docker rolls the update back.
+    """
+    if "Replicated" not in current["Mode"] or is_pinned(current) or not has_auto_pin(requested):
+        return None
+    return with_auto_pin(current, pin_of(requested))
+
+
+def share_data(spec: Document, other: Document) -> bool:
+    """Return whether one of two services writes to a volume or a folder that both mount."""
+    for writer, reader in ((spec, other), (other, spec)):
+        sources = {mount.get("Source") for mount in mounts_of(reader)}
+        if any(data.source in sources for data in written_data(writer)):
+            return True
+    return False
+
+
+def following_data(job: Document, services: Iterable[Document]) -> Document:
+    """Return the spec of a job with the pin that the services with its data have now."""
+    servers = [spec for spec in services if "Replicated" in spec["Mode"]]
+    pins = {pin_of(spec) for spec in servers if share_data(job, spec)} - {""}
+    if not has_auto_pin(job) or len(pins) != 1:
+        return job
+    return with_auto_pin(job, pins.pop())
+
+
+def _constraints(spec: Document) -> list[str]:
+    return list(dig(spec, ("TaskTemplate", "Placement", "Constraints")) or ())
+
+
+def _with_constraints(spec: Document, constraints: list[str]) -> Json:
+    template = spec["TaskTemplate"]
+    placement = {**(template.get("Placement") or {}), "Constraints": constraints}
+    if not constraints:
+        del placement["Constraints"]
+    return {**spec, "TaskTemplate": {**template, "Placement": placement}}

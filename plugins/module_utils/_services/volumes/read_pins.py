@@ -1,0 +1,46 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keeps databases on their nodes when a module other than `services` replaces their tasks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import TypeVar
+
+from ..._base.core.item import Item
+from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.table import Document
+from ..._base.engine.client import Engine
+from ..._cluster.nodes.read import list_nodes
+from ..local_data.auto_pins import AutoPins
+from ..rollout.read import ServiceList
+from ..rollout.read_data import DataReader
+from ..spec.auto_pin import with_auto_pin
+from ..spec.local_data import is_pinned, local_data
+
+State = TypeVar("State")
+PINNED = "pinned"
+"""The condition of a pin. It is true at once, and makes the module read the new version of the service."""
+
+
+def with_database_pins(engine: Engine, plan: Plan[State], updated: Iterable[Document]) -> Plan[State]:
+    """Return the plan after one step for each of the `updated` services that is a database without a pin."""
+    loose = [service for service in updated if local_data(service["Spec"]) and not is_pinned(service["Spec"])]
+    if not loose or plan.problems:
+        return plan
+    listed = ServiceList(engine)
+    facts = DataReader(engine, ()).read(listed, [Item(service["Spec"]["Name"]) for service in loose])
+    pins = AutoPins(list_nodes(engine), facts.tasks, facts.storage, facts=facts)
+    steps = []
+    for service in loose:
+        spec = service["Spec"]
+        pin = pins.new_pin(pins.change_of(service["ID"], spec, spec))
+        if pin:
+            item = f"service {spec['Name']}"
+            version = {"version": service["Version"]["Index"]}
+            call = Call("POST", f"/services/{service['ID']}/update", version, with_auto_pin(spec, pin))
+            steps.append(Step("update", item, f"keep {item} with its database: {pin}", call, awaits=PINNED))
+    return replace(plan, steps=(*steps, *plan.steps), warnings=(*pins.warnings, *plan.warnings))

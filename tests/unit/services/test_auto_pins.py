@@ -1,0 +1,115 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A database without a pin stays on its node in each run, and a job runs where its data is."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import pin_of
+
+from .test_data_rule import ABANDON, FREE_DB, NEW_ENV, NFS, mount, on
+from .test_shared_volumes import APP, Stacks
+
+USED_DB = FREE_DB | {"networks": [{"name": "back"}], "secrets": [{"source": "pw"}], "publish": [{"published_port": 1, "target_port": 1}]}
+RESTART = {"name": "db", "force": True}
+SCHEDULED = APP | {"deploy": {"mode": "replicated-job", "labels": {"meshwork.swarm.schedule": "daily"}}}
+MIGRATION = APP | {"deploy": {"mode": "replicated-job"}}
+
+
+@pytest.fixture
+def swarm(run_module, tmp_path):
+    return Stacks(run_module, tmp_path)
+
+
+def loose_on_node2(swarm, entry):
+    """Create a service whose next task the simulated Engine would start on node1."""
+    swarm.create(entry | on("node2"))
+    swarm.create(entry | {"placement": {"constraints": []}})
+    assert pin(swarm) == ""
+
+
+def service(swarm, name="db"):
+    return next(service for service in swarm.engine.get("/services") if service["Spec"]["Name"] == name)
+
+
+def pin(swarm, name="db"):
+    return pin_of(service(swarm, name)["Spec"]).removeprefix("node.hostname == ")
+
+
+@pytest.mark.parametrize(
+    ("module", "options"),
+    [
+        ("services", {"services": [RESTART]}),
+        ("services", {"services": [USED_DB | NEW_ENV | {"exact": True, "pinned": False}]}),
+        ("secrets", {"secrets": [{"name": "pw", "content": "new"}]}),
+        ("networks", {"networks": [{"name": "back", "encrypted": True, "replace": "rolling"}]}),
+        ("ingress_network", {"mtu": 1400, "replace": "in_use"}),
+    ],
+)
+def test_no_run_moves_a_database(swarm, module, options):
+    swarm.run("networks", networks=[{"name": "back"}])
+    swarm.run("secrets", secrets=[{"name": "pw", "content": "old"}])
+    loose_on_node2(swarm, USED_DB)
+    outcome = swarm.run(module, **options)
+    assert outcome.startswith("warned"), outcome
+    assert "this run pins it there" in outcome
+    assert "is not pinned" not in outcome
+    assert {start.hostname for start in swarm.engine.starts} == {"node2"}
+    assert pin_of(service(swarm)["PreviousSpec"]) == "node.hostname == node2"
+    assert (swarm.deploy(USED_DB | {"pinned": False}), swarm.engine.done) == ("silent", [])
+
+
+def test_a_stopped_database_returns_to_its_node(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    for replicas in (0, 1):
+        swarm.deploy({"name": "db", "replicas": replicas})
+    assert swarm.homes() == {"db": "node2"}
+
+
+@pytest.mark.parametrize("options", [mount("db", **NFS), mount("files", "/files") | {"image": "web:1"}])
+def test_other_services_get_no_pin(swarm, options):
+    loose_on_node2(swarm, FREE_DB | options)
+    swarm.create(RESTART)
+    assert pin(swarm) == ""
+
+
+@pytest.mark.parametrize(
+    "change",
+    [{"labels": {"meshwork.swarm.shared": "db"}}, {"labels": {ABANDON: "node2"}} | on("node3"), on("node2")],
+)
+def test_the_pin_ends_with_its_reason(swarm, change):
+    loose_on_node2(swarm, FREE_DB)
+    swarm.create(RESTART)
+    swarm.create(FREE_DB | change)
+    assert pin(swarm) == ""
+
+
+def test_a_drain_that_accepts_the_loss_removes_the_pin(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    swarm.create(RESTART)
+    swarm.run("nodes", nodes=[{"id": swarm.node("node2"), "availability": "drain"}], accept_data_loss=["db"], wait_timeout=1)
+    assert pin(swarm) == ""
+
+
+@pytest.mark.parametrize("pinned", [["files"], ["files", "job"]])
+@pytest.mark.parametrize(("job", "server"), [(SCHEDULED, APP), (MIGRATION, APP | {"depends_on": ["job"]})])
+def test_a_job_runs_where_its_data_is(swarm, job, server, pinned):
+    stack = swarm.stack("shop", {"job": job, "files": server}) | {"pinned": pinned}
+    assert swarm.apply(stack) == "silent"
+    assert pin(swarm, "shop_job") == pin(swarm, "shop_files") == "node2"
+    swarm.engine.done.clear()
+    assert (swarm.apply(stack), swarm.engine.done) == ("silent", [])
+
+
+@pytest.mark.parametrize("change", [NEW_ENV, {"pinned": True}])
+def test_a_completed_job_follows_the_data_only_with_its_next_change(swarm, change):
+    files = {"name": "files", "image": "app:1", **mount("files", "/files")}
+    job = files | {"name": "job", "mode": "replicated-job"}
+    swarm.create(job)
+    swarm.create(files | on("node3"))
+    swarm.deploy(job)
+    assert swarm.engine.done == []
+    swarm.deploy(job | change)
+    assert [start.hostname for start in swarm.engine.starts] == ["node3"]
