@@ -142,7 +142,8 @@ options:
   allow_interruption:
     description:
       - Allow changes for which all tasks of a service must stop before the first new one starts. These are a port that moves from the
-        routing mesh to host mode, a new O(services[].endpoint_mode), and before Engine 29.5 a change of aliases.
+        routing mesh to host mode, a new O(services[].endpoint_mode), with Engine 29 a new target of a port of the routing mesh, and
+        before Engine 29.5 a change of aliases.
       - Without it, the module fails before its first change, unless the update of the service has such a gap anyway.
       - If the new tasks fail, the module rolls the service back, except with O(services[].on_failure=pause) or
         O(services[].update_config.failure_action=continue).

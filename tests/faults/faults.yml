@@ -929,6 +929,20 @@ F124-port-changed-after-a-move:
       docker service update --detach --constraint-rm node.role==worker --publish-rm 8080 --publish-add 8085:8080 moved"
   undo: on node1 docker service rm moved
 
+F124-port-moved-to-host-mode:
+  says: [routing mesh keeps, scale direct=0]
+  inject: |
+    on node1 "start direct --replicas 2 --publish 8086:8080 meshwork-lab:1; wait_for replicas direct 2/2
+      docker service update --quiet --publish-rm 8080 --publish-add published=8086,target=8080,mode=host direct || true"
+  undo: on node1 docker service rm direct
+
+F192-endpoint-mode-changed:
+  says: [no address for renamed, scale renamed=0]
+  inject: |
+    on node1 "start renamed --replicas 2 --network front --endpoint-mode dnsrr meshwork-lab:1; wait_for replicas renamed 2/2
+      docker service update --quiet --endpoint-mode vip renamed"
+  undo: on node1 docker service rm renamed
+
 F125-task-on-a-new-volume:
   says: [node2 has an unused one]
   inject: |

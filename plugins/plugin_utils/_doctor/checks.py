@@ -21,6 +21,7 @@ from . import (
     checks_gwbridge,
     checks_hosts,
     checks_jobs,
+    checks_modes,
     checks_nameservers,
     checks_networks,
     checks_nodes,
@@ -72,12 +73,14 @@ CAUSES: tuple[Check, ...] = (
     checks_overlay.check_stale_interfaces,
     checks_overlay.check_interfaces,
     checks_published.check_listeners,
+    checks_modes.check_modes,
     checks_port_changes.check_port_changes,
     checks_hosts.check_docker_rules,
     checks_encryption.check_tunnels,
 )
 """What nothing else on the hosts explains. A check can explain the findings of those after it."""
 STATES: tuple[Check, ...] = (
+    checks_modes.check_old_virtual_ips,
     checks_balancers.check_balancers,
     checks_balancers.check_dns,
     checks_containers.check_containers,

@@ -15,6 +15,7 @@ from ...module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE,
 from ...module_utils._services.secrets.use import IN_PROGRESS
 from .cases import BALANCER, INTERFACE, PATH, PORT, SIZE, Case
 from .checks_containers import link_to, missing_routes
+from .checks_modes import unresolved_names
 from .model import Arguments, Finding, Repair, observed
 from .repairs import RESTART, RESTART_FIX, link_up, parameter, repair, rule_removal, text
 
@@ -44,7 +45,8 @@ def check_balancers(cluster: Cluster) -> Iterator[Case]:
         if task["state"] == task["wanted"] == "running"
         for address in task["addresses"].values()
     }
-    changing = _changing(cluster)
+    # an Engine without the name of a service lacks its load balancer, too. To add that would not restore the name
+    changing = _changing(cluster).union(unresolved_names(cluster))
     ingress = any(network["ingress"] for network in cluster.networks)
     # a namespace that was not read is not missing
     for host in cluster.active:

@@ -16,6 +16,7 @@ from ...module_utils._diagnosis.evidence.errors import pattern_of, shortened
 from .cases import CHECK, TASKS, Case
 from .checks_engines import has_full_disk
 from .checks_errors import KILLED, MOVED, TERMINATED, Cause, find_cause, free, lacking, placement
+from .checks_modes import blocks_own_port
 from .model import UNKNOWN, Finding, duration
 
 STARTING_SECONDS = 90.0
@@ -38,6 +39,9 @@ def check_tasks(cluster: Cluster) -> Iterator[Case]:
     for service in cluster.services:
         # its task ends on purpose, and check_restores reports it
         if TEMPORARY_LABEL in service.get("restore", ()):
+            continue
+        # check_modes reports these
+        if service.get("cutover") or blocks_own_port(cluster, service):
             continue
         tasks = cluster.tasks_of[service["name"]]
         if is_paused(service) and not runs_as_defined(cluster, service):

@@ -18,6 +18,7 @@ from fakes.published import Killed
 
 MESH = {"publish": [{"target_port": 80, "published_port": 8080}]}
 HOST = {"publish": [{"target_port": 80, "published_port": 8080, "mode": "host"}]}
+TARGET = {"publish": [{"target_port": 81, "published_port": 8080}]}
 VIP = {"networks": [{"name": "front", "aliases": []}], "endpoint_mode": "vip"}
 DNSRR = {**VIP, "endpoint_mode": "dnsrr"}
 ALIAS = {**VIP, "networks": [{"name": "front", "aliases": ["www"]}]}
@@ -120,6 +121,7 @@ def test_only_a_gap_that_the_update_would_not_have_needs_consent(swarm, shape, n
         (HOST, MESH, "29.8.0", True),
         (MESH, {"publish": [{"target_port": 80, "published_port": 8081, "mode": "host"}]}, "26.1.5", True),
         ({}, {"endpoint_mode": "dnsrr"}, "26.1.5", True),
+        (MESH, TARGET, "26.1.5", False),
         (VIP, ALIAS, "29.5.0", True),
         (VIP, ALIAS, "29.4.3", False),
         (DNSRR, ALIAS | {"endpoint_mode": "dnsrr"}, "26.1.5", True),
@@ -213,3 +215,39 @@ def test_another_service_waits_for_the_port_of_the_routing_mesh(swarm):
     result = swarm.deploy({"publish": []}, {"name": "proxy", **HOST}, allowed=False)
     assert [step["action"] for step in result["steps"]] == ["update", "wait", "update"]
     assert not result["failed"] and not swarm.engine.faults
+
+
+@pytest.mark.parametrize(("entry", "version", "waits"), [(MESH, "29.7.2", False), (TARGET, "29.7.2", True), (TARGET, "28.5.2", False)])
+def test_a_renamed_service_waits_if_the_old_one_would_close_its_port(swarm, entry, version, waits):
+    swarm.with_engines(version, version)
+    swarm.deploy(MESH)
+    result = swarm.deploy({"state": "absent"}, {"name": "shop", **entry})
+    assert not result["failed"] and ("wait" in [step["action"] for step in result["steps"]]) == waits
+
+
+def test_an_exact_entry_keeps_the_port_that_the_swarm_has_chosen(swarm):
+    entry = {"exact": True, "publish": [{"target_port": 90}]}
+    (chosen,) = swarm.deploy(entry)["ports"]["web"]
+    entry["publish"] += MESH["publish"]
+    assert chosen in swarm.deploy(entry)["ports"]["web"]
+    assert chosen in swarm.deploy(entry | {"image": "web:2"})["ports"]["web"]
+
+
+@pytest.mark.parametrize(
+    ("version", "limits"),
+    [
+        ("26.1.5", ["drops UDP", "IPv6", "service api listens"]),
+        ("29.7.2", ["connections to web", "IPv6", "service api listens"]),
+        ("29.8.0", []),
+    ],
+)
+def test_a_new_port_names_the_limits_of_the_routing_mesh_once(swarm, run_module, version, limits):
+    swarm.with_engines(version, version)
+    swarm.engine.node["Status"]["Addr"] = "fd97::11"
+    swarm.deploy(MESH)
+    api = {"name": "api", "replicas": 0, "labels": {"meshwork.swarm.check": '{"port": 53}'}}
+    dns = {"name": "dns", "publish": [{"target_port": 53, "published_port": 53, "protocol": each} for each in ("tcp", "udp")]}
+    for expected, image in ((limits, "dns:1"), ([], "dns:2")):
+        swarm.deploy(api, dns | {"image": image})
+        warnings = [warning for warning in run_module.warnings if warning.startswith("port 53:")]
+        assert all(limit in warning for limit, warning in zip(expected, warnings, strict=True))

@@ -43,7 +43,7 @@ from .read_namespaces import CONTAINER, kind_of, namespace_names, read_denied, r
 from .read_own_rules import read_own_rules
 from .read_swarm import read_swarm
 from .read_tasks import read_ended, read_troubled, read_volumes
-from .send_packets import esp_seen, gateway_answers, next_peers, ping_networks, reach, resolve_tasks, send_esp
+from .send_packets import esp_seen, gateway_answers, next_peers, ping_networks, reach, resolve_services, send_esp
 from .send_requests import CLIENTS, ask_nameservers, request_ports, ring, targets
 
 Shown = dict[str, Any]
@@ -140,7 +140,7 @@ def _from_kernel(host: Host, evidence: Shown, names: Sequence[str], inventory_pe
     namespaces = read_namespaces(host, names, overlay_addresses, uses_iptables)
     kernel = {**read_kernel(peers), "rules": read_rules(evidence["unread"])}
     overlays = {name: network for name, network in networks.items() if network["driver"] == "overlay"}
-    records = resolve_tasks(overlays, namespaces)
+    records = resolve_services(overlays, namespaces, evidence["swarm"])
     pings = ping_networks(overlays, namespaces)
     if uses_iptables:
         # Docker has no rules there, so they are read only if packets are lost

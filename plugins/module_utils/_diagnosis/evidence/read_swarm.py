@@ -23,6 +23,7 @@ from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import read_network, subnets_of
 from ..._networks.definitions.pools import read_default_pools
+from ..._services.endpoints.stopped import IS_STOPPED, without_stops
 from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers
 from ..._services.rollout.convergence import tasks_by_service
@@ -160,6 +161,7 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "data": [volume.target for volume in local_data(spec) if volume.kind == "volume"],
         "abandoned": label_entries(spec, ABANDON_LABEL),
         "restore": restore_labels(spec),
+        "cutover": IS_STOPPED in without_stops(document),
         "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),
         "order": str((spec.get("UpdateConfig") or {}).get("Order") or ""),
         "suitable": suitable,

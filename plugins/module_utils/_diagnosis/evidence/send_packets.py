@@ -20,6 +20,7 @@ from ..._base.kernel import host_network, netlink
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
+from ..._networks.connectivity.dns import MAX_SIGNATURES
 from ..._networks.connectivity.packets import UNUSED_SPI
 from ..._networks.connectivity.plan import share
 from ..._networks.connectivity.results import REFUSED
@@ -165,8 +166,14 @@ def _remote_endpoints(network: Mapping[str, Any], namespaces: Mapping[str, Mappi
                     yield address, state["forwarding"][mac]
 
 
-def resolve_tasks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping[str, Mapping[str, Any]]) -> list[Shown]:
-    """Return the addresses that the DNS server of this Engine returns for the tasks of each service, to one container on each network."""
+def resolve_services(
+    networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping[str, Mapping[str, Any]], swarm: Mapping[str, Any] | None
+) -> list[Shown]:
+    """Return what the DNS server of this Engine answers to one container on each network.
+
+    For each service, `addresses` are those of its tasks, and `names` has the answer for each name. Only a manager knows the aliases.
+    """
+    aliases = {service["name"]: service["aliases"] for service in (swarm or {}).get("services", ())}
     containers = {
         address: name
         for name, state in namespaces.items()
@@ -185,9 +192,16 @@ def resolve_tasks(networks: Mapping[str, Mapping[str, Any]], namespaces: Mapping
                 namespace = opened.enter_context(closing(docker_namespace(client)))
                 # dockerd would send a name without tasks to the nameservers of the host
                 services = [service for service, known in network["services"].items() if service and known["tasks"]]
-                queries += [(name, service, DnsQuery(namespace, f"tasks.{service}.{name}", PING_SECONDS)) for service in services]
-        run_requests(query for _network, _service, query in queries)
-    return [{"network": name, "service": service, "addresses": sorted(query.response.addresses)} for name, service, query in queries]
+                for service in services:
+                    names = (service, *aliases.get(service, {}).get(name, ()))
+                    by_name = {each: DnsQuery(namespace, f"{each}.{name}", PING_SECONDS, MAX_SIGNATURES) for each in names}
+                    queries.append((name, service, DnsQuery(namespace, f"tasks.{service}.{name}", PING_SECONDS), by_name))
+        run_requests(query for _network, _service, of_tasks, by_name in queries for query in (of_tasks, *by_name.values()))
+    records = []
+    for name, service, of_tasks, by_name in queries:
+        answers = {each: sorted(query.response.addresses) for each, query in by_name.items() if query.responded}
+        records.append({"network": name, "service": service, "addresses": sorted(of_tasks.response.addresses), "names": answers})
+    return records
 
 
 def esp_seen(peers: Iterable[str], own: str) -> dict[str, float] | None:

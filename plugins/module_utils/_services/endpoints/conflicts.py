@@ -16,17 +16,13 @@ from dataclasses import dataclass
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import ready
 from ..spec.model import PREDEFINED
 from ..spec.names import aliases_of
-from ..spec.ports import read_ports
+from ..spec.ports import Port, read_ports
 from ..spec.suspended_ports import mesh_ports, restore_ports
 from ..spec.tasks import ingress_networks, is_running, of_template
+from .engines import KEEPS_OLD_ALIASES, NEEDS_FREE_PORT, SHARES_PORT_RULES, nodes_with
 
-UPDATES_ALIASES = (29, 5)
-"""The first Engine whose DNS follows the aliases of new tasks (moby/moby#52236)."""
-NEEDS_FREE_PORT = (29, 8)
-"""The first Engine whose routing mesh gives up on a port that is in use (moby/moby#53118)."""
 PORT_IN_USE = re.compile("address already in use|port is already allocated")
 
 
@@ -54,10 +50,10 @@ class Update:
         return [task for task in self.tasks if is_running(task)]
 
 
-def published(spec: Document, mode: str) -> set[str]:
-    """Return the fixed ports of a spec in one mode, such as "8080/tcp"."""
+def published(spec: Document, mode: str) -> dict[str, Port]:
+    """Return the fixed ports of a spec in one mode, by names such as "8080/tcp"."""
     ports = read_ports(dig(restore_ports(spec), ("EndpointSpec", "Ports")) or ())
-    return {f"{port.published}/{port.protocol}" for port in ports if port.published and port.mode == mode}
+    return {f"{port.published}/{port.protocol}": port for port in ports if port.published and port.mode == mode}
 
 
 def starts_first(spec: Document) -> bool:
@@ -66,7 +62,7 @@ def starts_first(spec: Document) -> bool:
 
 def can_conflict(before: Document, after: Document, networks: Mapping[str, str]) -> bool:
     """Return False if the two specs alone show that there is no conflict."""
-    if published(before, "host") or published(after, "host"):
+    if published(before, "host") or published(after, "host") or _with_new_target(before, after):
         return True
     return _mode(before) != _mode(after) or aliases_of(before, networks) != aliases_of(after, networks)
 
@@ -79,7 +75,7 @@ def find_conflicts(update: Update) -> list[Conflict]:
 def blocking_tasks(service: Document, tasks: Sequence[Document]) -> list[Document]:
     """Return the old tasks for which the routing mesh keeps a port that the service now has in host mode."""
     spec = service["Spec"]
-    ports = published(spec, "host")
+    ports = published(spec, "host").keys()
     if not ports:
         return []
     old = [task for task in tasks if is_running(task) and ingress_networks(task)]
@@ -97,13 +93,21 @@ def _port_conflicts(update: Update) -> Iterator[Conflict]:
     held = published({"EndpointSpec": update.service.get("Endpoint")}, "ingress") | published(before, "ingress")
     if blocking_tasks(update.service, update.tasks):
         held |= published(before, "host")
-    to_host = held & published(update.spec, "host")
+    to_host = held.keys() & published(update.spec, "host")
     # after a failed update to the routing mesh, only the tasks in host mode can be left
     if to_host and (not update.running or any(map(ingress_networks, update.running))):
         yield Conflict(f"the routing mesh keeps port {_listed(to_host)} on all nodes until the last old task has ended")
-    to_mesh = published(before, "host") & published(update.spec, "ingress")
-    if to_mesh and starts_first(update.spec) and any(version >= NEEDS_FREE_PORT for version in _engines(update)):
+    to_mesh = published(before, "host").keys() & published(update.spec, "ingress")
+    if to_mesh and starts_first(update.spec) and nodes_with(NEEDS_FREE_PORT, update.nodes):
         yield Conflict(f"with start-first, the routing mesh does not get port {_listed(to_mesh)} from an old task")
+    redirected = _with_new_target(before, update.spec)
+    if redirected and nodes_with(SHARES_PORT_RULES, update.nodes):
+        yield Conflict(f"Docker closes port {_listed(redirected)} for the new target_port when the last old task ends")
+
+
+def _with_new_target(before: Document, after: Document) -> list[str]:
+    old = published(before, "ingress")
+    return [name for name, port in published(after, "ingress").items() if old.get(name, port) != port]
 
 
 def _name_conflicts(update: Update) -> Iterator[Conflict]:
@@ -116,7 +120,7 @@ def _name_conflicts(update: Update) -> Iterator[Conflict]:
     if _mode(before) != _mode(update.spec):
         yield Conflict("Docker's DNS does not follow a new endpoint_mode while an old task runs")
         return
-    if _mode(before) == "dnsrr" or all(version >= UPDATES_ALIASES for version in _engines(update)):
+    if _mode(before) == "dnsrr" or not nodes_with(KEEPS_OLD_ALIASES, update.nodes):
         return
     old_aliases = {(network, alias) for network in common for alias in old[network]}
     new_aliases = {(network, alias) for network in common for alias in new[network]}
@@ -129,14 +133,6 @@ def _name_conflicts(update: Update) -> Iterator[Conflict]:
 
 def _mode(spec: Document) -> str:
     return str(dig(spec, ("EndpointSpec", "Mode")) or "vip")
-
-
-def _engines(update: Update) -> Iterator[tuple[int, int]]:
-    """Yield the version of each ready node, since each one has its own DNS server and routing mesh."""
-    for node in filter(ready, update.nodes):
-        version = re.match(r"(\d+)\.(\d+)", dig(node.document, ("Description", "Engine", "EngineVersion")) or "")
-        if version:
-            yield int(version[1]), int(version[2])
 
 
 def _listed(ports: Collection[str]) -> str:

@@ -11,7 +11,8 @@ from dataclasses import dataclass, replace
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem, Step, Wait
-from ..spec.ports import with_chosen
+from ..spec.ports import Port, published_ports
+from .engines import SHARES_PORT_RULES, nodes_with
 
 Ports = Mapping[tuple[int, str], str]
 """The mode of each published port, by number and protocol."""
@@ -24,22 +25,27 @@ class PortRelease(Wait):
     services: tuple[str, ...] = ()
 
 
-def with_releases(steps: Sequence[Step], before: Mapping[str, Item], after: Mapping[str, Item]) -> list[Step]:
-    """Return the steps, with a wait before each service that takes a port of the routing mesh into host mode.
+def with_releases(steps: Sequence[Step], before: Mapping[str, Item], after: Mapping[str, Item], nodes: Sequence[Item]) -> list[Step]:
+    """Return the steps, with a wait before each service that cannot share a port of the routing mesh with its last owner.
 
-    The swarm frees the port with the step of its old service, but the nodes keep it until its last task has ended.
+    The swarm frees the port with the step of that service, but the nodes keep it until its last task has ended.
     """
-    holders: dict[tuple[int, str], Item] = {}
+    shares_rules = bool(nodes_with(SHARES_PORT_RULES, nodes))
+    held: dict[tuple[int, str], tuple[Port, Item]] = {}
     ordered = []
     for step in steps:
-        if step.action != "remove":
-            taken = [port for port, mode in _ports(after[step.name]).items() if mode == "host" and port in holders]
-            if taken:
-                ordered.append(_release(step, {holders[port].id: holders[port].name for port in taken}))
+        holders = {}
+        requested = {} if step.action == "remove" else _by_number(after[step.name])
+        for number in sorted(requested.keys() & held.keys()):
+            old, holder = held[number]
+            if requested[number].mode == "host" or (shares_rules and requested[number] != old):
+                holders[holder.id] = holder.name
+        if holders:
+            ordered.append(_release(step, holders))
+        ordered.append(step)
         if step.action != "create":
             service = before[step.name]
-            holders.update({port: service for port, mode in _ports(service).items() if mode == "ingress"})
-        ordered.append(step)
+            held.update({number: (port, service) for number, port in _by_number(service).items() if port.mode == "ingress"})
     return ordered
 
 
@@ -76,12 +82,12 @@ def order_updates(
     return ordered, []
 
 
+def _by_number(item: Item) -> dict[tuple[int, str], Port]:
+    return {(port.published, port.protocol): port for port in published_ports(item)}
+
+
 def _ports(item: Item) -> Ports:
-    return {
-        (port.published, port.protocol): port.mode
-        for port in with_chosen(item.values.get("publish") or (), item.document)
-        if port.published
-    }
+    return {number: port.mode for number, port in _by_number(item).items()}
 
 
 def _awaited(current: Ports, requested: Ports, released: Mapping[tuple[int, str], Sequence[tuple[str, str]]]) -> set[str]:

@@ -15,9 +15,11 @@ from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..endpoints.apply import await_release, cut_over, forget_stop
 from ..endpoints.conflicts import PORT_IN_USE, Update, blocking_tasks, can_conflict
+from ..endpoints.mesh_limits import mesh_warnings
 from ..endpoints.plan import as_cutover, failure_action, with_cutovers
 from ..endpoints.port_order import PortRelease
 from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
+from ..http_checks.model import check_labels, collect_checks
 from ..spec.model import is_job
 from .on_failure import RUNS
 from .plan import Services
@@ -31,15 +33,19 @@ class Cutovers:
     def __init__(self, engine: Engine, params: Mapping[str, Any], kept: dict[str, Any]) -> None:
         self._engine = engine
         self._allowed = bool(params["allow_interruption"])
+        self._checks = params["_checks"]
         self._seconds = float(params["wait_timeout"])
         self._applied: dict[str, bool] = kept.setdefault("cutovers", {})
         """The services that this run has started, and whether a failure rolls them back."""
         self._old_tasks: dict[str, list[Document]] = {}
 
     def planned(self, plan: Plan[Services], listed: ServiceList | None) -> Plan[Services]:
-        """Return the plan with its cutovers."""
-        if listed is None:
+        """Return the plan with its cutovers, and with the warnings about its new ports."""
+        if listed is None or not plan.steps:
             return plan
+        checks = collect_checks(self._checks, check_labels(item.document for item in plan.after.items))
+        warnings = mesh_warnings(plan.before.items, plan.after.items, plan.before.nodes, checks.by_name.values())
+        plan = replace(plan, warnings=(*plan.warnings, *warnings))
         releases = [step.call for step in plan.steps if isinstance(step.call, PortRelease)]
         self._old_tasks = listed.tasks([service for release in releases for service in release.services])
         return with_cutovers(plan, _updates(plan.steps, "update", listed), self._allowed)

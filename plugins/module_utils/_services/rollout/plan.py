@@ -222,7 +222,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *updates, *draft.creations)
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
-    steps = (*draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after), *cleanup)
+    steps = (*draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after, found.nodes), *cleanup)
     return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
 
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from ..._base.core.item import Item
 from ..._base.core.records import Records
 from ..._base.core.table import Json, Kind, Row, Unfit
 from ..._base.core.values import LABELS, NAMES, TEXT, WORDS
@@ -165,6 +166,11 @@ def with_chosen(ports: Sequence[Port], document: Mapping[str, Any]) -> list[Port
     """Return the ports with the published ports that the swarm has chosen, from the service's document."""
     chosen = read_ports((document.get("Endpoint") or {}).get("Ports") or ())
     return [port._replace(published=match.published) if match else port for port, match in zip(ports, _matched(ports, chosen))]
+
+
+def published_ports(service: Item) -> list[Port]:
+    """Return the ports of a service whose number is known."""
+    return [port for port in with_chosen(service.values.get("publish") or (), service.document) if port.published]
 
 
 def put_ports(document: Json, value: Sequence[Port]) -> None:

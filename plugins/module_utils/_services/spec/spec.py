@@ -72,6 +72,10 @@ def exact_spec(item: Item, current: Item) -> Json:
         platforms = (old.get("Placement") or {}).get("Platforms")
         if platforms:
             template["Placement"] = {"Platforms": platforms, **template["Placement"]}
+    if any(not port.published for port in item.values.get("publish") or ()):
+        # a port that the swarm has chosen stays
+        changes = differences(SERVICE, {"publish": item.values["publish"]}, current.values)
+        spec["EndpointSpec"]["Ports"] = updated_spec(item, current, changes)["EndpointSpec"]["Ports"]
     if HOLD_LABEL in ours:
         # the operation finds its constraints by their exact text
         template["Placement"]["Constraints"] = (old.get("Placement") or {}).get("Constraints") or []

@@ -18,7 +18,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem
 from ..._networks.definitions.address_plan import list_names
 from .listeners import Listeners
-from .ports import Port, ranges, with_chosen
+from .ports import Port, published_ports, ranges
 from .scheduling import Candidates
 
 OTHER_PORT = "Publish another port"
@@ -26,12 +26,12 @@ OTHER_PORT = "Publish another port"
 
 def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]]) -> Plan[Any]:
     """Return the plan of the services with the problems and warnings about the ports of its `entries`."""
-    before = {_name(port): port.mode for service in plan.before.items for port in _published(service)}
+    before = {_name(port): port.mode for service in plan.before.items for port in published_ports(service)}
     after = {service.name: service for service in plan.after.items}
     candidates = Candidates(plan.before.nodes)
     problems, warnings = [], []
     for entry in entries:
-        ports = _published(after[entry.name]) if entry.name in after else []
+        ports = published_ports(after[entry.name]) if entry.name in after else []
         if not ports:
             continue
         service = after[entry.name]
@@ -50,10 +50,6 @@ def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[
         warnings += _earlier_senders(entry.where, [port for port in ports if before.get(_name(port)) != port.mode])
     all_problems = (*plan.problems, *problems)
     return replace(plan, problems=all_problems, warnings=(*plan.warnings, *warnings))
-
-
-def _published(service: Item) -> list[Port]:
-    return [port for port in with_chosen(service.values.get("publish") or (), service.document) if port.published]
 
 
 def _name(port: Port) -> str:

@@ -1,0 +1,43 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the Engines of a swarm get wrong, by their versions. Each node has its own DNS server and routing mesh."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from ..._base.core.item import Item
+from ..._base.core.table import dig
+from ..._cluster.nodes.model import ready
+
+Version = tuple[int, ...]
+Versions = tuple[tuple[Version, Version], ...]
+"""Ranges, each with its first version and the first one after it."""
+OLDEST = (0,)
+NOT_FIXED = (10**6,)
+
+KEEPS_OLD_ALIASES: Versions = ((OLDEST, (29, 5)),)
+"""DNS has the aliases of the first task (moby/moby#52236)."""
+NEEDS_FREE_PORT: Versions = (((29, 8), NOT_FIXED),)
+"""The routing mesh gives up on a port that is in use (moby/moby#53118)."""
+SHARES_PORT_RULES: Versions = (((25, 0, 13), (26,)), ((29,), NOT_FIXED))
+"""Two targets of one published port have the same rules, which the first one to end deletes (moby: filterPortConfigs)."""
+CLOSES_OTHER_PORTS: Versions = (((25, 0, 13), (26,)), ((29,), (29, 8)))
+"""The jump to DOCKER-INGRESS is missing for a moment when a port opens (moby: initIngressConfiguration)."""
+DROPS_DATAGRAMS: Versions = ((OLDEST, (28,)),)
+"""The same in FORWARD, when a node gets a network (moby: arrangeIngressFilterRule)."""
+HAS_INGRESS_CHAIN: Versions = ((OLDEST, (29, 8)),)
+"""DOCKER-INGRESS exists only for IPv4, and accepts a port at any address."""
+
+
+def nodes_with(versions: Versions, nodes: Sequence[Item]) -> list[Item]:
+    """Return the ready nodes that have one of these versions."""
+    return [node for node in nodes if ready(node) and any(first <= _version(node) < end for first, end in versions)]
+
+
+def _version(node: Item) -> Version:
+    text = dig(node.document, ("Description", "Engine", "EngineVersion")) or ""
+    return tuple(int(number) for number in re.findall(r"\d+", text)[:3])

@@ -1,0 +1,69 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What doctor says about services whose publishing modes were changed in a rolling update."""
+
+from __future__ import annotations
+
+import pytest
+from fakes.evidence import balancer, recorded
+
+from .findings import diagnose
+
+
+@pytest.fixture
+def hosts():
+    return recorded()
+
+
+def web(hosts):
+    return next(each for each in hosts["node1"]["swarm"]["services"] if each["name"] == "web")
+
+
+def tasks(hosts):
+    return [task for task in hosts["node1"]["swarm"]["tasks"] if task["service"] == "web"]
+
+
+def resolve(hosts, **names):
+    addresses = [task["addresses"]["front"] for task in tasks(hosts)]
+    hosts["node2"]["dns"] = [{"network": "front", "service": "web", "addresses": addresses, "names": names}]
+
+
+@pytest.mark.parametrize(("mode", "command"), [("replicated", "scale web=0"), ("global", "--constraint-add")])
+def test_a_lost_name_is_one_finding_whose_fix_stops_all_tasks(hosts, mode, command):
+    web(hosts)["mode"] = mode
+    resolve(hosts, web=[], www=[])
+    balancer(hosts, "node2", "front")["ipvs"].pop(str(hosts["node2"]["networks"]["front"]["services"]["web"]["mark"]))
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.repair) == ("F192", None)
+    assert "www on node2" in finding.seen and command in finding.fix
+
+
+def test_names_during_an_update_are_no_finding(hosts):
+    web(hosts)["updating"] = "updating"
+    resolve(hosts, www=[])
+    assert diagnose(hosts) == ()
+
+
+def test_an_old_virtual_ip_needs_a_restart_of_docker(hosts):
+    resolve(hosts, web=["10.20.1.99"])
+    web(hosts)["vips"] = ["10.20.1.99"]
+    assert diagnose(hosts) == ()
+    web(hosts)["vips"] = []
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.host, finding.repair.restarts_docker) == ("F193", "node2", True)
+    assert "web on network front returns 10.20.1.99" in finding.seen
+
+
+def test_a_port_that_the_routing_mesh_keeps_is_not_blamed_on_another_program(hosts):
+    web(hosts)["updating"] = "paused"
+    web(hosts)["ports"][0]["mode"] = "host"
+    failed = {**tasks(hosts)[0], "id": "new", "state": "failed", "wanted": "shutdown", "error": "bind: address already in use"}
+    hosts["node1"]["swarm"]["tasks"].append(failed)
+    (finding,) = diagnose(hosts)
+    assert finding.id == "F124" and "scale web=0" in finding.fix
+
+
+def test_a_stopped_service_is_a_finding(hosts):
+    web(hosts)["cutover"] = True
+    assert [finding.id for finding in diagnose(hosts)] == ["F194"]
