@@ -36,18 +36,18 @@ options:
     suboptions:
       id:
         description:
-          - The ID of the node. Hostnames are not unique in a swarm.
+          - The ID of the node. Without O(nodes[].name), it can be a hostname, too.
           - In check mode, it can be empty for a host that will join in the same run.
         type: str
-        required: true
       name:
         description:
-          - The name of the node in messages.
+          - The hostname of the node. The module fails if several nodes have it, as after a host has joined again.
+          - With O(nodes[].id), it is only the name of the node in messages.
         type: str
       state:
         description:
           - V(absent) drains and demotes the node, waits until it has no tasks and its host has left the swarm, and removes it.
-          - An unknown ID counts as removed.
+          - An unknown node counts as removed. Prefer the ID here, since a new machine can take the hostname.
         type: str
         choices: [present, absent]
         default: present
@@ -69,7 +69,7 @@ options:
         choices: [active, pause, drain]
       labels:
         description:
-          - The labels of the node, for placement constraints. See also O(merge_labels).
+          - The labels of the node, for placement constraints. The value V(null) removes a label. See also O(merge_labels).
         type: dict
       _away:
         description:
@@ -107,11 +107,18 @@ EXAMPLES = r"""
 - name: Drain one node, and set the zone of another
   meshwork.swarm.nodes:
     nodes:
-      - id: mbtdnq2wxu8la1tjft5kqa6ij
+      - name: worker1
         availability: drain
-      - id: j2txu7shf3ojd0ohh1uvjr0jd
+      - name: worker2
         labels:
           zone: b
+
+- name: Remove one label, and keep the others
+  meshwork.swarm.nodes:
+    nodes:
+      - name: worker2
+        labels:
+          zone: null
 
 - name: Remove a lost worker from the swarm
   meshwork.swarm.nodes:

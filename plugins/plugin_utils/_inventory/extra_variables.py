@@ -18,6 +18,7 @@ from .names import meant_variable, one_typo
 from .playbooks import PLAYBOOKS, Playbook
 
 OF_OTHERS = ("ansible_", "awx_", "tower_", "vault_", "molecule_", "semaphore_", "_")
+JOB_IDS = ("awx_job_id", "tower_job_id")
 LOOSE_WORDS = "_raw_params"
 """Ansible puts the words of `-e` that have no `=` into this variable."""
 FILLERS = ("swarm", "id", "name", "only", "mode", "to", "target", "new", "is", "do", "use", "list")
@@ -81,6 +82,12 @@ class Command:
     def is_for_playbook(self, extra: Extra) -> bool:
         """Return false for a file without a variable of this playbook. Many playbooks can share it."""
         return not extra.file or any(other.file == extra.file and other.name in self.own for other in self.extras)
+
+
+def with_job_as_command_line(extras: Sequence[Extra]) -> list[Extra]:
+    """Return the variables of an AWX job without their file. AWX writes all that its user typed into one."""
+    job_files = {extra.file for extra in extras if extra.name in JOB_IDS}
+    return [replace(extra, file="") if extra.file in job_files else extra for extra in extras]
 
 
 def find_mistyped(command: Command) -> Iterator[MistypedVariable]:

@@ -2,59 +2,136 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The short forms of the inventory in the options of a task. Only values that Ansible would refuse change."""
+"""The short forms of the inventory in the options of a task."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from typing import Any
 
+from ansible.utils.display import Display
+
 from ...module_utils._base.core.errors import SwarmError
-from . import short_forms
+from ...module_utils._cluster.nodes import apply as nodes
+from . import entry_rules, short_forms
 from .variables import VARIABLES, Spec
 
-MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs")
-"""Each has a list with its own name, whose entries are those of swarm_NAME."""
+LISTS = ("services", "containers", "networks", "volumes", "secrets", "configs", "attachments", "stacks")
+"""Each module has a list with its own name, whose entries are those of swarm_NAME."""
+MODULES: Mapping[str, Mapping[str, Spec]] = {
+    **{name: {name: VARIABLES[f"swarm_{name}"]} for name in LISTS},
+    "nodes": {"nodes": nodes.options()["nodes"]},
+    "cluster": VARIABLES["swarm_settings"]["options"],
+    "gwbridge": VARIABLES["swarm_gwbridge"]["options"],
+    "ingress_network": VARIABLES["swarm_ingress"]["options"],
+    "host": {"sysctls": {"type": "dict"}},
+}
+"""The options that can have short forms."""
+NESTED = (list, tuple, Mapping)
+NOT_SINGLE = "must be a single value, not a list or a mapping."
 _PAIRS = re.compile(r"\{|\w+=")
 """Ansible reads such a text as a mapping."""
 
 
-def long_forms(module: str, options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the options with long forms in place of the short ones. Raises SwarmError with the place of a short form that is not valid."""
-    if module not in MODULES or not isinstance(options.get(module), list):
+def long_forms(module: str, options: Mapping[str, Any], warn: Callable[[str], None] | None = None) -> dict[str, Any]:
+    """Return the options with long forms in place of the short ones.
+
+    Raises SwarmError with the place of a value that is not valid.
+    """
+    if module not in MODULES:
         return dict(options)
-    return {**options, module: _value(options[module], VARIABLES[f"swarm_{module}"], "", module)}
+    return _Expansion(module, warn or Display().warning).mapping(options, MODULES[module], "")
 
 
-def _value(value: Any, spec: Spec, option: str, place: str) -> Any:
-    suboptions = spec.get("options")
-    if isinstance(value, list) and spec.get("type") == "dict" and short_forms.is_pairs(option):
-        return dict(_short(f"{place}[{index}]", short_forms.pair, option, str(text)) for index, text in enumerate(value))
-    if isinstance(value, str) and suboptions and spec.get("type") == "list" and not _PAIRS.match(value):
-        value = [value]
-    if isinstance(value, list) and suboptions:
-        return [long_form for index, entry in enumerate(value) for long_form in _entries(entry, suboptions, option, f"{place}[{index}]")]
-    return _mapping(value, suboptions, place) if isinstance(value, Mapping) and suboptions else value
+@dataclass(frozen=True)
+class _Expansion:
+    module: str
+    warn: Callable[[str], None]
+
+    def mapping(self, entry: Mapping[str, Any], options: Mapping[str, Spec], place: str) -> dict[str, Any]:
+        found = dict(entry_rules.without_status(entry, options))
+        for warning in entry_rules.empty_mappings(found, options):
+            self.warn(f"{place}: {warning}")
+        for name, value in found.items():
+            if name in options and value is not None:
+                found[name] = self._value(value, options[name], name, f"{place}.{name}".lstrip("."))
+        if "subnet" in found and "subnets" in options and found.get("subnets") is None:
+            found["subnets"] = [{name: found.pop(name) for name in short_forms.SUBNET if name in found}]
+        return found
+
+    def _value(self, value: Any, spec: Spec, option: str, place: str) -> Any:
+        kind, suboptions = spec.get("type"), spec.get("options")
+        if kind == "dict" and isinstance(value, list) and short_forms.is_pairs(option):
+            return self._pairs(value, option, place)
+        if suboptions and isinstance(value, Mapping):
+            return self.mapping(value, suboptions, place)
+        if kind == "list" and suboptions:
+            return self._entries(value, suboptions, option, place)
+        if kind == "list" and spec.get("elements") == "str":
+            return self._words(value, option, place)
+        if kind == "str" and not spec.get("choices"):
+            self._check_text(value, place)
+        return value
+
+    def _pairs(self, texts: list[Any], option: str, place: str) -> dict[str, str]:
+        if self.module == "nodes":
+            option = "nodes_labels"
+        pairs = []
+        for index, text in enumerate(texts):
+            if isinstance(text, NESTED):
+                raise SwarmError(f"{place}[{index}]: {NOT_SINGLE} Write NAME=value, in quotes.")
+            pairs.append(_short(f"{place}[{index}]", short_forms.pair, option, str(text)))
+        return dict(pairs)
+
+    def _entries(self, value: Any, suboptions: Mapping[str, Spec], option: str, place: str) -> Any:
+        if _is_short(value):
+            value = [value]
+        if not isinstance(value, list):
+            return value
+        found = []
+        for index, entry in enumerate(value):
+            if isinstance(entry, Mapping):
+                found.append(self.mapping(entry, suboptions, f"{place}[{index}]"))
+            elif _is_short(entry):
+                found += _long_entries(str(entry), suboptions, option, f"{place}[{index}]")
+            else:
+                found.append(entry)
+        return found
+
+    def _words(self, value: Any, option: str, place: str) -> Any:
+        if isinstance(value, str) and value and option in short_forms.WORDS:
+            if warning := short_forms.split_warning(option, value):
+                self.warn(f"{place}: {warning}")
+            return _short(place, short_forms.WORDS[option], value)
+        words = value if isinstance(value, (list, tuple)) else [value]
+        if option == "command" and words and isinstance(words[0], bool):
+            raise SwarmError(f"{place}: {entry_rules.BOOLEAN_PROGRAM}")
+        for index, word in enumerate(words):
+            # a program can take the text of a list, but no name has brackets
+            if isinstance(word, NESTED) and option not in short_forms.WORDS:
+                raise SwarmError(f"{place}[{index}]: {NOT_SINGLE} Write one entry for each value.")
+            self._check_text(word, f"{place}[{index}]")
+        return value
+
+    def _check_text(self, value: Any, place: str) -> None:
+        if isinstance(value, bool):
+            self.warn(f"{place}: {entry_rules.CAPITAL_BOOLEAN}")
+        elif isinstance(value, NESTED):
+            self.warn(f"{place}: {NOT_SINGLE} Ansible makes one text of it. Put it in quotes, or add `| to_json`.")
 
 
-def _entries(entry: Any, suboptions: Mapping[str, Spec], option: str, place: str) -> list[Any]:
-    if isinstance(entry, Mapping):
-        return [_mapping(entry, suboptions, place)]
-    if not isinstance(entry, (str, int)) or _PAIRS.match(str(entry)):
-        return [entry]
+def _is_short(entry: Any) -> bool:
+    return isinstance(entry, (str, int)) and not _PAIRS.match(str(entry))
+
+
+def _long_entries(text: str, suboptions: Mapping[str, Spec], option: str, place: str) -> list[Any]:
     expand = short_forms.entries(option, suboptions)
     if expand is None:
         example = next((name for name, spec in suboptions.items() if spec.get("required")), next(iter(suboptions)))
         raise SwarmError(f"{place}: must be a mapping of options, not a single value. Write {{{example}: ...}}.")
-    return list(_short(place, expand, str(entry)))
-
-
-def _mapping(value: Mapping[str, Any], suboptions: Mapping[str, Spec], place: str) -> dict[str, Any]:
-    found = {name: _value(inner, suboptions.get(name, {}), name, f"{place}.{name}") for name, inner in value.items()}
-    if "subnet" in found and "subnets" in suboptions and found.get("subnets") is None:
-        found["subnets"] = [{name: found.pop(name) for name in short_forms.SUBNET if name in found}]
-    return found
+    return list(_short(place, expand, text))
 
 
 def _short(place: str, expand: Any, *arguments: str) -> Any:

@@ -22,7 +22,7 @@ from ...module_utils._base.core.private import hide
 from ...module_utils._services.secrets.model import Family, check_size
 from ...module_utils._services.spec.file_mode import FILE_MODE
 from .._runtime.ansible_internals import origin
-from . import short_forms
+from . import entry_rules, short_forms
 from .names import OTHER_CHOICES, meant_option
 from .source import WORDS, Sources, located, where
 from .templates import Templates, explain, is_template
@@ -185,7 +185,9 @@ class Reader:
             choices = ", ".join(filter(None, map(str, spec["choices"])))
             return self._problem(at, f"{_shown(text)} is not valid. Use one of {choices}.{OTHER_CHOICES.get(option, '')}")
         if isinstance(value, bool) and text == str(value):
-            _add(self.warnings, at, "Ansible begins the text of a boolean with a capital letter. Put the value in quotes.")
+            if option == "command" and at.key == 0:
+                return self._problem(at, entry_rules.BOOLEAN_PROGRAM)
+            _add(self.warnings, at, entry_rules.CAPITAL_BOOLEAN)
         return text
 
     def _number(self, at: At, kind: str) -> Any:
@@ -263,9 +265,12 @@ class Reader:
 
     def _words(self, at: At, option: str) -> list[At]:
         """Return the entries of a list that is one string."""
-        text = str(self._text(at))
-        if option == "args" and " " in text:
-            _add(self.warnings, at, "a string is split at commas, not at spaces. Write a list with one entry for each argument.")
+        typed = self._text(at)
+        if isinstance(typed, bool):
+            return [At(typed, 0, at, True)]
+        text = str(typed)
+        if warning := short_forms.split_warning(option, text):
+            _add(self.warnings, at, warning)
         split = short_forms.WORDS.get(option, lambda whole: whole.split(","))
         return [At(word, 0, at, True) for word in self._short(at, split, text)]
 
@@ -287,7 +292,12 @@ class Reader:
             names = list(spec.get("options") or ())
             example = next((name for name in names if spec["options"][name].get("required")), names[0] if names else "NAME")
             return self._problem(at, f"must be a mapping of options, not {_kind(at.value)}. Write {{{example}: ...}}.")
-        return self._options(at, spec["options"]) if spec.get("options") else self._data(at)
+        if not spec.get("options"):
+            return self._data(at)
+        for warning in entry_rules.empty_mappings(at.value, spec["options"]):
+            _add(self.warnings, at, warning)
+        entry = entry_rules.without_status(at.value, spec["options"])
+        return self._options(at._replace(value=entry), spec["options"])
 
     def _pairs(self, at: At, option: str) -> Any:
         """Return a mapping of names to texts."""

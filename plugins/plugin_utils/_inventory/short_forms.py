@@ -21,6 +21,8 @@ from .._compose.ports import PORTS
 Json = dict[str, Any]
 SUBNET = ("subnet", "gateway", "ip_range")
 """The options of a network's only subnet, which can be options of the network."""
+_LONG_OPTION = re.compile(r"--[\w.-]+(?:\s+\S|=\S*\s+-)")
+"""The beginning of a command line such as "--port 80", which is not meant as one argument."""
 
 
 def _compose(kind: Kind, text: str) -> Any:
@@ -86,7 +88,30 @@ def entries(option: str, suboptions: Mapping[str, Any]) -> Callable[[str], list[
 
 def command(text: str) -> list[str]:
     """Return the words of a command. Ansible splits "sleep,5" at the comma, as it does with each string in place of a list."""
-    return text.split(",") if re.match(r"[^\s,]*,", text) else list(_compose(COMMAND, text))
+    if re.match(r"[^\s,]*,", text) or re.fullmatch(r"[^\s'\"]+", text):
+        return text.split(",")
+    return list(_compose(COMMAND, text))
+
+
+def _is_command_line(text: str) -> bool:
+    return bool(_LONG_OPTION.match(text)) and not re.search(r",\s*-", text)
+
+
+def arguments(text: str) -> list[str]:
+    """Return the words of `args`. A text with spaces can be one argument, as for `sh -c`."""
+    if _is_command_line(text):
+        return list(_compose(COMMAND, text))
+    return text.split(",")
+
+
+def split_warning(option: str, text: str) -> str:
+    """Return how a text in place of a list is split, if it can mean something else."""
+    if option != "args" or " " not in text:
+        return ""
+    fix = "Write a list with one entry for each argument."
+    if _is_command_line(text):
+        return f"a string that begins with --OPTION is split at spaces, not at commas. {fix}"
+    return f"a string is split at commas, not at spaces. {fix}"
 
 
 def health_test(text: str) -> list[str]:
@@ -96,6 +121,7 @@ def health_test(text: str) -> list[str]:
 
 WORDS: Mapping[str, Callable[[str], list[str]]] = {
     "command": command,
+    "args": arguments,
     "restore_command": command,
     "test_command": command,
     "test": health_test,

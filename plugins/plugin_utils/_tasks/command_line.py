@@ -19,7 +19,7 @@ from ansible.vars.manager import VariableManager
 
 from ...module_utils._base.core import renames
 from ...module_utils._base.core.errors import SwarmError
-from .._inventory.extra_variables import LOOSE_WORDS, Command, Extra, MistypedVariable, find_mistyped
+from .._inventory.extra_variables import LOOSE_WORDS, Command, Extra, MistypedVariable, find_mistyped, with_job_as_command_line
 from .._inventory.ignored_limits import Scope, leaves_out_hosts
 from .._inventory.playbooks import PLAYBOOKS, SPECS, Playbook, playbook_variables
 from .._inventory.source import located
@@ -43,7 +43,7 @@ def describe_command(name: str, extras: Sequence[Extra], scope: Scope) -> Comman
     known = frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES))
     for variables in of_playbooks.values():
         known = known.union(variables)
-    return Command(playbook, own, known, extras, scope)
+    return Command(playbook, own, known, with_job_as_command_line(extras), scope)
 
 
 def check_extra_variables(name: str, variables: Mapping[str, Any], loader: Any, hosts: Sequence[str]) -> None:

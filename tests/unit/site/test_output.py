@@ -95,7 +95,7 @@ def test_modules_take_the_short_forms():
     short = {"name": "web", "publish": "8400:80", "networks": ["team2", "name=b"], "env": ["A=1"], "command": "a b"}
     (found,) = long_forms("services", {"services": [short]})["services"]
     assert (found["publish"][0]["published_port"], found["publish"][0]["target_port"]) == ("8400", "80")
-    assert (found["networks"], found["env"], found["command"]) == ([{"name": "team2"}, "name=b"], {"A": "1"}, "a b")
+    assert (found["networks"], found["env"], found["command"]) == ([{"name": "team2"}, "name=b"], {"A": "1"}, ["a", "b"])
     network = {"name": "a", "subnet": "10.1.0.0/24"}
     assert long_forms("networks", {"networks": [network]}) == {"networks": [{"name": "a", "subnets": [{"subnet": "10.1.0.0/24"}]}]}
 

@@ -10,6 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.errors import SwarmError
+from ..._base.core.reconcile import despite_elections
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import argument_spec, show
@@ -21,11 +23,12 @@ from .plan import (
     RELEASED,
     RequestedNodes,
     UpdateNode,
+    find_id,
     joining_node,
     plan_nodes,
     settled,
 )
-from .read import list_nodes_with_tasks, show_node
+from .read import list_nodes, list_nodes_with_tasks, show_node
 
 
 class NodesWork(ManagerWork[Nodes]):
@@ -34,6 +37,7 @@ class NodesWork(ManagerWork[Nodes]):
     def __init__(self, module: Any) -> None:
         super().__init__(module, "nodes")
         entries: list[dict[str, Any]] = module.params["nodes"]
+        self._identify(entries)
         joining = [entry for entry in entries if module.check_mode and not entry["id"]]
         for entry in joining:
             entry["id"] = f"{entry['name']} (joins in this run)"
@@ -42,8 +46,30 @@ class NodesWork(ManagerWork[Nodes]):
         self.demoted: set[str] = set()
         items = parse_items(NODE, entries, "nodes", key="id")
         forced = frozenset(entry["id"] for entry in entries if entry["force"])
-        self.requested = RequestedNodes(items, module.params["merge_labels"], forced, zone_label=module.params["zone_label"])
+        self.requested = RequestedNodes(
+            items,
+            module.params["merge_labels"],
+            forced,
+            zone_label=module.params["zone_label"],
+            removed_labels={entry["id"]: _null_labels(entry) for entry in entries},
+        )
         self.drained = [item.name for item in items if item.state == "absent" or item.values.get("availability") == "drain"]
+
+    def _identify(self, entries: Sequence[dict[str, Any]]) -> None:
+        """Give each entry that has a hostname the ID of its node. Raises SwarmError."""
+        # with both, as in the roles, the name is only for messages
+        unsure = {index: entry for index, entry in enumerate(entries) if None in (entry["id"], entry["name"])}
+        if not unsure:
+            return
+        found = despite_elections(lambda: list_nodes(self.engine) if self.on_manager() else ())
+        for index, entry in unsure.items():
+            if entry["id"] is None and not entry["name"]:
+                raise SwarmError(f"nodes[{index}]: the entry names no node. Set `name` to its hostname, or set `id`.")
+            name = entry["id"] or entry["name"] or ""
+            if self.assumed and entry["state"] == "present":
+                entry.update(id="", name=name)
+            else:
+                entry["id"] = find_id(name, found, f"nodes[{index}]")
 
     def wait_status(self, awaited: str, found: Nodes) -> str:
         """Describe the tasks that keep a node busy.
@@ -95,10 +121,14 @@ class NodesWork(ManagerWork[Nodes]):
         return {"nodes": [show_node(node) for node in state]}
 
 
+def _null_labels(entry: Mapping[str, Any]) -> list[str]:
+    return [str(name) for name, value in (entry["labels"] or {}).items() if value is None]
+
+
 def options() -> dict[str, Any]:
     """Return the argument spec of the module."""
     suboptions: dict[str, Any] = {
-        "id": {"type": "str", "required": True},
+        "id": {"type": "str"},
         "name": {"type": "str"},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
         "force": {"type": "bool", "default": False},

@@ -7,9 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Difference, differences, merged, read, write
@@ -41,6 +42,8 @@ class RequestedNodes:
     forced: frozenset[str] = frozenset()
     here: str = ""
     zone_label: str = "zone"
+    removed_labels: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The names of the labels that each node must not have."""
 
 
 @dataclass(frozen=True)
@@ -106,7 +109,7 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
             if item.state == "present":
                 problems.append(_unknown(item, found))
             continue
-        values = _values(item.values, node, requested.merge_labels) if item.state == "present" else _before_removal(node)
+        values = _values(item.values, node, requested) if item.state == "present" else _before_removal(node)
         changed = differences(NODE, values, node.values)
         if changed:
             changes.append(_Change(node, values, changed))
@@ -137,6 +140,17 @@ def _lost_data(removed: Sequence[Item]) -> Iterator[str]:
                 f"node {node_name(node)}: it had the data of {', '.join(services)}. Before a new machine takes its name, "
                 "restore their backups on another node: `restore_volume -e restore_volume_node=NODE`."
             )
+
+
+def find_id(name: str, found: Nodes, where: str) -> str:
+    """Return the ID for an ID or a hostname, and an unknown name as it is. Raises SwarmError."""
+    named = [node for node in found if hostname(node) == name]
+    if not named or any(node.id == name for node in found):
+        return name
+    if len(named) > 1:
+        ids = ", ".join(f"{node.id} ({node.document['Status']['State']})" for node in named)
+        raise SwarmError(f"{where}: {len(named)} nodes have the hostname {name}. Set `id` to one of {ids}.")
+    return named[0].id
 
 
 def joining_node(entry: Mapping[str, Any]) -> Item:
@@ -174,17 +188,19 @@ def _removal(node: Item, forced: bool) -> list[Step]:
     return steps
 
 
-def _values(values: Mapping[str, Any], node: Item, merge_labels: bool) -> dict[str, Any]:
+def _values(values: Mapping[str, Any], node: Item, requested: RequestedNodes) -> dict[str, Any]:
     result = dict(values)
     if "labels" in result:
-        kept = {name: value for name, value in node.values["labels"].items() if merge_labels or name.startswith(DATA_LABELS)}
+        kept = {name: value for name, value in node.values["labels"].items() if requested.merge_labels or name.startswith(DATA_LABELS)}
         result["labels"] = {**kept, **result["labels"]}
+        for name in requested.removed_labels.get(node.id, ()):
+            del result["labels"][name]
     return result
 
 
 def _unknown(item: Item, found: Nodes) -> Problem:
     known = ", ".join(f"{node.id} ({node_name(node)})" for node in found)
-    return Problem(item.where, f"the swarm has no node with the ID {item.name!r}", f"use one of these IDs: {known}")
+    return Problem(item.where, f"the swarm has no node with the ID or the hostname {item.name!r}", f"use one of these IDs: {known}")
 
 
 def _after(change: _Change) -> Item:
