@@ -9,17 +9,18 @@ from __future__ import annotations
 CONTAINER_OPTIONS = r"""
       command:
         description:
-          - Replaces the entrypoint of the image.
+          - Replaces the entrypoint of the image. One text is split as a shell splits it.
         type: list
         elements: str
       args:
         description:
-          - The arguments of the entrypoint.
+          - The arguments of the entrypoint. One text is split at commas, unless it begins like V(--port 80).
         type: list
         elements: str
       env:
         description:
           - The environment variables. They replace all existing ones. Their values are never shown.
+          - Results have the placeholder V((hidden\)) for each value. Here and in the other options, it keeps the current value.
           - A variable without a value removes the variable of the image.
         type: dict
       hostname:
@@ -317,6 +318,7 @@ options:
     description:
       - The containers of this host. They start in the order of the list.
       - Options that are not set stay unchanged, also if the container is recreated. Lists and dictionaries replace the existing ones.
+        An option with suboptions, such as C(limits), changes only those that it has.
       - Durations need a unit, such as V(10s). Sizes are bytes, or have a unit, such as V(512M).
     type: list
     elements: dict

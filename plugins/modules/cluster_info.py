@@ -15,6 +15,8 @@ description:
   - Returns on every host whether it is in a swarm, and its state there.
   - On a live manager, it also returns the parts of the swarm in O(gather), in the form of the options of the modules that manage them.
     Other hosts do not return these parts.
+  - You can give such an entry back to its module. Credentials, such as the values of C(env), are returned as V((hidden\)). In an option,
+    this placeholder keeps the current value.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
@@ -26,6 +28,7 @@ options:
       - What to read in addition to the membership.
       - V(join_tokens) and V(unlock_key) are secrets. Read them only in a task with C(no_log).
       - Every host returns V(addresses), V(interfaces), V(local_networks) and V(overlays). Only live managers return the other values.
+      - V(secrets), V(configs) and V(stacks) were added in version 1.7.0.
       - V(_endpoints), V(_data), V(_ports) and V(_releases) are internal.
     type: list
     elements: str
@@ -36,6 +39,9 @@ options:
       - services
       - tasks
       - attachments
+      - secrets
+      - configs
+      - stacks
       - join_tokens
       - unlock_key
       - addresses
@@ -81,8 +87,14 @@ EXAMPLES = r"""
 
 - name: Read the swarm without its secrets
   meshwork.swarm.cluster_info:
-    gather: [swarm, nodes, networks, services, tasks]
+    gather: [swarm, nodes, networks, services, tasks, secrets, configs, stacks]
   register: info
+
+- name: Add one variable to the service web, and keep the others
+  meshwork.swarm.services:
+    services:
+      - name: web
+        env: "{{ (info.services | selectattr('name', 'eq', 'web') | first).env | default({}) | combine({'DEBUG': '1'}) }}"
 """
 
 RETURN = r"""
@@ -257,8 +269,26 @@ attachments:
   returned: if gathered, on a live manager
   type: list
   elements: dict
+secrets:
+  description: The secrets without their content. C(object) is the name of the newest object in Docker, and C(old_objects) has the others.
+  returned: if gathered, on a live manager
+  type: list
+  elements: dict
+  version_added: 1.7.0
+configs:
+  description: The configs, in the form of RV(secrets).
+  returned: if gathered, on a live manager
+  type: list
+  elements: dict
+  version_added: 1.7.0
+stacks:
+  description: The stacks, each with its C(name) and the names of its C(services), C(networks), C(secrets) and C(configs).
+  returned: if gathered, on a live manager
+  type: list
+  elements: dict
+  version_added: 1.7.0
 join_tokens:
-  description: The join tokens by role. Secret.
+  description: The join tokens by role. Secret. In check mode, a host that is in no swarm yet returns empty tokens.
   returned: if gathered, on a live manager
   type: dict
 unlock_key:
@@ -269,13 +299,13 @@ unlock_key:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_info import info_options, read_info
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_info import info_options, read_for_task
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec=info_options(), supports_check_mode=True)
-    run_reading(module, lambda _module: read_info(module.params))
+    run_reading(module, read_for_task)
 
 
 if __name__ == "__main__":

@@ -17,6 +17,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from .._base.core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._base.core.item import Item
 from .._base.core.plan import Step, planned
+from .._base.core.read_placeholders import with_current_values
 from .._base.core.renames import renamed_options
 from .._base.core.table import write
 from .._base.core.work import Outcome, Reconciliation
@@ -167,7 +168,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         return {**shown, "problems": validated.error_messages}, None
     outcome = Outcome()
     try:
-        params = {**validated.validated_parameters, client.OPEN_ENGINE: engine}
+        params = with_current_values({**validated.validated_parameters, client.OPEN_ENGINE: engine}, build)
         work: Any = build(SimpleNamespace(params=params, check_mode=True))
         current = work.read()
         plan = work.plan(current)

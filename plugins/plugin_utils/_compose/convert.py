@@ -20,6 +20,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import STACK_LABEL
 from ...module_utils._networks.definitions.model import ENCRYPTED_OPTION, MANAGED_OPTIONS, MTU_OPTION, VNI_OPTION, container_mtu
 from ...module_utils._services.secrets.model import CONFIG, SECRET, Family
+from .._runtime.known_secrets import learn_contents
 from .convert_service import service_options
 from .limits import OverLimit, Tally
 from .model import SUFFIX, TEMPLATE, Content, Json, Project
@@ -68,6 +69,7 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
         configs = tuple(_counted(options, tally) for options in _contents(project, CONFIG, read, tally))
     except OverLimit as error:
         raise SwarmError(str(error)) from None
+    learn_contents(secrets)
     names = tuple(tuple(f"{project.name}_{name}" for name in wave) for wave in waves)
     all_warnings = (*project.warnings, *warnings, *tally.warnings)
     return Stack(project.name, tuple(_networks(project)), secrets, configs, services, names, all_warnings, problems, _dependencies(project))

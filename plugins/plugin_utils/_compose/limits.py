@@ -13,6 +13,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
+from .inserted import Inserted
+
 MIB = 2**20
 MAX_FILE = 10 * MIB
 MAX_TEXT = 50 * MIB
@@ -43,6 +45,10 @@ class Tally:
     documents: int = 0
     inserted_names: set[str] = field(default_factory=set, repr=False)
     """The names after dollar signs that Jinja has put into a template. Each can be the rest of a password."""
+    inserted: dict[str, list[Inserted]] = field(default_factory=dict, repr=False)
+    """The values with special characters that Jinja has put into each template."""
+    encrypted: set[str] = field(default_factory=set)
+    """The files that are in the vault."""
 
     def count(self, where: object, values: int = 0, characters: int = 0, documents: int = 0) -> None:
         """Add to the totals. Raises OverLimit if the project is then too large."""

@@ -13,9 +13,11 @@ from typing import Any, Callable
 import yaml
 
 from ...module_utils._base.core.errors import SwarmError
+from .._runtime.known_secrets import learn
 from .._runtime.vault import is_vault, plain_content
 from .document import Node
 from .limits import MAX_NESTING, OverLimit, Tally
+from .lost_values import FOR_YAML, check_yaml
 from .merge_files import Texts
 from .model import Place, Project
 from .project import build_project
@@ -55,7 +57,7 @@ def _parse(text: str, place: Place) -> list[Node]:
         raise place.error(f"line {line} has a control character, or is not text in UTF-8. Save the file as UTF-8.")
     composer = _Composer(yaml.parse(text, _Loader), place)
     try:
-        return [composer.node(next(composer.events), 1) for event in composer.events if isinstance(event, yaml.DocumentStartEvent)]
+        roots = [composer.node(next(composer.events), 1) for event in composer.events if isinstance(event, yaml.DocumentStartEvent)]
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line if error.problem_mark else 0
         # libyaml reads ahead, and since 0.2.6 has a higher limit of its own
@@ -68,7 +70,12 @@ def _parse(text: str, place: Place) -> list[Node]:
             raise place.error(f"line {line + 1} has a no-break space, as in text from a web page. Replace it with a space.") from None
         # PyYAML without libyaml quotes the text
         problem = re.sub(" '.*'$", "", error.problem or "")
-        raise place.error(f"line {line + 1}: {problem}. Correct the YAML syntax there.") from None
+        has_inserted = any(value.line == line for value in place.tally.inserted.get(place.file, ()))
+        fix = FOR_YAML if has_inserted else "Correct the YAML syntax there."
+        raise place.error(f"line {line + 1}: {problem}. {fix}") from None
+    if place.tally.inserted.get(place.file):
+        check_yaml(list(yaml.scan(text, _Loader)), place)
+    return roots
 
 
 class _Composer:
@@ -108,6 +115,7 @@ class _Composer:
             raise self._place.error(f"line {line}: the value of !vault is not encrypted. Use the output of `ansible-vault encrypt_string`.")
         plain = plain_content(value.encode(), f"{self._place}: line {line}", "value")
         try:
+            learn([plain.decode()])
             return plain.decode().replace("$", "$$")
         except UnicodeDecodeError:
             raise self._place.error(f"line {line}: the value of !vault is not text in UTF-8. Use an encrypted file for it.") from None

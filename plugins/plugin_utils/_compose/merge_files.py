@@ -12,9 +12,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
+from .._runtime.known_secrets import learn, learn_definitions
 from .document import Node, YamlDocument, read_document, within, without
 from .env_file import parse_env_file, parse_raw_file, parse_short_file
 from .limits import MAX_LEVELS, OverLimit, Tally
+from .lost_values import check_env_file
 from .model import Json, Place
 from .schema import COMPOSE, OBJECTS, SERVICE
 
@@ -139,23 +141,32 @@ class Files:
             text = self.texts.text(entry["path"], place, entry.get("required", True))
             there = self.place(entry["path"])
             self.tally.count(there, text.count("\n") + text.count("$") + 1, len(text))
+            earlier = set(found.items()) if there.file in self.tally.encrypted else None
             if entry.get("format") == "raw":
                 found.update(parse_raw_file(text, self.variables, there))
             elif entry.get("short"):
                 parse_short_file(text, self.variables, found, there)
             else:
                 parse_env_file(text, variables, found, there)
+            check_env_file(found.values(), there)
+            if earlier is not None:
+                learn(value for _name, value in found.items() - earlier)
         return found
 
     def _documents(self, file: str, place: Place) -> list[YamlDocument]:
         """Return the documents of a file that `place` refers to, in the long syntax, with `include` and `extends`."""
         there = self.place(file)
         documents = [read_document(node, there, self.variables) for node in self.texts.nodes(there, place)]
-        return [
+        parsed = [
             replace(document, values=COMPOSE.parse(document.values, document.place))
             for document in documents
             if document.values is not None
         ]
+        if file in self.tally.encrypted:
+            for document in parsed:
+                services = document.values.get("services", {}).values()
+                learn_definitions([*services, *(service.get("deploy") for service in services)])
+        return parsed
 
     def _complete(self, document: YamlDocument) -> Json:
         """Return the content of a document with the services that it includes and extends."""

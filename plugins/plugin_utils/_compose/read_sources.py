@@ -16,7 +16,8 @@ from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError, AnsibleUnde
 from ansible.template import trust_as_template
 
 from ...module_utils._base.core.errors import SwarmError, sentence
-from .._runtime.vault import is_vault, plain_content
+from .._runtime.vault import is_vault, is_vault_file, plain_content
+from .inserted import inserted_values
 from .interpolate import bare_names
 from .limits import Tally
 from .model import DECRYPT, SUFFIX, TEMPLATE, Content
@@ -36,13 +37,16 @@ class StackFiles:
     template: Template | None
 
     def text(self, tally: Tally, path: str) -> str:
-        """Return the text of a Compose file or an env file, and record the names that its rendering has added in `tally`."""
+        """Return the text of a Compose file or an env file, and record what its rendering has added in `tally`."""
         source = read_text(path)
+        if is_vault_file(path):
+            tally.encrypted.add(path)
         if not path.endswith(SUFFIX):
             return source
-        rendered = self._rendered(path)
+        rendered = with_linux_line_ends(self._rendered(path))
         tally.inserted_names |= bare_names(rendered) - bare_names(source)
-        return with_linux_line_ends(rendered)
+        tally.inserted[path] = list(inserted_values(source, rendered))
+        return rendered
 
     def content(self, options: Mapping[str, Any]) -> Content:
         """Return the content of the secret or config with these options."""

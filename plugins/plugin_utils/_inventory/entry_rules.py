@@ -26,7 +26,8 @@ STATUS = (
     ("id", "ingress"),
     ("hostname", "address", "state", "leader", "reachability", "engine_version", "os"),
     ("hostname", "address", "state", "leader", "reachability", "engine_version"),
-    ("id", "object", "old_objects"),
+    ("object", "old_objects"),
+    ("object",),
 )
 """What the modules return beside the options of services, networks, nodes, and secrets or configs."""
 

@@ -32,6 +32,7 @@ from ...module_utils._services.secret_rotation.apply import contents_options
 from ...module_utils._services.secrets.model import CONFIG, SECRET
 from ...module_utils._services.volumes import apply as volumes
 from .._compose.options import stack_options
+from .._runtime.known_secrets import learn_contents
 from .names import meant_variable
 from .reader import TEXT, Reader, Spec
 from .source import located, where
@@ -127,6 +128,8 @@ def parse_variable(
     value, renamed = renames.renamed_value(name, reader.variable(name, raw, spec))
     warnings = reader.warnings + [located(where(raw), warning) for warning in renamed]
     problems = reader.problems
+    if family is SECRET:
+        learn_contents(value or ())
     if spec is CHECKS:
         problems = problems or _check_problems(name, value or (), raw)
         # no module validates them again before it sends them

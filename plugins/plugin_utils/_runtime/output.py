@@ -21,6 +21,7 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
 from .ansible_internals import extra_variables, handles_failure, short_error, task_warnings, warning_text, without_origin
+from .known_secrets import with_known_secrets
 from .messages import without_positions
 from .node_names import with_node_names
 
@@ -39,10 +40,12 @@ def readable(run_action: ActionRun) -> ActionRun:
 
     @functools.wraps(run_action)
     def run(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
-        if not is_ours(task_vars or {}) or action._task.no_log:
-            return run_action(action, tmp, task_vars)
-        with with_node_names(action):
-            result = run_action(action, tmp, task_vars)
+        is_for_user = not is_ours(task_vars or {})
+        with with_known_secrets(action, task_vars or {}, is_for_user):
+            if is_for_user or action._task.no_log:
+                return run_action(action, tmp, task_vars)
+            with with_node_names(action):
+                result = run_action(action, tmp, task_vars)
         if result.get("warnings"):
             result["warnings"] = [_with_names(warning) for warning in result["warnings"]]
         for warning in task_warnings(result):

@@ -8,13 +8,11 @@ from __future__ import annotations
 
 import importlib
 from collections.abc import Callable, Iterator, Mapping
-from pathlib import Path
 from typing import Any
-
-from ansible.parsing.vault import is_encrypted
 
 from .._inventory.source import where
 from .._runtime.ansible_internals import origin
+from .._runtime.known_secrets import is_from_vault_file
 
 SHORT, MAX_DEPTH, MAX_PLACES = 16, 6, 10
 """A longer value is not in a plan by chance."""
@@ -35,7 +33,7 @@ def masking_warning(text: str, variables: Mapping[str, Any], mask: Callable[[str
         return ""
     short = (value for value in _values(variables, 0) if 0 < len(str(value).strip()) <= SHORT)
     shown = (value for value in short if str(value).strip() in text)
-    places = list(dict.fromkeys(where(value) for value in shown if _is_in_vault(value)))
+    places = list(dict.fromkeys(where(value) for value in shown if is_from_vault_file(value)))
     if not places:
         return ""
     more = f" and {len(places) - MAX_PLACES} more" if len(places) > MAX_PLACES else ""
@@ -53,11 +51,3 @@ def _values(value: Any, depth: int) -> Iterator[Any]:
         children = value.values() if isinstance(value, Mapping) else value
         for child in children:
             yield from _values(child, depth + 1)
-
-
-def _is_in_vault(value: Any) -> bool:
-    found = origin(value)
-    try:
-        return bool(found and found.path and is_encrypted(Path(found.path).read_bytes()))
-    except OSError:
-        return False

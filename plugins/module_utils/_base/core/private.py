@@ -25,14 +25,22 @@ _USERINFO = re.compile(rf"{_URL.pattern}@|^[^/@\s:]+:(?!//)[^\s]*@")
 _PLACE = re.compile(rf"\.({'|'.join(sorted(PRIVATE))})(?:\[(.+)\])?$")
 
 
+class Sensitive(str):
+    """A text that no output shows, because its option has a secret."""
+
+    __slots__ = ()
+
+
 def hide(value: Any, before: Any = None) -> Any:
     """Replace possible credentials with placeholders, which say whether the value differs from `before`."""
     if isinstance(value, Mapping):
         there = before if isinstance(before, Mapping) else {}
         return {name: _hide_option(name, item, there.get(name)) for name, item in value.items()}
     if isinstance(value, (list, tuple)):
-        known = {_name(item): item for item in before} if isinstance(before, (list, tuple)) else {}
-        return [hide(item, known.get(_name(item))) for item in value]
+        known = {entry_name(item): item for item in before} if isinstance(before, (list, tuple)) else {}
+        return [hide(item, known.get(entry_name(item))) for item in value]
+    if isinstance(value, Sensitive):
+        return HIDDEN
     return _URL.sub(_without_login, value) if isinstance(value, str) else value
 
 
@@ -69,7 +77,7 @@ def _placeholder(option: str, name: str, value: Any, before: Any) -> Any:
     return HIDDEN if repr(value) == repr(before) else CHANGED
 
 
-def _name(entry: Any) -> str:
+def entry_name(entry: Any) -> str:
     """Return the key of a list entry, such as a network or a mount."""
     named = [str(entry[key]) for key in ("name", "target", "url") if entry.get(key)] if isinstance(entry, Mapping) else []
     return named[0] if named else ""

@@ -16,6 +16,7 @@ from typing import Any, Callable, TypeVar
 
 from ansible.module_utils import basic
 
+from . import sensitive
 from .apply_lock import locked, take_all
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
 from .lock_holder import OPTION
@@ -24,7 +25,9 @@ from .private import hide
 from .progress import Watch
 from .read_controller import Controller
 from .read_inventory import take_hosts
+from .read_placeholders import with_current_values
 from .renames import renamed_options, with_old_results
+from .sensitive_results import censored, logged_options
 from .venv import use_venv
 from .waiting import POLL_SECONDS
 from .work import Outcome, Reconciliation
@@ -62,6 +65,7 @@ class AnsibleModule(basic.AnsibleModule):
         """Give old options today's names, before Ansible validates and logs them."""
         super()._load_params()
         take_hosts(self.params)
+        sensitive.KNOWN.update(self.params.pop(sensitive.OPTION, ()))
         self._plugin = str(self.params.get("_ansible_module_name", "")).rpartition(".")[2]
         self.params, warnings = renamed_options(self._plugin, self.params)
         for warning in warnings:
@@ -76,12 +80,13 @@ class AnsibleModule(basic.AnsibleModule):
         super().fail_json(msg=msg, **self._returned(result))
 
     def _returned(self, result: Mapping[str, Any]) -> dict[str, Any]:
-        found: dict[str, Any] = with_old_results(self._plugin, hide({"invocation": {"module_args": self.params}, **result}))
+        shown = censored(hide({"invocation": {"module_args": self.params}, **result}))
+        found: dict[str, Any] = with_old_results(self._plugin, shown)
         return found
 
     def _log_invocation(self) -> None:
         """Write the options of the module to the journal, as Ansible does for each module."""
-        given, self.params = self.params, hide(self.params)
+        given, self.params = self.params, logged_options(hide(self.params))
         super()._log_invocation()
         self.params = given
 
@@ -355,6 +360,7 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
     work: Reconciliation[Any] | None = None
     unfinished = False
     try:
+        module.params = despite_elections(functools.partial(with_current_values, module.params, build))
         work = build(module)
         if work.timeout_name in ("", "wait_timeout"):
             work.timeout_name = (module.params.get(OPTION) or {}).get("timeout_name", work.timeout_name)
@@ -371,7 +377,7 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
     if work:
         outcome.returned.update(work.apply_results())
     for warning in outcome.warnings:
-        module.warn(warning)
+        module.warn(sensitive.without_secrets(warning))
     watched = {}
     if work and work.watch:
         _moved(work, work.watch)

@@ -17,8 +17,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from . import private
 from .errors import InvalidOption, OptionErrors, SwarmError
+from .sensitive import hide_change
 from .wording import describe_change, value_text
 
 Json = dict[str, Any]
@@ -193,7 +193,7 @@ def write(table: Table, values: Values, document: Mapping[str, Any]) -> Json:
     result: Json = copy.deepcopy(dict(document))
     for row in table:
         if row.option in values:
-            _put(row, result, values[row.option])
+            put(row, result, values[row.option])
     return result
 
 
@@ -208,8 +208,8 @@ def differences(table: Table, requested: Values, found: Values) -> tuple[Differe
 
 def _difference(row: Row, requested: Any, found: Any) -> Difference:
     option = row.option.rpartition(".")[2]
-    before, after = {option: _shown(row, found)}, {option: _shown(row, requested)}
-    return Difference(row.option, private.hide(after, before)[option], private.hide(before)[option], row.mutable)
+    before, after = hide_change({option: _shown(row, found)}, {option: _shown(row, requested)})
+    return Difference(row.option, after[option], before[option], row.mutable)
 
 
 def merged(table: Table, requested: Values, found: Values) -> dict[str, Any]:
@@ -275,7 +275,8 @@ def get(row: Row, document: Mapping[str, Any]) -> Any:
     return row.absent if value is None else row.kind.read(value)
 
 
-def _put(row: Row, document: Json, value: Any) -> None:
+def put(row: Row, document: Json, value: Any) -> None:
+    """Set a row's value in the Engine's JSON."""
     if row.put is not None:
         row.put(document, value)
         return

@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from .private import CHANGED
+from .private import CHANGED, HIDDEN
 
 COMMANDS = frozenset(("command", "args", "entrypoint", "test"))
 """Options whose list is one command line."""
@@ -76,12 +76,20 @@ def _key(entry: Any) -> str:
 
 def describe_change(option: str, before: Any, after: Any) -> str:
     """Describe a change: "replicas from 1 to 2". Of a mapping or a list only what differs: "labels (team added, tier removed)"."""
+    if _is_hidden(option, before) or _is_hidden(option, after):
+        return f"{option} changed {HIDDEN}"
     parts: Sequence[str] = ()
     if isinstance(before or after, Mapping):
         parts = [*_mapping_changes(before or {}, after or {})]
     elif isinstance(before or after, LISTS) and option.rpartition(".")[2] not in COMMANDS:
         parts = [*_list_changes(before or (), after or ())]
     return f"{option} ({', '.join(parts)})" if parts else f"{option} from {value_text(before, option)} to {value_text(after, option)}"
+
+
+def _is_hidden(option: str, value: Any) -> bool:
+    if isinstance(value, LISTS) and option.rpartition(".")[2] in COMMANDS:
+        return HIDDEN in value or CHANGED in value
+    return value in (HIDDEN, CHANGED)
 
 
 def _mapping_changes(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[str]:

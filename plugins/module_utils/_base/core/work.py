@@ -12,9 +12,9 @@ from typing import Any, Generic, TypeVar
 
 from .lock_holder import Holder, Lock
 from .plan import Plan, Step
-from .private import hide
 from .progress import Watch
 from .read_controller import Controller
+from .sensitive import hide_change
 
 State = TypeVar("State")
 MAX_OBJECTS = 5
@@ -140,8 +140,10 @@ class Outcome:
         if plan.steps:
             self.diff.append({"prepared": plan.table()})
             header = _objects(plan.steps)
-            old = hide({name: before[name] for name in changed if name in before})
-            new = hide({name: after[name] for name in changed if name in after}, before)
+            old, new = hide_change(
+                {name: before[name] for name in changed if name in before},
+                {name: after[name] for name in changed if name in after},
+            )
             self.diff.append({"before": old, "after": new, "before_header": header, "after_header": header})
 
     def next(self, steps: Sequence[Step]) -> None:

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator
 from ..core.errors import SwarmError
 from ..core.plan import Call
 from ..core.private import HIDDEN
+from ..core.sensitive import KNOWN
 from ..core.table import Document, dig
 from .client import Engine
 
@@ -32,7 +33,7 @@ def read_log(engine: Engine, task: Document, secrets: Iterable[str] = ()) -> lis
 def printable(text: str, task: Document, secrets: Iterable[str] = ()) -> list[str]:
     """Return the last lines of a task's output without control characters, the values of its environment, and other `secrets`."""
     environment = [entry.partition("=")[2] for entry in dig(task, ("Spec", "ContainerSpec", "Env")) or ()]
-    for value in sorted([*environment, *secrets], key=len, reverse=True):
+    for value in sorted([*environment, *secrets, *KNOWN], key=len, reverse=True):
         if len(value) >= SHORTEST_CREDENTIAL:
             text = text.replace(value, HIDDEN)
     return [_plain(line[:LOG_WIDTH]) for line in text.splitlines()[-LOG_LINES:]]

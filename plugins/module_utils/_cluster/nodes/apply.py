@@ -11,9 +11,9 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.errors import SwarmError
-from ..._base.core.reconcile import despite_elections
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Plan, Step
+from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import argument_spec, show
 from ..._base.engine import client
 from ..membership.apply_manager import ManagerWork

@@ -25,7 +25,7 @@ from ..._cluster.nodes.read import list_nodes, show_node
 Shown = dict[str, Any]
 LOCAL_NETWORKS = "local_networks"
 ENDPOINTS = "_endpoints"
-PARTS = ("swarm", "nodes", "networks", "services", "tasks", "attachments", "join_tokens", "unlock_key")
+PARTS = ("swarm", "nodes", "networks", "services", "tasks", "attachments", "secrets", "configs", "stacks", "join_tokens", "unlock_key")
 """What `read_cluster` can read from a live manager."""
 
 

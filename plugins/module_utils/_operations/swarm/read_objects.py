@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any, Callable
 
+from ..._base.core.item import STACK_LABEL
 from ..._base.core.stack import stack_of
 from ..._base.core.table import show
 from ..._base.engine.client import Engine
@@ -16,12 +18,15 @@ from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import NETWORK, read_network
 from ..._networks.definitions.read import network_names
 from ..._networks.definitions.read_containers import attachments, show_attachments
+from ..._services.secrets.model import CONFIG, SECRET, Family, generations, read_content, show_content
 from ..._services.spec.completion import can_complete, completed_tasks
 from ..._services.spec.model import SERVICE, named_networks, read_service
 from ..._services.spec.ports import read_ports, show_ports
 from .model import SWARM, read_swarm
 
 Shown = dict[str, Any]
+OUR_CONFIGS = "meshwork.swarm."
+"""The lock and the records of the collection are configs."""
 
 
 def _swarm(engine: Engine) -> Shown:
@@ -111,11 +116,37 @@ def _task(task: Mapping[str, Any], services: Mapping[str, str]) -> Shown:
     }
 
 
+def _contents(family: Family, engine: Engine) -> list[Shown]:
+    objects = [read_content(family, document) for document in engine.get(family.path) or ()]
+    by_name = generations(item for item in objects if not item.name.startswith(OUR_CONFIGS))
+    return [{"name": name, **show_content(family, by_name[name])} for name in sorted(by_name)]
+
+
+def _stacks(engine: Engine) -> list[Shown]:
+    specs = [service["Spec"] for service in engine.get("/services") or ()]
+    labels_by_kind = {
+        "services": {spec["Name"]: spec.get("Labels") for spec in specs},
+        "networks": {network["Name"]: network.get("Labels") for network in _swarm_networks(engine)},
+    }
+    for family in (SECRET, CONFIG):
+        labels_by_kind[family.plural] = {entry["name"]: entry.get("labels") for entry in _contents(family, engine)}
+    stacks: dict[str, Shown] = {}
+    for kind, labels in labels_by_kind.items():
+        for name in sorted(labels):
+            stack = (labels[name] or {}).get(STACK_LABEL)
+            if stack:
+                stacks.setdefault(stack, {each: [] for each in labels_by_kind})[kind].append(name)
+    return [{"name": name, **stacks[name]} for name in sorted(stacks)]
+
+
 READERS: Mapping[str, Callable[[Engine], Any]] = {
     "swarm": _swarm,
     "networks": _networks,
     "services": _services,
     "tasks": _tasks,
+    "secrets": partial(_contents, SECRET),
+    "configs": partial(_contents, CONFIG),
+    "stacks": _stacks,
     "attachments": show_attachments,
 }
 """Reads one part of the swarm from a live manager."""

@@ -18,6 +18,7 @@ from ..._base.core.table import Json, Kind, Row, Table, dig, nested
 from ..._base.core.values import BOOLEAN, DURATION, HOSTS, choice, text
 from ..._networks.definitions.access import team_row
 from ..spec.container import PROFILE, SECOND, ULIMITS, health_rows
+from ..spec.hidden_options import with_hidden_options
 from ..spec.model import SERVICE
 from .mounts import DEVICES, MOUNTS, clean_path
 from .ports import ALONE, NETWORKS, PREDEFINED, PUBLISH
@@ -139,7 +140,7 @@ GRACE = Kind("str", _seconds, DURATION.show, lambda seconds: seconds * SECOND, l
 EXTRA_HOSTS = replace(HOSTS, read=_read_hosts, write=lambda pairs: [f"{name}:{address}" for name, address in pairs])
 RESTART = replace(choice("no", "always", "unless-stopped", "on-failure"), read=lambda name: name or "no")
 
-CONTAINER: Table = (
+_ROWS: Table = (
     _shared("image", "Config/Image"),
     _shared("command", "Config/Entrypoint"),
     _shared("args", "Config/Cmd"),
@@ -186,6 +187,7 @@ CONTAINER: Table = (
     _shared("logging.driver", "HostConfig/LogConfig/Type"),
     _shared("logging.options", "HostConfig/LogConfig/Config"),
 )
+CONTAINER = with_hidden_options(_ROWS, ("Config", "Labels"))
 
 
 def parse_containers(entries: Sequence[Mapping[str, Any]]) -> tuple[Item, ...]:

@@ -21,7 +21,7 @@ from typing import Any
 from ..._base.core.errors import InvalidOption, SwarmError
 from ..._base.core.item import OUR_LABELS, Item
 from ..._base.core.stack import labels_row
-from ..._base.core.table import Json, Row, Table, read
+from ..._base.core.table import Json, Row, Table, read, show
 from ..._base.core.values import LABELS, TEXT, choice
 
 NAME_LABEL = OUR_LABELS + "name"
@@ -173,6 +173,14 @@ def generations(items: Iterable[Item]) -> dict[str, list[Item]]:
     for item in sorted(items, key=generation):
         found.setdefault(logical_name(item), []).append(item)
     return found
+
+
+def show_content(family: Family, objects: list[Item]) -> Json:
+    """Return the options of a secret or config, and the names of its objects, without a content."""
+    shown = {**show(family.table, objects[-1].values), "object": objects[-1].name}
+    if len(objects) > 1:
+        shown["old_objects"] = [older.name for older in objects[:-1]]
+    return shown
 
 
 def newest_objects(items: Iterable[Item]) -> dict[str, Named]:

@@ -16,6 +16,7 @@ from ..._base.core.values import BOOLEAN, COUNTS, CPUS, DURATION, INTEGER, LABEL
 from ..._networks.definitions.access import team_row
 from . import container
 from .auto_pin import AUTO, has_auto_pin
+from .hidden_options import with_hidden_options
 from .local_data import PINNED_LABEL, is_pinned
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
 from .ports import ATTACHMENTS, PUBLISH, put_ports
@@ -161,7 +162,7 @@ def _put_pinned(document: Json, value: bool | str) -> None:
 PINNED = Kind("bool", BOOLEAN.parse, show=bool, same=_same_pin)
 
 
-SERVICE: Table = (
+_ROWS: Table = (
     Row("mode", "Spec/Mode", choice(*MODES), mutable=False, get=_get_mode, put=_put_mode),
     Row("replicas", "Spec/Mode/Replicated/Replicas", INTEGER),
     Row("total_completions", "Spec/Mode/ReplicatedJob/TotalCompletions", INTEGER),
@@ -194,6 +195,7 @@ SERVICE: Table = (
     Row("logging.driver", TASK + "LogDriver/Name", TEXT, absent=""),
     Row("logging.options", TASK + "LogDriver/Options", LABELS, absent={}),
 )
+SERVICE = with_hidden_options(_ROWS, ("Spec", "Labels"))
 
 
 def read_service(document: Mapping[str, Any]) -> Item:

@@ -1,0 +1,119 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Hides the values from the vault and the contents of secrets, and the values that they replace."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any
+
+from .private import CHANGED, HIDDEN, PRIVATE, Sensitive, entry_name, hide
+
+OPTION = "_sensitive"
+KNOWN: set[str] = set()
+"""The secrets of this process. A module gets only those that are in its options."""
+FREE_TEXTS = ("command", "args", "healthcheck.test", "labels", "container_labels", "hostname", "user", "working_dir")
+"""The options of services and containers that are hidden as a whole if they have a secret."""
+READ_LABELS = ("com.docker.", "meshwork.swarm.", "io.meshwork.")
+"""The roles act on these labels."""
+TEST_KINDS = ("CMD", "CMD-SHELL")
+LISTS = (list, tuple)
+SHORT, LONG = 6, 12
+
+
+def texts_in(value: Any, skipped: Collection[str] = ()) -> Iterator[str]:
+    """Yield the texts and numbers in a value, except for those of the `skipped` options."""
+    if isinstance(value, Mapping):
+        value = [inner for name, inner in value.items() if name not in skipped]
+    if isinstance(value, LISTS):
+        for inner in value:
+            yield from texts_in(inner, skipped)
+    elif isinstance(value, str):
+        yield value
+    elif isinstance(value, int):
+        yield str(value)
+
+
+def secrets_in(value: Any, skipped: Collection[str] = ()) -> set[str]:
+    """Return the secrets in a value. A short one does not count as a part of a word."""
+    text = " ".join(texts_in(value, skipped)) if KNOWN else ""
+    found = {secret for secret in KNOWN if secret in text}
+    return {secret for secret in found if len(secret) >= SHORT or _is_word(secret, text)}
+
+
+def _is_word(secret: str, text: str) -> bool:
+    # as in `mysql -p1234`
+    return bool(re.search(rf"(?:^|[\W_]|\B-\w){re.escape(secret)}(?![^\W_])", text))
+
+
+def rare_secrets_in(value: Any) -> set[str]:
+    """Return the secrets that are not in a value by chance, as the user postgres is in the name of an image."""
+    found = {secret for secret in secrets_in(value) if len(secret) >= SHORT}
+    return {secret for secret in found if len(secret) >= LONG or not re.fullmatch("[a-z]+", secret)}
+
+
+def without_secrets(text: str) -> str:
+    """Replace the secrets in a message."""
+    for secret in sorted(rare_secrets_in(text), key=lambda found: (-len(found), found)):
+        text = text.replace(secret, HIDDEN)
+    return text
+
+
+def is_sensitive(value: Any) -> bool:
+    return any(isinstance(text, Sensitive) for text in texts_in(value))
+
+
+def as_sensitive(value: Any) -> Any:
+    """Mark a text, or all words of a command."""
+    if isinstance(value, LISTS):
+        return type(value)(map(as_sensitive, value))
+    if isinstance(value, str) and value not in ("", HIDDEN, CHANGED, *TEST_KINDS):
+        return Sensitive(value)
+    return value
+
+
+def marked(value: Any) -> Any:
+    """Mark the value of one of the FREE_TEXTS if it has a secret. Each label counts alone."""
+    if isinstance(value, Mapping):
+        return {name: text if str(name).startswith(READ_LABELS) else marked(text) for name, text in value.items()}
+    return as_sensitive(value) if secrets_in(value) else value
+
+
+def hide_change(before: Any, after: Any) -> tuple[Any, Any]:
+    """Return both sides of a change without credentials."""
+    old = _concealed(before, after, HIDDEN)
+    new = _concealed(after, before, CHANGED)
+    return hide(old), hide(new, before)
+
+
+def _concealed(value: Any, other: Any, differing: str) -> Any:
+    """Return one side of a change. `differing` is the placeholder for a text that the `other` side lacks."""
+    if isinstance(value, Mapping):
+        there = other if isinstance(other, Mapping) else {}
+        shown = {name: _concealed(inner, there.get(name), differing) for name, inner in value.items() if name not in PRIVATE}
+        return {**value, **shown}
+    if isinstance(value, LISTS):
+        return _concealed_entries(value, other if isinstance(other, LISTS) else (), differing)
+    if not isinstance(value, str) or value in ("", HIDDEN, CHANGED, *TEST_KINDS):
+        return value
+    if is_sensitive([value, other]) or rare_secrets_in(other) - rare_secrets_in(value):
+        return HIDDEN if not other or other == value else differing
+    return without_secrets(value)
+
+
+def _concealed_entries(entries: Sequence[Any], others: Sequence[Any], differing: str) -> list[Any]:
+    if any(isinstance(word, Sensitive) for word in (*entries, *others)):
+        by_index = dict(enumerate(others))
+        return [_concealed(as_sensitive(word), by_index.get(index), differing) for index, word in enumerate(entries)]
+    if not KNOWN:
+        return list(entries)
+    by_name = {entry_name(other): other for other in others if entry_name(other)}
+    replaced = [other for other in others if other not in entries]
+    found = []
+    for entry in entries:
+        other = entry if entry in others else by_name.get(entry_name(entry), replaced)
+        found.append(_concealed(entry, other, differing))
+    return found

@@ -1,0 +1,148 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the values from the vault and the contents of secrets, so that no result of a module shows them.
+
+Ansible does not record from which variables a template made a text. So the output is searched for their values.
+"""
+
+from __future__ import annotations
+
+import base64
+import functools
+import json
+import shlex
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from typing import Any
+from urllib.parse import quote, quote_plus
+
+from ansible.errors import AnsibleError
+from ansible.parsing.vault import EncryptedString, VaultHelper
+
+from ...module_utils._base.core.private import PRIVATE
+from ...module_utils._base.core.sensitive import FREE_TEXTS, KNOWN, OPTION, READ_LABELS, secrets_in, texts_in
+from ...module_utils._base.core.sensitive_results import censored
+from ...module_utils._base.core.table import Json, dig
+from .ansible_internals import host_variables, origin
+from .vault import is_vault_file
+
+MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "host_plan", "_deploy")
+"""These show the texts of users. The others need not wait for the decryption of all variables."""
+NEVER_SHOWN = (*PRIVATE, "content", "content_base64", "password")
+NO_SECRETS = ("true", "false", "yes", "off", "none", "null")
+OF_ANSIBLE = ("hostvars", "vars", "groups", "ansible_facts")
+SHORTEST, LONGEST = 3, 2**17
+"""Linux takes no longer argument."""
+
+
+def learn(secrets: Iterable[str]) -> None:
+    """Add secrets, with the forms in which filters insert them and messages quote them."""
+    for given in secrets:
+        secret = given.strip()
+        if not SHORTEST <= len(secret) <= LONGEST or secret.lower() in NO_SECRETS:
+            continue
+        data = secret.encode(errors="replace")
+        KNOWN.update((str(secret), shlex.quote(secret), json.dumps(secret)[1:-1], repr(secret)[1:-1]))
+        KNOWN.update((quote(data), quote(data, safe=""), quote_plus(data), base64.b64encode(data).decode()))
+        KNOWN.update((secret.replace("$$", "$"), secret.replace("$", "$$")))
+        # a command as one text loses its quotes and backslashes
+        with suppress(ValueError):
+            words = " ".join(shlex.split(secret[:1000]))
+            if len(words) >= SHORTEST:
+                KNOWN.add(words)
+
+
+def learn_contents(secrets: Iterable[Mapping[str, Any]]) -> None:
+    """Add the contents of these entries of the module `secrets`."""
+    for entry in secrets:
+        learn(texts_in(entry.get("content")))
+        # binary data is in no option
+        with suppress(ValueError):
+            learn([base64.b64decode(entry.get("content_base64") or "").decode()])
+
+
+def learn_definitions(entries: Iterable[Any]) -> None:
+    """Add what can be a secret in the objects of an encrypted file. A plan needs their names and images."""
+    for entry in entries:
+        for option in (*FREE_TEXTS, *NEVER_SHOWN, "entrypoint"):
+            value = dig(entry, option.split("."))
+            if isinstance(value, Mapping):
+                learn(texts_in([text for name, text in value.items() if not str(name).startswith(READ_LABELS)]))
+            elif option.endswith("labels") or option in PRIVATE:
+                learn(text.partition("=")[2] for text in texts_in(value))
+            else:
+                learn([" ".join(texts_in(value))])
+
+
+def learn_variables(variables: Mapping[str, Any]) -> None:
+    """Add the `!vault` strings, and the values of encrypted files. No template is evaluated."""
+    waiting = []
+    for name, value in variables.items():
+        if str(name).startswith("swarm_") and isinstance(value, list) and is_from_vault_file(value):
+            learn_definitions(value)
+        elif name not in OF_ANSIBLE:
+            waiting.append(value)
+    # aliases can repeat a value billions of times
+    seen = set()
+    while waiting:
+        value = waiting.pop()
+        if id(value) in seen:
+            continue
+        seen.add(id(value))
+        if isinstance(value, dict):
+            waiting += value.values()
+        elif isinstance(value, list):
+            waiting += value
+        elif _is_from_vault(value):
+            # without its password, no template can have used the value
+            with suppress(AnsibleError):
+                learn([str(value)])
+
+
+def _is_from_vault(value: Any) -> bool:
+    if isinstance(value, EncryptedString):
+        return True
+    if not origin(value):
+        return False
+    return is_from_vault_file(value) or bool(VaultHelper.get_ciphertext(value, with_tags=False))
+
+
+def is_from_vault_file(value: Any) -> bool:
+    """Return whether Ansible read a value from an encrypted file."""
+    found = origin(value)
+    return bool(found and found.path and _is_encrypted(found.path))
+
+
+_is_encrypted = functools.cache(is_vault_file)
+
+
+@contextmanager
+def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: bool) -> Iterator[None]:
+    """Tell the modules of an action plugin which secrets are in their options, and censor their results."""
+    execute = action._execute_module
+
+    @functools.cache
+    def learn_once() -> None:
+        learn_variables(variables)
+        delegate = action._task.delegate_to
+        if delegate and delegate != variables["inventory_hostname"] and delegate in variables["groups"]["all"]:
+            learn_variables(host_variables(action._task, delegate, variables))
+
+    def execute_censored(module_name: str | None = None, module_args: Any = None, **options: Any) -> Json:
+        given = action._task.args if module_args is None else module_args
+        module = (module_name or action._task.action).rpartition(".")[2]
+        if module not in MODULES and "services" not in (given.get("gather") or ()):
+            return dict(execute(module_name, module_args, **options))
+        learn_once()
+        # a host gets no secret that it does not get anyway
+        if used := secrets_in(given, NEVER_SHOWN):
+            module_args = {**given, OPTION: sorted(used)}
+        return censored(execute(module_name, module_args, **options), is_for_user)
+
+    action._execute_module = execute_censored
+    try:
+        yield
+    finally:
+        action._execute_module = execute
