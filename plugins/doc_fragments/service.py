@@ -18,7 +18,7 @@ options:
     description:
       - The services to manage.
       - Options that are not set stay unchanged on existing services. Lists and dictionaries replace the existing ones, so an empty list
-        removes all entries.
+        removes all entries. An option with suboptions, such as C(limits), changes only those that it has.
       - Durations need a unit, such as V(10s), V(1m30s) or V(500ms). Sizes are bytes, or have a unit, such as V(512M), V(1.5g) or V(1GiB).
     type: list
     elements: dict

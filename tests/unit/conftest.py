@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import sensitive
 from fakes.module import Runner
 from fakes.playing import Ansible
 
@@ -24,6 +25,12 @@ def ansible(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ansible]:
     running = Ansible(tmp_path_factory.mktemp("ansible"))
     yield running
     running.end()
+
+
+@pytest.fixture(autouse=True)
+def forget_secrets() -> None:
+    """Begin as a task does, which has a process of its own."""
+    sensitive.KNOWN.clear()
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:

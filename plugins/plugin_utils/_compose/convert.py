@@ -52,6 +52,8 @@ class Stack:
     """The services that must be healthy or completed before each service starts."""
     keep_previous: bool = True
     """Whether `prune` leaves what a rollback of a service needs."""
+    source_fixes: Mapping[str, str] = field(default_factory=dict)
+    """The fix for each source of a bind mount that the user has probably not meant."""
 
 
 def convert_project(project: Project, read: ReadContent, ignored: Collection[str] = ()) -> Stack:
@@ -72,7 +74,18 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
     learn_contents(secrets)
     names = tuple(tuple(f"{project.name}_{name}" for name in wave) for wave in waves)
     all_warnings = (*project.warnings, *warnings, *tally.warnings)
-    return Stack(project.name, tuple(_networks(project)), secrets, configs, services, names, all_warnings, problems, _dependencies(project))
+    return Stack(
+        project.name,
+        tuple(_networks(project)),
+        secrets,
+        configs,
+        services,
+        names,
+        all_warnings,
+        problems,
+        _dependencies(project),
+        source_fixes=project.source_fixes,
+    )
 
 
 def _dependencies(project: Project) -> dict[str, tuple[str, ...]]:

@@ -60,6 +60,8 @@ class Project:
     configs: Section = field(repr=False)
     secrets: Section = field(repr=False)
     warnings: tuple[str, ...] = ()
+    source_fixes: Mapping[str, str] = field(default_factory=dict)
+    """The fix for each source of a bind mount that the user has probably not meant."""
 
 
 @dataclass(frozen=True)

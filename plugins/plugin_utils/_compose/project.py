@@ -14,6 +14,7 @@ from dataclasses import replace
 from graphlib import CycleError, TopologicalSorter
 
 from ...module_utils._base.core.errors import OptionErrors
+from .controller_paths import overridden, source_fixes
 from .document import name_in
 from .interpolate import substitute
 from .kinds import invalid
@@ -36,7 +37,10 @@ def build_project(
     texts: Texts, paths: Sequence[str], environment: Mapping[str, str], profiles: Collection[str], name: str, tally: Tally
 ) -> Project:
     """Return the project of these files. Raises InvalidFile, InvalidOptions for several mistakes, or OverLimit."""
-    files = _with_defaults(Files(texts, posixpath.dirname(os.path.abspath(paths[0])), environment, tally), paths, name)
+    files = Files(texts, posixpath.dirname(os.path.abspath(paths[0])), environment, tally)
+    dotenv = f"{files.folder}/.env"
+    defaults = files.read_env_files([{"path": dotenv, "required": False}], {}, files.place(dotenv))
+    files = _with_defaults(files, defaults, paths, name)
     merged = files.load(paths)
     place = files.place(", ".join(paths))
     if not merged.get("services"):
@@ -58,7 +62,10 @@ def build_project(
             defined = {name: options for name, options in merged[section].items() if name not in left_out}
             sections[section] = _complete_objects(section, defined, used, place)
     errors.check()
-    return Project(files.variables[NAME], services, **sections, warnings=tuple(tally.warnings))
+    fixes = source_fixes(services.values(), overridden(defaults, files.variables, os.environ))
+    for fix, source in {fix: source for source, fix in fixes.items()}.items():
+        place.warn(f"a service mounts {source}. {fix}")
+    return Project(files.variables[NAME], services, **sections, warnings=tuple(tally.warnings), source_fixes=fixes)
 
 
 def _active(services: Mapping[str, Json], profiles: set[str], place: Place) -> dict[str, Json]:
@@ -74,10 +81,9 @@ def _active(services: Mapping[str, Json], profiles: set[str], place: Place) -> d
     return found
 
 
-def _with_defaults(files: Files, paths: Sequence[str], name: str) -> Files:
+def _with_defaults(files: Files, defaults: Mapping[str, str], paths: Sequence[str], name: str) -> Files:
     """Return the same files with the variables of `.env` and with the name of the project, which the files can use as a variable."""
-    dotenv = f"{files.folder}/.env"
-    variables = {**files.read_env_files([{"path": dotenv, "required": False}], {}, files.place(dotenv)), **files.variables}
+    variables = {**defaults, **files.variables}
     names = [] if name else [name_in(node) for place in map(files.place, paths) for node in files.texts.nodes(place, place)]
     try:
         in_file = substitute(next(filter(None, reversed(names)), ""), variables, lambda _unset: None)

@@ -58,7 +58,11 @@ def volumes(run: Run) -> Json | None:
     deploys = run.hosts.mounts and any(map(run.selects, ("services", "stacks", "volumes"))) and availability(run, run.host) != "drain"
     users = _users("service", mounting_services(run.site[run.hosts.manager])) if deploys else []
     users += _users("container", present(own.containers_list))
-    return _options(run, entries, {"users": users, "node": _node(run)} if users else {})
+    site: Json = {"users": users, "node": _node(run)} if users else {}
+    stacks = run.site[run.hosts.manager].stacks if deploys else ()
+    if fixes := {source: fix for stack in stacks for source, fix in stack.source_fixes.items()}:
+        site["source_fixes"] = fixes
+    return _options(run, entries, site)
 
 
 def absent_volumes(run: Run) -> Json | None:

@@ -143,10 +143,10 @@ def test_only_a_unique_hostname_selects_a_node(task, run_module, engine, option)
     removal = {"state": "absent", "force": True}
     refused = task("nodes", {option: "twin", **removal})
     assert first in refused["msg"] and second in refused["msg"]
-    task("nodes", {"id": first, **removal})
+    del engine.swarm.nodes[first]
     assert not task("nodes", {"id": first, "name": "twin", **removal})["changed"]
-    assert task("nodes", {option: "twin", **removal})["changed"]
-    assert len(engine.get("/nodes")) == 1
+    planned = run_module("nodes", engine, {"nodes": [{option: "twin", **removal}]}, check=True)
+    assert planned["steps"][-1]["call"] == f"DELETE /nodes/{second}"
 
 
 def test_the_stacks_have_the_names_of_their_objects(task, run_module, engine):

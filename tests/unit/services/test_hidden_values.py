@@ -33,7 +33,7 @@ OTHERS = [
     {"mounts": [{"source": "PW", "target": "/d", "read_only": True}]},
     {"mounts": [{"type": "tmpfs", "target": "/PW"}]},
     {"dns": {"search": ["a.example", "PW.example"]}},
-    {"hosts": {"PW.example": "192.0.2.1"}},
+    {"sysctls": {"kernel.domainname": "PW"}},
 ]
 
 

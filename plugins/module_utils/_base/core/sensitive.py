@@ -111,7 +111,7 @@ def _concealed_entries(entries: Sequence[Any], others: Sequence[Any], differing:
     if not KNOWN:
         return list(entries)
     by_name = {entry_name(other): other for other in others if entry_name(other)}
-    replaced = [other for other in others if other not in entries]
+    replaced = next((other for other in others if other not in entries and rare_secrets_in(other)), None)
     found = []
     for entry in entries:
         other = entry if entry in others else by_name.get(entry_name(entry), replaced)

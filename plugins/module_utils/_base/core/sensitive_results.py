@@ -107,7 +107,9 @@ def _plan(steps: Sequence[Document], diffs: Sequence[Document]) -> Json:
 
 
 def _step(step: Document, reworded: Callable[[str], str]) -> Json:
-    """Return a step that still names its object."""
+    """Return a step that still names its object. Later tasks need that name, except for an image."""
+    if step["action"] == "pull":
+        return {name: reworded(text) for name, text in step.items()}
     action, item, changes = step["description"].partition(step["item"] or " ")
     description = reworded(action) + item + reworded(changes)
     return {**step, "description": description, "impact": reworded(step["impact"])}

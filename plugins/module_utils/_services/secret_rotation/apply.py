@@ -15,7 +15,7 @@ from typing import Any
 from ..._base.core.errors import OutOfSequence
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Call, Plan, Step
-from ..._base.core.table import argument_spec, check_api, dig, show
+from ..._base.core.table import argument_spec, check_api, dig
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._cluster.nodes.read import list_nodes
@@ -23,7 +23,7 @@ from ..rollout.old_objects import ContentRemoval
 from ..rollout.read import ServiceList
 from ..rollout.service_progress import unfinished
 from ..secrets.digest import SALT_BYTES
-from ..secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content
+from ..secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content, show_content
 from ..secrets.read import has_content, needs_comparison
 from ..secrets.use import IN_PROGRESS, previous_users, with_successors
 from ..spec.local_data import local_data
@@ -166,8 +166,7 @@ class ContentsWork(ManagerWork[Contents]):
         return {name: self._shown(objects) for name, objects in generations(state.items).items()}
 
     def _shown(self, objects: list[Item]) -> dict[str, Any]:
-        old = {"old_objects": [older.name for older in objects[:-1]]} if len(objects) > 1 else {}
-        return {**show(self.family.table, objects[-1].values), "object": objects[-1].name, **old}
+        return show_content(self.family, objects)
 
     def results(self, state: Contents) -> Mapping[str, Any]:
         return self.final_results(state)

@@ -36,7 +36,7 @@ class VolumesWork(Reconciliation[Volumes]):
         self._installed = "ID" in info or "Name" in info
         users = users_here(parse_users(site.get("users", ())), info, site.get("node", {}))
         earlier = frozenset(site.get("changed_earlier", ()))
-        self.requested = RequestedVolumes(volumes, folders, users, earlier, bool(site.get("needs_services")))
+        self.requested = RequestedVolumes(volumes, folders, users, earlier, bool(site.get("needs_services")), site.get("source_fixes", {}))
         self._site, self._info = site, info
 
     def read(self) -> Volumes:

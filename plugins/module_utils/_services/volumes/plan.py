@@ -85,6 +85,8 @@ class RequestedVolumes:
     users: tuple[User, ...] = ()
     changed_earlier: frozenset[str] = frozenset()
     needs_services: bool = False
+    source_fixes: Mapping[str, str] = field(default_factory=dict)
+    """The fix for each source of a bind mount that the user has probably not meant."""
 
     def mounts(self, kind: str) -> Iterator[tuple[User, Mapping[str, Any]]]:
         """Yield the mounts of this type with a source. Docker fills in the templates in a source for each task."""
@@ -221,4 +223,5 @@ def _source_problems(requested: RequestedVolumes, found: Volumes) -> Iterator[Pr
         planned = any(f"{item.name}/".startswith(f"{path}/") for item in requested.folders)
         if path in found.paths and found.paths[path] is None and not planned:
             other = ", or keep the service off this node with placement.constraints" if name.startswith("service ") else ""
-            yield Problem(name, f"the bind source {path} does not exist", f"Add `{{path: {path}}}` to swarm_volumes{other}")
+            fix = requested.source_fixes.get(path, f"Add `{{path: {path}}}` to swarm_volumes{other}")
+            yield Problem(name, f"the bind source {path} does not exist", fix)
