@@ -79,6 +79,8 @@ EXAMPLES = r"""
         network: back
         aliases: [db]
         ipv4_address: 10.20.2.200
+    # with --check, an earlier task has not created it
+    planned_networks: [back]
 """
 
 RETURN = r"""

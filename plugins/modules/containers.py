@@ -50,6 +50,8 @@ EXAMPLES = r"""
           - target_port: 5432
             published_port: 5432
             host_ip: 127.0.0.1
+    # with --check, an earlier task has not created it
+    planned_networks: [back]
 """
 
 RETURN = r"""

@@ -230,6 +230,9 @@ EXAMPLES = r"""
           - target_port: 9100
             published_port: 9100
             mode: host
+    # with --check, the earlier tasks have not created these
+    planned:
+      networks: [front, back]
 
 - name: Run a job with a secret, a volume and limits, on nodes with SSDs
   meshwork.swarm.services:
@@ -251,6 +254,8 @@ EXAMPLES = r"""
         limits:
           cpus: 500m
           memory: 512M
+    planned:
+      secrets: [database_password]
 
 - name: Publish other ports for a service of the stack shop
   meshwork.swarm.services:

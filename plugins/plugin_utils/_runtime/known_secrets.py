@@ -25,14 +25,15 @@ from ...module_utils._base.core.private import PRIVATE
 from ...module_utils._base.core.sensitive import FREE_TEXTS, KNOWN, OPTION, READ_LABELS, secrets_in, texts_in
 from ...module_utils._base.core.sensitive_results import censored
 from ...module_utils._base.core.table import Json, dig
-from .ansible_internals import host_variables, origin
+from .ansible_internals import origin
 from .vault import is_vault_file
 
 MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "host_plan", "_deploy")
 """These show the texts of users. The others need not wait for the decryption of all variables."""
 NEVER_SHOWN = (*PRIVATE, "content", "content_base64", "password")
 NO_SECRETS = ("true", "false", "yes", "off", "none", "null")
-OF_ANSIBLE = ("hostvars", "vars", "groups", "ansible_facts")
+DELEGATED = "ansible_delegated_vars"
+OF_ANSIBLE = (DELEGATED, "hostvars", "vars", "groups", "ansible_facts")
 SHORTEST, LONGEST = 3, 2**17
 """Linux takes no longer argument."""
 
@@ -126,9 +127,8 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
     @functools.cache
     def learn_once() -> None:
         learn_variables(variables)
-        delegate = action._task.delegate_to
-        if delegate and delegate != variables["inventory_hostname"] and delegate in variables["groups"]["all"]:
-            learn_variables(host_variables(action._task, delegate, variables))
+        for of_delegate in variables.get(DELEGATED, {}).values():
+            learn_variables(of_delegate)
 
     def execute_censored(module_name: str | None = None, module_args: Any = None, **options: Any) -> Json:
         given = action._task.args if module_args is None else module_args

@@ -3,6 +3,7 @@
 
 swarm_stacks:
   - name: app
+    # in AWX, inventory_dir is a temporary folder: use the path in your project
     files: ["{{ inventory_dir }}/compose.yml"]
     env:
       PUBLIC_NAME: "{{ public_name }}"

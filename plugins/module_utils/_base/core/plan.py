@@ -75,6 +75,8 @@ class Problem:
     item: str
     reason: str
     fix: str
+    planned_option: str = ""
+    """The option that tells check mode about the missing object."""
 
     def __str__(self) -> str:
         return f"{self.item}: {sentence(self.reason, capital=False)} {sentence(self.fix)}"

@@ -24,7 +24,7 @@ from .plan import Problem, Step
 from .private import hide
 from .progress import Watch
 from .read_controller import Controller
-from .read_inventory import take_hosts
+from .read_inventory import HOSTS, take_hosts
 from .read_placeholders import with_current_values
 from .renames import renamed_options, with_old_results
 from .sensitive_results import censored, logged_options
@@ -124,7 +124,8 @@ def _attempt(work: Reconciliation[State], checking: bool, outcome: Outcome) -> b
     found = work.read()
     plan = work.plan(found)
     outcome.planned(work, plan)
-    _check(plan.problems)
+    # the roles set these options themselves
+    _check(plan.problems, names_options=checking and not HOSTS)
     # an update that has failed is an error in check mode, too
     pending = plan.steps or work.pending(found)
     if checking or not pending:
@@ -162,9 +163,13 @@ def despite_elections(act: Callable[[], Seen]) -> Seen:
         time.sleep(POLL_SECONDS)
 
 
-def _check(problems: Sequence[Problem]) -> None:
-    if problems:
-        raise SwarmError("\n".join(str(problem) for problem in problems))
+def _check(problems: Sequence[Problem], names_options: bool = False) -> None:
+    lines = [str(problem) for problem in problems]
+    options = sorted({problem.planned_option for problem in problems} - {""})
+    if options and names_options:
+        lines.append(f"In check mode, an earlier task creates nothing. List its objects in {' and '.join(options)}.")
+    if lines:
+        raise SwarmError("\n".join(lines))
 
 
 def _lock(work: Reconciliation[State]) -> bool:

@@ -101,8 +101,7 @@ def _plan(steps: Sequence[Document], diffs: Sequence[Document]) -> Json:
         return without_secrets(text)
 
     for diff in shown:
-        if "prepared" in diff:
-            diff["prepared"] = reworded(diff["prepared"])
+        diff.update({name: reworded(text) for name, text in diff.items() if isinstance(text, str)})
     return {"diff": shown, "steps": [_step(step, reworded) for step in steps]}
 
 

@@ -37,7 +37,7 @@ class NodesWork(ManagerWork[Nodes]):
     def __init__(self, module: Any) -> None:
         super().__init__(module, "nodes")
         entries: list[dict[str, Any]] = module.params["nodes"]
-        self._identify(entries)
+        self._first_list = self._identify(entries)
         joining = [entry for entry in entries if module.check_mode and not entry["id"]]
         for entry in joining:
             entry["id"] = f"{entry['name']} (joins in this run)"
@@ -55,12 +55,12 @@ class NodesWork(ManagerWork[Nodes]):
         )
         self.drained = [item.name for item in items if item.state == "absent" or item.values.get("availability") == "drain"]
 
-    def _identify(self, entries: Sequence[dict[str, Any]]) -> None:
-        """Give each entry that has a hostname the ID of its node. Raises SwarmError."""
+    def _identify(self, entries: Sequence[dict[str, Any]]) -> Nodes:
+        """Give each entry that has a hostname the ID of its node. Returns the nodes if it has read them. Raises SwarmError."""
         # with both, as in the roles, the name is only for messages
         unsure = {index: entry for index, entry in enumerate(entries) if None in (entry["id"], entry["name"])}
         if not unsure:
-            return
+            return ()
         found = despite_elections(lambda: list_nodes(self.engine) if self.on_manager() else ())
         for index, entry in unsure.items():
             if entry["id"] is None and not entry["name"]:
@@ -70,6 +70,7 @@ class NodesWork(ManagerWork[Nodes]):
                 entry.update(id="", name=name)
             else:
                 entry["id"] = find_id(name, found, f"nodes[{index}]")
+        return found
 
     def wait_status(self, awaited: str, found: Nodes) -> str:
         """Describe the tasks that keep a node busy.
@@ -83,7 +84,9 @@ class NodesWork(ManagerWork[Nodes]):
         return f"node {node_name(node)} still runs {running_tasks(node)} tasks. If they belong to jobs, wait for their end"
 
     def read(self) -> Nodes:
-        listed = list_nodes_with_tasks(self.engine, self.drained) if self.on_manager() else ()
+        listed, self._first_list = self._first_list, ()
+        if self.drained or not listed:
+            listed = list_nodes_with_tasks(self.engine, self.drained) if self.on_manager() else ()
         return (*listed, *self.joining)
 
     def plan(self, found: Nodes) -> Plan[Nodes]:

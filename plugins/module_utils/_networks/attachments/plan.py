@@ -134,7 +134,7 @@ def network_problems(container: Container, network: str, item: Item, current: At
     if info is None:
         usable = ", ".join(sorted(name for name, other in current.networks.items() if other.swarm and other.attachable))
         fix = f"Use an attachable network: {usable}" if usable else "Create an attachable network first"
-        return [Problem(item.where, f"there is no network {network}", fix)] if current.complete else []
+        return [Problem(item.where, f"there is no network {network}", fix, "planned_networks")] if current.complete else []
     if not info.attachable:
         fix = "Set `attachable: true` for the network. Docker must recreate an existing network for this"
         return [Problem(item.where, f"network {network} is not attachable", fix)]

@@ -49,7 +49,7 @@ def _missing_object(item: Item, kind: str, name: str, existing: Sequence[str]) -
     elif existing:
         others = f" and {len(existing) - SHOWN_NAMES} more" if len(existing) > SHOWN_NAMES else ""
         fix = f"create it first, or use an existing {kind}: {', '.join(existing[:SHOWN_NAMES])}{others}"
-    return Problem(item.where, f"{kind} {name!r} does not exist in the swarm", fix)
+    return Problem(item.where, f"{kind} {name!r} does not exist in the swarm", fix, f"planned.{kind}s")
 
 
 def missing_image(item: Item) -> list[Problem]:

@@ -1,0 +1,29 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A path on the nodes can get a variable of the controller's shell."""
+
+from __future__ import annotations
+
+import pytest
+from fakes.stack_folder import load_folder
+
+
+def files(source):
+    return {"compose.yml": f"services: {{a: {{image: 'a:1', volumes: ['{source}/acme.json:/acme.json']}}}}", ".env": "HOME=/home/admin"}
+
+
+@pytest.mark.parametrize("source", ["${HOME}", "~"])
+def test_the_plan_names_the_home_of_the_controller(tmp_path, monkeypatch, source):
+    monkeypatch.setenv("HOME", "/home/ci")
+    request = load_folder(tmp_path, files(source), env={})
+    fix = request.stacks[0].source_fixes["/home/ci/acme.json"]
+    assert "${HOME} of the controller" in fix and "`env` of the stack" in fix
+    assert sum(fix in warning for warning in request.warnings) == 1
+
+
+def test_env_of_the_stack_is_the_fix(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", "/home/ci")
+    (stack,) = load_folder(tmp_path, files("${HOME}"), env={"HOME": "/home/admin"}).stacks
+    assert (stack.services[0]["mounts"][0]["source"], stack.source_fixes) == ("/home/admin/acme.json", {})
