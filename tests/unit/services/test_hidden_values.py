@@ -96,6 +96,16 @@ def test_a_service_of_an_earlier_version_needs_no_update(deploy, run_module, eng
     assert (result["steps"], result["services"][0]["args"]) == ([], ["(hidden)", "(hidden)"])
 
 
+def test_a_failed_wait_hides_the_health_check(deploy, run_module, engine):
+    deploy(FREE[2], NEW)
+    KNOWN.clear()
+    for task in engine.swarm.tasks:
+        task["Status"]["State"] = "starting"
+    result = run_module("services", engine, {"services": [{"name": "web"}], "wait_timeout": 5})
+    assert "health check `(hidden)` has not passed" in json.dumps(result)
+    assert "tide" not in json.dumps(result)
+
+
 def test_a_user_name_in_the_vault_leaves_the_plan_readable(deploy):
     deploy({"image": "grafana:1", "args": ["-v"]}, "grafana")
     (step,) = deploy({"image": "grafana:2", "args": ["-q"]}, "grafana")["steps"]

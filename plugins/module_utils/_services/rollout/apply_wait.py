@@ -10,11 +10,15 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.private import HIDDEN
+from ..._base.core.sensitive import is_sensitive
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._base.engine.logs import read_log
+from ..http_checks.health import Health
 from ..http_checks.read_health import container_of, read_health
+from ..spec.model import read_service
 from .apply_checks import CheckTests
 from .apply_ports import PortTests
 from .failures import DELETED, can_be_unhealthy, failure_report, restart_warnings, seconds_to_fail, with_repeats
@@ -39,6 +43,7 @@ class Waiting:
         self.checks = CheckTests(kept.setdefault("checks", {}), checks)
         self.found: list[Progress] = []
         self._logs: dict[str, list[str]] = {}
+        self._services: Mapping[str, Document] = {}
 
     def restart(self) -> None:
         """Forget the earlier failures of a service that a step changed."""
@@ -52,6 +57,7 @@ class Waiting:
         """Judge the progress of the awaited services, and test the ports and checks of the `changed` ones that run."""
         judged = with_repeats([with_attempts(service, self._attempts) for service in found], self._history, self._timeouts, now)
         services = {document["Spec"]["Name"]: document for document in listed.documents}
+        self._services = services
         running = [service for service in judged if service.done and service.running and not service.updating.startswith("rollback")]
         timeouts = {service.name: seconds_to_fail(self._timeouts[service.name]) for service in running}
         with_ports = self.ports.judge_all(running, services, timeouts, now)
@@ -72,7 +78,19 @@ class Waiting:
         for index in waiting[:SHOWN_FAILURES]:
             service = self.found[index]
             task = max(service.starting, key=lambda task: task.get("NodeID") == here)
-            self.found[index] = replace(service, health=read_health(engine, task, here))
+            self.found[index] = replace(service, health=self._health(engine, service, task, here))
+
+    def _health(self, engine: Engine, service: Progress, task: Document, here: str) -> Health | None:
+        health = read_health(engine, task, here)
+        if health and self._has_secret_check(service):
+            return replace(health, command=HIDDEN)
+        return health
+
+    def _has_secret_check(self, service: Progress) -> bool:
+        """Return whether the health check has a secret, also in a release that Docker rolled back."""
+        document = self._services.get(service.name, {})
+        versions = [{**document, "Spec": document[key]} for key in ("Spec", "PreviousSpec") if document.get(key)]
+        return is_sensitive([read_service(version).values["healthcheck.test"] for version in versions])
 
     def find_causes(self, engine: Engine, listed: ServiceList) -> None:
         """Watch the next attempt of the services whose failed tasks Docker has deleted."""
@@ -117,13 +135,15 @@ class Waiting:
         reports = {}
         for service in failed[:SHOWN_FAILURES]:
             self._read_log(engine, service)
-            health = read_health(engine, service.exited, here) if can_be_unhealthy(service) else None
+            health = self._health(engine, service, service.exited, here) if can_be_unhealthy(service) else None
             if service.health and not (health and health.output):
                 health = service.health
             offers_rollback = (service.name in updated or bool(service.old)) and not service.job and can_roll_back(service.name)
             reports[service.name] = failure_report(service, health, rolled_back.get(service.name), self._shows_logs, offers_rollback)
         summaries = {str(service): service.summary for service in failed[:SHOWN_FAILURES] if not service.monitored}
-        results = {"logs": self._logs, "failures": reports, "_summaries": summaries, "_unread_health": _unread_health(failed, here)}
+        # another node does not know what to hide
+        unread = _unread_health([service for service in failed if not self._has_secret_check(service)], here)
+        results = {"logs": self._logs, "failures": reports, "_summaries": summaries, "_unread_health": unread}
         return {name: value for name, value in results.items() if value}
 
 
