@@ -20,6 +20,8 @@ LAB_NAME ?= main
 NODES ?= 3
 NICS ?= 2
 LABS ?= 2
+SCENARIO ?= default
+SCENARIOS := $(patsubst molecule/%/molecule.yml,%,$(wildcard molecule/*/molecule.yml))
 LAB := $(PYTHON) tests/lab/lab --name $(LAB_NAME)
 
 # The names of the stamp files contain a hash of the Python version and the requirements. If it changes, .venv is recreated.
@@ -219,18 +221,17 @@ migrate-proof: venv lab-up ## recreate networks while services send requests; en
 	@failed=0; pytest tests/integration/test_network_replacement.py --junitxml=$(RESULTS)/migrate-proof.xml || failed=$$?; \
 	    awk '{ requests += $$1; failed += $$2 } END { print "requests", requests + 0, "failed", failed + 0 }' $(RESULTS)/migrate-proof.txt; exit $$failed
 
-.PHONY: molecule
-molecule: venv lab-up ## run molecule/default on the lab LAB_NAME; the cluster keeps running
-	@# The state of an earlier run of Molecule can differ from the current state of the lab.
-	@rm -rf $(MOLECULE_STATE)/default
-	@MOLECULE_EPHEMERAL_DIRECTORY=$(MOLECULE_STATE)/default PYTEST_ADDOPTS=--junitxml=$(CURDIR)/$(RESULTS)/molecule.xml \
-	    molecule test --scenario-name default --destroy never
+# The integration tests use the cluster of the scenario default. The others need a new lab of their size.
+KEEPS_LAB = $(filter default,$(SCENARIO))
 
-.PHONY: molecule-ha
-molecule-ha: venv lab-down ## run molecule/ha on a lab with five nodes: failures of managers, and changes of roles
-	@rm -rf $(MOLECULE_STATE)/ha
-	@MOLECULE_EPHEMERAL_DIRECTORY=$(MOLECULE_STATE)/ha PYTEST_ADDOPTS=--junitxml=$(CURDIR)/$(RESULTS)/ha.xml \
-	    molecule test --scenario-name ha
+.PHONY: molecule
+molecule: venv system $(if $(KEEPS_LAB),lab-up) ## run molecule/SCENARIO (default) on the lab LAB_NAME; the other scenarios replace this lab, and remove it
+	@test -f molecule/$(SCENARIO)/molecule.yml || { echo "There is no scenario $(SCENARIO). Use one of: $(SCENARIOS)" >&2; exit 2; }
+	@$(if $(KEEPS_LAB),,$(LAB) down)
+	@# The state of an earlier run of Molecule can differ from the current state of the lab.
+	@rm -rf $(MOLECULE_STATE)/$(SCENARIO)
+	@MOLECULE_EPHEMERAL_DIRECTORY=$(MOLECULE_STATE)/$(SCENARIO) PYTEST_ADDOPTS=--junitxml=$(CURDIR)/$(RESULTS)/molecule-$(SCENARIO).xml \
+	    molecule --base-config .config/molecule/config.yml test --scenario-name $(SCENARIO) $(if $(KEEPS_LAB),--destroy never)
 
 .PHONY: test
 test: venv system ## run the tests of CI: lint-quick, unit, molecule and the story of a swarm's life

@@ -3,11 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Creates the cluster of inventories/lab on the lab LAB_NAME.
-driver:
-  name: default
-  options:
-    managed: false
-platforms: []
 ansible:
   executor:
     args:
@@ -15,19 +10,16 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/lab
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/containers/inventory.yml
   env:
-    LAB_NAME: "${LAB_NAME:-main}"
+    LAB_NODES: "3"
   playbooks:
-    create: create.yml
+    prepare: leave.yml
     converge: ../../playbooks/site.yml
     cleanup: containers/cleanup.yml
-    destroy: destroy.yml
-verifier:
-  name: testinfra
-  directory: tests
 scenario:
   test_sequence:
     - syntax
     - create
+    - prepare
     - converge
     - idempotence
     - verify tests containers

@@ -3,11 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Three managers and two workers in three zones. A manager is lost and replaced, all roles are swapped, and the majority is lost and recovered.
-driver:
-  name: default
-  options:
-    managed: false
-platforms: []
 ansible:
   executor:
     args:
@@ -15,16 +10,12 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/lab
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/zones.yml
   env:
-    LAB_NAME: "${LAB_NAME:-main}"
+    LAB_NODES: "5"
     LAB_MANAGERS: "3"
   playbooks:
-    create: create.yml
     converge: ../../playbooks/site.yml
     side_effect: lost.yml
-    destroy: ../default/destroy.yml
 verifier:
-  name: testinfra
-  directory: tests
   env:
     LAB_MANAGERS: "3"
 scenario:

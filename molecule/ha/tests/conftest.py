@@ -13,26 +13,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import testinfra
 from testinfra.host import Host
 
 CHECKOUT = Path(__file__).resolve().parents[3]
-os.environ.setdefault("LAB_NAME", "main")
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_configure(config: pytest.Config) -> None:
-    """Each stage of the scenario is a separate run, and writes its own JUnit file."""
-    if config.option.xmlpath:
-        file = Path(config.option.xmlpath)
-        config.option.xmlpath = str(file.with_stem(f"{file.stem}-{Path(config.args[0]).parent.name}"))
-
-
-@pytest.fixture(scope="session")
-def hosts() -> dict[str, Host]:
-    """The hosts of the lab by name."""
-    found = testinfra.get_hosts(["ansible://swarm"], ansible_inventory=str(CHECKOUT / "inventories" / "lab"))
-    return {str(host.backend.host): host for host in found}
 
 
 @pytest.fixture(scope="session")
