@@ -67,6 +67,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line
     chosen_hosts,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import targeted_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.unknown import is_only_playbook, skip_locked_files
 
 
 class LookupModule(LookupBase):
@@ -80,6 +81,8 @@ class LookupModule(LookupBase):
                 return self._hosts(terms, variables)
             except SwarmError as error:
                 raise AnsibleLookupError(f"{error} Nothing was changed.") from None
+        if playbook == "validate" and is_only_playbook():
+            skip_locked_files(self._loader)
         try:
             for warning in warnings_without_areas(playbook, context.CLIARGS.get("args") or (), context.CLIARGS.get("tags") or ()):
                 warn(warning)

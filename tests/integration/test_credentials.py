@@ -137,6 +137,7 @@ def restore_and_move_data(machines: Machines, story: Story, inventory: str) -> N
     story.rows = ["live"]
     story("exec.yml", inventory, *options(exec_service="story-db", exec_command=["sh", "-c", "echo live >/data/rows"]))
     story("list_snapshots.yml", inventory)
+    story("validate.yml", inventory)
     for playbook, expected in (("drill.yml", "live"), ("restore_volume.yml", "saved"), ("undo_restore.yml", "live")):
         story.rows = [expected]
         story(playbook, inventory, *backup)

@@ -37,7 +37,7 @@ HOUSE = {
 FLOORS = [floor for top, inner in HOUSE.items() for floor in (top, *(f"{top}.{name}" for name in inner))]
 CONTROLLER_FLOORS = (
     *("_runtime", "__init__", "_compose", "_inventory", "_stacks", "_hosts", "_preflight", "_site"),
-    *("_operations", "_doctor", "_trace", "_verify", "_edge", "_report", "_adopt", "_tasks"),
+    *("_operations", "_doctor", "_trace", "_verify", "_edge", "_report", "_adopt", "_validate", "_tasks"),
 )
 """The same for the folders of plugin_utils."""
 IMPURE_FOLDERS = ("_base.engine", "_base.system", "_base.kernel")

@@ -14,10 +14,10 @@ from .read_plans import Module, deploy_module, plan_entries
 
 def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
     """Return the plan of each entry by its name, as `plan_entries` does, for any module."""
-    return plan_entries(entries, _module)
+    return plan_entries(entries, site_module)
 
 
-def _module(name: str) -> Module:
+def site_module(name: str) -> Module:
     """Return the module with this name. Imports no others, since Python compiles everything that a module imports, on each run."""
     if name == "daemon_config":
         from .._hosts.daemon import apply as daemon

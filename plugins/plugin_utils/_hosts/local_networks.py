@@ -57,7 +57,7 @@ def local_network_problems(
     for item in requested:
         problems += _missing_configs(item, hosts)
     for one, other in (*combinations(hosts, 2), *product(hosts, others)):
-        problems += _overlapping_ranges(one, other)
+        problems += overlapping_ranges(one, other)
     for host in hosts:
         problems += _host_addresses_in_ranges(host, hosts)
     return problems
@@ -95,7 +95,7 @@ def _range(pool: Pool) -> str:
     return pool.ip_range or pool.subnet
 
 
-def _overlapping_ranges(one: HostNetworks, other: HostNetworks) -> Iterator[str]:
+def overlapping_ranges(one: HostNetworks, other: HostNetworks) -> Iterator[str]:
     for name, pool in _shared_pools(one):
         for other_name, other_pool in _shared_pools(other):
             if name == other_name and overlap(_range(pool), _range(other_pool)):

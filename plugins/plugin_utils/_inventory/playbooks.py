@@ -58,6 +58,7 @@ _PLAYBOOKS = (
     Playbook("reset", advice={"node": "It removes the whole swarm. For one node, run the playbook remove_node."}),
     Playbook("restore_volume", reserved=("restore_",), advice={"test": _DRILL, "undo": "Run the playbook undo_restore."}),
     Playbook("undo_restore", "restore_volume", reserved=("restore_", "undo_"), advice={"test": "To see the plan, use --check."}),
+    Playbook("validate", changes=False, deploys=True),
     Playbook("upgrade", advice={"version": "Did you mean engine_version?"}),
 )
 PLAYBOOKS = {playbook.name: playbook for playbook in _PLAYBOOKS}

@@ -25,7 +25,7 @@ from .._runtime.ansible_internals import origin
 from . import entry_rules, short_forms
 from .names import OTHER_CHOICES, meant_option
 from .source import WORDS, Sources, located, where
-from .templates import Templates, explain, is_template
+from .templates import UNKNOWN, Templates, explain, is_template
 
 Spec = Mapping[str, Any]
 """One option, as in the argument spec of a module."""
@@ -103,7 +103,10 @@ class Reader:
         return None if found is INVALID or (self.problems and not found) else found
 
     def _problem(self, at: At, text: str, place: str = "") -> Any:
-        _add(self.problems, at, text, place)
+        # a placeholder can have any type, but the name of its option must be right
+        is_placeholder = isinstance(at.value, str) and UNKNOWN in at.value
+        if place or not is_placeholder:
+            _add(self.problems, at, text, place)
         return INVALID
 
     def _evaluated(self, at: At) -> list[At]:

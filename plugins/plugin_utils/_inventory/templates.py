@@ -18,6 +18,8 @@ from ansible.template import trust_as_template
 from ...module_utils._base.core.errors import sentence
 from .source import WORDS, Sources
 
+UNKNOWN = "unknown-to-validate"
+"""The placeholder of the role validate for a fact, or for a value of a locked vault. It is a valid name and image."""
 _DATA = (int, float, list, tuple, set, dict, bytes, datetime.date, type(None))
 _JINJA = re.compile(r"\{[{%#]|^#jinja2:")
 _GO = re.compile(r"""\{\{-?\s*(?:[.$]|\w+\s+[."($])""")

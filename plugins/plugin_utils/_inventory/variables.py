@@ -36,6 +36,7 @@ from .._runtime.known_secrets import learn_contents
 from .names import meant_variable
 from .reader import TEXT, Reader, Spec
 from .source import located, where
+from .templates import UNKNOWN
 
 __all__ = ["VARIABLES", "Parsed", "Spec", "locate", "parse_variable", "unknown_variables", "where"]
 
@@ -141,6 +142,8 @@ def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -
     """Return the mistakes in checks that the types of their options do not show."""
     problems = []
     for index, entry in enumerate(entries):
+        if UNKNOWN in str(entry):
+            continue
         try:
             parse_check(entry, f"{name}[{index}]")
         except SwarmError as error:

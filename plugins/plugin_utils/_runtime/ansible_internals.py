@@ -10,7 +10,7 @@ its documented interface despite their underscore, so other files use them, too.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from importlib import import_module
 from typing import Any, NamedTuple
@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from ansible import constants
 from ansible._internal._datatag._tags import Origin as OriginTag
 from ansible.parsing.dataloader import DataLoader
-from ansible.parsing.vault import VaultLib, VaultSecretsContext, is_encrypted, match_encrypt_secret
+from ansible.parsing.vault import AnsibleVaultError, VaultLib, VaultSecretsContext, is_encrypted, match_encrypt_secret
 from ansible.utils import display
 from ansible.utils.vars import load_extra_vars
 
@@ -62,6 +62,46 @@ def encrypted(content: bytes) -> bytes:
     """Return the content as a Vault file, with the password of `vault_encrypt_identity`, else the first one. Raises AnsibleError."""
     identity, secret = match_encrypt_secret(_vault_secrets(), constants.config.get_config_value("DEFAULT_VAULT_ENCRYPT_IDENTITY"))
     return bytes(VaultLib().encrypt(content, secret, identity))
+
+
+class Unresolved(NamedTuple):
+    """A part of a template that has no value: an undefined name, a value of a locked vault, or another error."""
+
+    template: Any
+    undefined_name: str
+    is_encrypted: bool
+    is_rest: bool
+    """Jinja has stopped at the part before, as at a condition."""
+
+
+def with_replacements(templar: Any, replacement: Callable[[Unresolved], str | None]) -> Callable[[Any], Any]:
+    """Return `templar.template` with a `replacement` for each part without a value. For None, the template fails as usual.
+
+    The public Templar fails as a whole, so one password would hide a list of services. The module debug uses the same hook.
+    """
+    from ansible._internal._templating._jinja_common import TruncationMarker, UndefinedMarker, VaultExceptionMarker
+    from ansible._internal._templating._marker_behaviors import MarkerBehavior
+
+    class Replacing(MarkerBehavior):
+        def handle_marker(self, value: Any) -> Any:
+            source, name = value._marker_template_source, ""
+            if isinstance(value, UndefinedMarker):
+                name = str(value._undefined_name or "a value")
+            is_locked = _is_vault_error(value._as_exception())
+            if isinstance(value, VaultExceptionMarker):
+                source, is_locked = value._marker_undecryptable_ciphertext, True
+            unresolved = Unresolved(source, name, is_locked, isinstance(value, TruncationMarker))
+            return replacement(unresolved) or value.trip()
+
+    template: Callable[[Any], Any] = templar._engine.extend(marker_behavior=Replacing()).template
+    return template
+
+
+def _is_vault_error(error: BaseException | None) -> bool:
+    """Return whether an error comes from an encrypted file. A lookup wraps it in its own errors."""
+    if error is None:
+        return False
+    return isinstance(error, AnsibleVaultError) or _is_vault_error(error.__cause__)
 
 
 def _vault_secrets() -> list[Any]:

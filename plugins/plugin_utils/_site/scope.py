@@ -57,7 +57,7 @@ def with_play_tags(tags: Sequence[str], play_tags: Sequence[str]) -> Sequence[st
 
 def warnings_without_areas(playbook: str, arguments: Sequence[str], tags: Sequence[str]) -> list[str]:
     """Return a warning if the command line gives tags to another playbook than `site`. Ansible would skip its tasks silently."""
-    if playbook == "site" or list(arguments) != [f"meshwork.swarm.{playbook}"]:
+    if playbook in ("site", "validate") or list(arguments) != [f"meshwork.swarm.{playbook}"]:
         return []
     if not tags or {"all", playbook, PLAYBOOKS[playbook].role}.intersection(tags):
         return []

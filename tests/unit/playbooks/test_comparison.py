@@ -17,7 +17,7 @@ from .conftest import CHECKOUT, Node, Play, listed
 DIES = {"m1": Node("manager", answers=("passed", "failed")), "w1": Node()}
 WORSE = "worse than before this run, also after 120 s: port 80/tcp of service web fails on m1"
 WEB = {"swarm_services": [{"name": "web", "image": "nginx:1.27"}]}
-ONLY_READ = {"adopt", "backup_volume", "doctor", "list_snapshots", "preflight", "report", "status", "trace", "verify"}
+ONLY_READ = {"adopt", "backup_volume", "doctor", "list_snapshots", "preflight", "report", "status", "trace", "validate", "verify"}
 BACKUP = {"name": "db", "service": "db", "volumes": ["db"], "repository": "/backups", "password": "x"}
 NODES = {"source": {"host": "m1"}, "target": {"host": "w1", "id": "id-w1"}, "moves": True, "lost_host": ""}
 SWITCH = {**NODES, "service": "db", "stops": True, "is_shared": False, "cause": {"was_running": True}}

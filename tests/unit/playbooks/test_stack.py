@@ -132,5 +132,6 @@ def test_each_playbook_that_changes_something_releases_its_locks(path: Path) -> 
         "report",
         "status",
         "trace",
+        "validate",
         "verify",
     )

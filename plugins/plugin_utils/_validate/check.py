@@ -1,0 +1,186 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Walks the phases of `site` for each host, and collects what their parsers and planners refuse."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from itertools import combinations
+from typing import Any
+
+from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.table import Json
+from ...module_utils._site.read import site_module
+from .._hosts.local_networks import overlapping_ranges, parse_host
+from .._inventory.source import located, where
+from .._runtime.messages import with_variables
+from .._site.answers import plan_warnings
+from .._site.backup_warnings import backup_warnings
+from .._site.groups import no_hosts
+from .._site.host_plans import LISTS
+from .._site.networks import requested_local
+from .._site.phases import PHASES, TASKS, Phase
+from .._site.ports import listeners_option
+from .._site.run import Run
+from .._site.site import OF_MANAGER, Site
+from .._site.variables import variables_by_role
+from .assumed import assumed_run
+from .entries import Entry, entries_of, find_problems, names_placeholder
+from .existing import assume_existing, undefined_objects
+from .places import has_place, typed_value, variable_place
+from .planners import MODULES, module_messages
+from .report import Report
+from .stacks import stack_objects
+from .unknown import LOCKED_FILES
+
+LIST_OPTIONS = {"firewall": "published", "_volume_backups": "backups"}
+"""The option with the entries, for the modules that it is not named after."""
+MAIN_VARIABLES = {
+    **LISTS,
+    "engine": ("engine_daemon",),
+    "firewall": ("cluster_settings", "firewall_published"),
+    "gwbridge": ("host_gwbridge",),
+    "cluster": ("cluster_settings",),
+    "floating": ("swarm_floating_addresses",),
+    "ingress": ("ingress_network",),
+    "job_timers": ("swarm_job_notifications",),
+    "stacks": ("stacks_list",),
+}
+
+
+def validate(site: Site, host: str, templar: Any) -> Report:
+    """Return all that the inventory and its Compose files alone can show. `host` is any host of the `site`."""
+    report = Report()
+    report.refuse(site.groups.problems)
+    if not site.groups.hosts:
+        report.refuse([no_hosts(site[host].raw["groups"], site[host].text)])
+    if report.problems:
+        return report
+    run = assumed_run(site, templar, report)
+    for file in sorted(LOCKED_FILES):
+        report.skip(f"{file}: this file needs its vault password.")
+    _check_variables(run, report)
+    defined: dict[str, set[str]] = defaultdict(set, networks={"bridge", "host", "none"})
+    valid: dict[str, list[Entry]] = defaultdict(list)
+    for phase in PHASES:
+        hosts = [run.host] if phase.manager else run.active
+        for name in hosts:
+            _PhaseCheck(replace(run, host=name), phase, report, defined, valid).check()
+    for module in ("services", "containers"):
+        for message in undefined_objects(module.removesuffix("s"), valid[module], defined):
+            report.skip(message)
+    _compare_local_networks(run, report)
+    report.warn([*plan_warnings(run), *backup_warnings(run)])
+    return report
+
+
+def _check_variables(run: Run, report: Report) -> None:
+    for host in run.active:
+        own = run.site[host]
+        for name in own.defined():
+            if host == run.host or name not in OF_MANAGER:
+                own.value(name)
+    report.refuse(run.site.unknown_variables(run.active))
+    report.refuse(run.site.problems)
+    report.refuse(run.site.differences(run.host, run.active))
+    report.warn(run.site.warnings)
+
+
+def _compare_local_networks(run: Run, report: Report) -> None:
+    unread: Json = {"local_networks": (), "interfaces": {}}
+    hosts = []
+    for name in run.active:
+        # its phase has reported an option that is not valid
+        with suppress(SwarmError):
+            hosts.append(parse_host(name, requested_local(run.site[name]), unread, False))
+    for one, other in combinations(hosts, 2):
+        for message in overlapping_ranges(one, other):
+            place = variable_place(run.site[other.name], LISTS["local_networks"], message)
+            report.refuse([located(place, message)])
+
+
+class _PhaseCheck:
+    """One phase on one host. It adds the names of its objects to `defined`, and their `valid` parts, both by module."""
+
+    def __init__(self, run: Run, phase: Phase, report: Report, defined: dict[str, set[str]], valid: dict[str, list[Entry]]) -> None:
+        self._run = run
+        self._phase = phase
+        self._report = report
+        self._defined = defined
+        self._valid = valid
+
+    def check(self) -> None:
+        """Report the problems of the phase."""
+        run, name, module = self._run, self._phase.name, self._phase.module
+        if not module:
+            return
+        for message in TASKS[name].problems(run):
+            self._refuse("", message)
+        if module == "stacks":
+            self._check_stacks()
+            return
+        options = TASKS[name].options(run) if module in MODULES else None
+        if options is None:
+            return
+        if name in LISTS:
+            requested = options.get(LIST_OPTIONS.get(module, module)) or ()
+            self._check_list(module, options, entries_of(run.own, LISTS[name], requested))
+            return
+        problems = self._problems(module, options)
+        for message in problems:
+            if not names_placeholder(message, options):
+                self._refuse("", message)
+        if name == "ingress" and options.get("subnets") and not problems:
+            place = partial(where, typed_value(run.own, "ingress_network"))
+            self._valid["networks"].append(Entry({"name": "swarm_ingress", "subnets": options["subnets"]}, place))
+
+    def _problems(self, module: str, options: Json) -> Sequence[str]:
+        """Return the problems of a module, and report its warnings."""
+        messages = module_messages(module, options)
+        self._report.warn(with_variables(text, self._run.own.source) for text in messages.warnings)
+        return messages.problems
+
+    def _check_stacks(self) -> None:
+        for module, entries in stack_objects(self._run.own, self._report).items():
+            if not entries:
+                continue
+            options = listeners_option(self._run) if module == "services" else {}
+            self._check_list(module, options, entries)
+
+    def _check_list(self, module: str, options: Json, entries: list[Entry]) -> None:
+        option = LIST_OPTIONS.get(module, module)
+        self._defined[module].update(entry.name for entry in entries if entry.is_present)
+        for entry in entries:
+            reason = assume_existing(module, entry)
+            if reason:
+                self._report.skip(located(entry.place(), f"{module.removesuffix('s')} {entry.name}: {reason}"))
+        others = []
+        if self._phase.manager:
+            # all objects of the swarm share its ports and subnets
+            names = {entry.name for entry in entries}
+            others = [entry for entry in self._valid[module] if entry.name not in names]
+        entries = [*entries, *others]
+
+        def problems_of(requested: Sequence[Json]) -> Sequence[str]:
+            return self._problems(module, {**options, option: requested})
+
+        spec, _build = site_module(module)
+        for place, message in find_problems(entries, option, spec[option]["options"], problems_of):
+            self._refuse(place, message)
+        if self._phase.name != "local_networks":
+            self._valid[module] += [entry for entry in entries if entry.is_present and entry not in others]
+
+    def _refuse(self, place: str, message: str) -> None:
+        own = self._run.own
+        if message in self._run.site.problems:
+            return
+        if not place and not has_place(message):
+            variables = (*MAIN_VARIABLES.get(self._phase.name, ()), *variables_by_role()[self._phase.role])
+            place = variable_place(own, variables, message)
+        self._report.refuse([located(place, with_variables(message, own.source))])

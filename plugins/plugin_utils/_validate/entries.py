@@ -1,0 +1,120 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds all mistakes in a list. A module stops at invalid options, before it compares the entries with each other."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
+
+from ...module_utils._base.core.table import Json
+from .._inventory.source import where
+from .._inventory.templates import UNKNOWN
+from .._site.variables import Variables
+from .places import mentions, typed_value
+
+_SUBJECT = re.compile(r"(?P<list>\w+)\[(?P<index>\d+)\](?: \([^)]+\))?(?P<path>(?:\.\w+)*)")
+IDENTITY = ("name", "path", "port", "container")
+"""The first of these options that an entry has tells it apart from the others."""
+
+
+@dataclass(eq=False)
+class Entry:
+    """The `options` of an object. `place` returns the file and the line for the path of an option."""
+
+    options: Json
+    place: Callable[..., str]
+    removed: set[str] = field(default_factory=set)
+
+    @property
+    def name(self) -> str:
+        return _identity(self.options)
+
+    @property
+    def is_present(self) -> bool:
+        return self.options.get("state") != "absent"
+
+    def explains(self, message: str, option: str) -> bool:
+        """Return whether a placeholder or a removed option can be the only cause of a message about an option."""
+        # without content_base64, a secret lacks its "content"
+        removed = {*self.removed, *(name.partition("_")[0] for name in self.removed)}
+        if any(mentions(message, name) for name in removed):
+            return True
+        if option:
+            return names_placeholder(message, {option: self.options.get(option)})
+        return names_placeholder(message, self.options)
+
+
+def names_placeholder(message: str, value: Any, option: str = "") -> bool:
+    """Return whether a message names an option whose value is a placeholder. It does not show a value that can be secret."""
+    if isinstance(value, Mapping):
+        return any(names_placeholder(message, inner, name) for name, inner in value.items())
+    if isinstance(value, list):
+        return any(names_placeholder(message, inner, option) for inner in value)
+    return UNKNOWN in str(value) and mentions(message, option)
+
+
+def entries_of(own: Variables, variables: Sequence[str], requested: Sequence[Json]) -> list[Entry]:
+    """Return the entries that a module gets, with their places in these variables."""
+    values = [typed_value(own, name) for name in variables]
+    typed = [entry for value in values if isinstance(value, list) for entry in value]
+    by_name: dict[str, list[Any]] = {}
+    for entry in typed:
+        by_name.setdefault(_identity(entry), []).append(entry)
+    entries = []
+    for index, options in enumerate(requested):
+        source = None
+        if by_name.get(_identity(options)):
+            source = by_name[_identity(options)].pop(0)
+        elif len(typed) == len(requested):
+            # its name is a template
+            source = typed[index]
+        entries.append(Entry(dict(options), partial(where, source)))
+    return entries
+
+
+def find_problems(
+    entries: list[Entry], name: str, spec: Json, problems_of: Callable[[list[Json]], Sequence[str]]
+) -> Iterator[tuple[str, str]]:
+    """Yield each problem with its place. Remove what was refused from the `entries`, and ask again.
+
+    `name` is the option with the list, and `spec` has the options of an entry. Each round but the last removes an option or an entry.
+    """
+    has_changed = True
+    while has_changed:
+        refused: list[tuple[Entry, str]] = []
+        for message in problems_of([entry.options for entry in entries]):
+            subject = _SUBJECT.match(message)
+            if not subject or subject["list"] != name:
+                named = [entry for entry in entries if mentions(message, entry.name)]
+                yield (named[0].place() if named else ""), message
+                continue
+            entry, path = entries[int(subject["index"])], subject["path"].split(".")[1:]
+            option = next(iter(path), "")
+            if not entry.explains(message, option):
+                yield entry.place(*path), message
+            refused.append((entry, option))
+        for entry, option in dict.fromkeys(refused):
+            _remove(entries, entry, option, spec)
+        has_changed = bool(refused)
+
+
+def _remove(entries: list[Entry], entry: Entry, option: str, spec: Json) -> None:
+    """Remove an option. Remove its entry if that needs the option, or if the problem names none."""
+    if option in entry.options and option not in IDENTITY and not spec[option].get("required"):
+        del entry.options[option]
+        entry.removed.add(option)
+    elif entry in entries:
+        entries.remove(entry)
+
+
+def _identity(entry: Any) -> str:
+    if not isinstance(entry, Mapping):
+        return ""
+    values = [entry.get(option) for option in IDENTITY]
+    return next((str(value) for value in values if isinstance(value, (str, int))), "")

@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What an inventory can leave to objects that already exist. Only a real run can check it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ...module_utils._services.secrets.model import SOURCES
+from .._inventory.source import located
+from .._inventory.templates import UNKNOWN
+from .entries import Entry
+
+REFERENCES = {"networks": "name", "secrets": "source", "configs": "source"}
+"""The key with the name of an object, for each list with which a service uses one."""
+
+
+def assume_existing(module: str, entry: Entry) -> str:
+    """Put a placeholder where an entry relies on its host or on an existing object. Return the reason, if any."""
+    options = entry.options
+    if not entry.is_present:
+        return ""
+    if module in ("services", "containers") and "image" not in options:
+        options["image"] = UNKNOWN
+        return "it has no image, so it must already exist."
+    if module not in ("secrets", "configs"):
+        return ""
+    sources = [name for name in SOURCES if name in options]
+    if sources == ["src"]:
+        del options["src"]
+        options["content"] = UNKNOWN
+        return "its file is on the manager."
+    if not sources and "driver" not in options:
+        options["content"] = UNKNOWN
+        return "it has no content, so it must already exist."
+    return ""
+
+
+def undefined_objects(noun: str, users: Sequence[Entry], defined: Mapping[str, set[str]]) -> Iterator[str]:
+    """Yield the networks, secrets and configs that services or containers use, and that no entry defines."""
+    for user in users:
+        for kind, key in REFERENCES.items():
+            names = [reference.get(key) for reference in user.options.get(kind) or ()]
+            for name in names:
+                if name not in defined[kind]:
+                    reason = f"the inventory has no {kind.removesuffix('s')} {name}, so it must already exist."
+                    yield located(user.place(kind), f"{noun} {user.name}: {reason}")

@@ -1,0 +1,92 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The part of each module that needs no host. Nothing here may read the controller's own Docker, kernel or files."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from types import SimpleNamespace
+from typing import Any, NamedTuple
+
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from ...module_utils._backups.job_timers.apply import parse_timers
+from ...module_utils._backups.schedules.model import parse_backups
+from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.plan import Plan
+from ...module_utils._base.core.renames import renamed_options
+from ...module_utils._base.core.table import Json, parse
+from ...module_utils._base.engine.client import OPEN_ENGINE
+from ...module_utils._cluster.membership.apply_manager import ASSUMED
+from ...module_utils._firewall.model import parse_firewall
+from ...module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
+from ...module_utils._hosts.settings.model import parse_host
+from ...module_utils._networks.attachments.model import parse_attachments
+from ...module_utils._networks.gwbridge.plan import parse_bridge
+from ...module_utils._operations.swarm.model import SWARM, check_swarm
+from ...module_utils._services.containers.model import parse_containers
+from ...module_utils._services.containers.plan import Containers, RequestedContainers, plan_containers
+from ...module_utils._services.volumes.model import parse_volumes
+from ...module_utils._site.read import site_module
+from ...module_utils._site.read_plans import NoEngine
+
+
+def _daemon(params: Json) -> Plan[Daemon]:
+    requested = RequestedDaemon(params["path"], params["settings"], params["swarm"])
+    return plan_daemon(requested, Daemon(), checking=True)
+
+
+def _containers(params: Json) -> Plan[Containers]:
+    """Plan the containers without their networks, which other tools can have created."""
+    items = [replace(item, values={**item.values, "networks": ()}) for item in parse_containers(params["containers"])]
+    return plan_containers(RequestedContainers(tuple(items)), Containers())
+
+
+ON_EMPTY_ENGINE = ("ingress_network", "networks", "secrets", "configs", "services", "nodes")
+"""These modules read only the Engine, so they make their whole plan."""
+PURE_PARTS: Mapping[str, Callable[[Json], object]] = {
+    "daemon_config": _daemon,
+    "host": parse_host,
+    "gwbridge": parse_bridge,
+    "firewall": parse_firewall,
+    "cluster": lambda params: check_swarm(parse(SWARM, params, "cluster")),
+    "volumes": lambda params: parse_volumes(params["volumes"]),
+    "containers": _containers,
+    "attachments": lambda params: parse_attachments(params["attachments"]),
+    "_job_timers": parse_timers,
+    "_volume_backups": lambda params: parse_backups(params["backups"]),
+}
+"""The parser or planner of each module that reads its host."""
+MODULES = (*ON_EMPTY_ENGINE, *PURE_PARTS)
+
+
+class Messages(NamedTuple):
+    """What a module reports about its options."""
+
+    problems: Sequence[str] = ()
+    warnings: Sequence[str] = ()
+
+
+def module_messages(module: str, options: Json) -> Messages:
+    """Return what one of the MODULES would report on any new host."""
+    spec, build = site_module(module)
+    options, _warnings = renamed_options(module, options)
+    validated = ArgumentSpecValidator(spec).validate(options)
+    if validated.error_messages:
+        return Messages(validated.error_messages)
+    params = {**validated.validated_parameters, OPEN_ENGINE: NoEngine()}
+    try:
+        if module in PURE_PARTS:
+            result = PURE_PARTS[module](params)
+        else:
+            work: Any = build(SimpleNamespace(params=params, check_mode=True))
+            result = work.plan(work.read())
+    except SwarmError as error:
+        return Messages(str(error).splitlines())
+    if not isinstance(result, Plan):
+        return Messages()
+    warnings = [warning for warning in result.warnings if warning != ASSUMED]
+    return Messages([str(problem) for problem in result.problems], warnings)

@@ -1,0 +1,45 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The result of a validation."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from .._inventory.templates import UNKNOWN
+from .._runtime.vault import PASSWORD_OPTIONS
+
+
+@dataclass
+class Report:
+    """Only `problems` fail the run. Hosts share most variables, so each list keeps a message once."""
+
+    problems: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    not_checked: list[str] = field(default_factory=list)
+
+    def refuse(self, messages: Iterable[str]) -> None:
+        """Add the messages with which `site` would stop. A missing vault password is no mistake."""
+        for message in messages:
+            if PASSWORD_OPTIONS in message:
+                self.skip(message)
+            else:
+                _add(self.problems, message)
+
+    def warn(self, messages: Iterable[str]) -> None:
+        """Add warnings."""
+        for message in messages:
+            _add(self.warnings, message)
+
+    def skip(self, message: str) -> None:
+        """Add something that the inventory alone cannot show."""
+        _add(self.not_checked, message)
+
+
+def _add(messages: list[str], message: str) -> None:
+    # the template behind a placeholder is already listed as not checked
+    if message not in messages and UNKNOWN not in message:
+        messages.append(message)

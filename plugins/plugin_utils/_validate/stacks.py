@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the Compose files of the inventory, and gives each of their objects its place."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.table import Json
+from .._inventory.source import located
+from .._inventory.templates import UNKNOWN
+from .._site.variables import Variables
+from .._stacks.kept_env import LAST_DEPLOY, last_deploy_of
+from .._stacks.request import load_stacks
+from .entries import Entry, entries_of
+from .places import compose_files, compose_place, with_compose_line
+from .report import Report
+from .unknown import REST
+
+KINDS = ("networks", "secrets", "configs", "services")
+
+
+def stack_objects(own: Variables, report: Report) -> dict[str, list[Entry]]:
+    """Return the objects of all stacks by their module, and report the mistakes in their files."""
+    objects: dict[str, list[Entry]] = {kind: [] for kind in KINDS}
+    for entry in entries_of(own, ["stacks_list"], own.stacks_list):
+        files = compose_files(entry.options)
+        request = load_stacks({"stacks": [_with_kept_values(entry, report)]}, partial(_rendered, own))
+        report.refuse(with_compose_line(text, files, entry.place()) for text in request.problems)
+        report.warn(with_compose_line(text, files, entry.place()) for text in request.warnings)
+        if not request.stacks:
+            report.skip(located(entry.place(), f"stack {entry.name}: its objects, because its files did not load."))
+            continue
+        for kind in KINDS:
+            for options in getattr(request.stacks[0], kind):
+                path = f"{kind}.{options['name'].removeprefix(f'{entry.name}_')}"
+                objects[kind].append(Entry(dict(options), partial(_place, entry, files, path)))
+    return objects
+
+
+def _rendered(own: Variables, lookup: str) -> Any:
+    """Render a file. Raises SwarmError if only its beginning is known."""
+    text = own.template(lookup)
+    if REST in str(text):
+        raise SwarmError(REST)
+    return text
+
+
+def _place(stack: Entry, files: Sequence[str], path: str, *options: str) -> str:
+    return compose_place(files, ".".join((path, *options))) or stack.place()
+
+
+def _with_kept_values(stack: Entry, report: Report) -> Json:
+    """Return the options of a stack, with placeholders for the values that only the swarm remembers."""
+    kept = {}
+    for name in stack.options.get("keep_env") or ():
+        if name not in stack.options.get("env", {}) and not os.environ.get(name):
+            kept[name] = UNKNOWN
+            report.skip(located(stack.place("keep_env"), f"stack {stack.name}: {name} comes from the last deploy."))
+    return {**stack.options, LAST_DEPLOY: last_deploy_of(stack.name, {"kept": {stack.name: kept}})}

@@ -1,0 +1,84 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The values that a run without hosts and passwords cannot know. Each becomes a placeholder."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+from ansible import context
+from ansible.parsing.vault import AnsibleVaultError
+from ansible.template import trust_as_template
+
+from .._inventory.facts import find_fact_use
+from .._inventory.source import located, where
+from .._inventory.templates import UNKNOWN
+from .._runtime.ansible_internals import Unresolved, has_vault_password, with_replacements
+from .._runtime.output import PLAYBOOKS
+from .report import Report
+
+VAULT_PREFIX = "vault_"
+"""Ansible's convention for the variables of a vault."""
+REST = f"{UNKNOWN}-rest"
+"""The placeholder for the rest of a template, after a condition or a loop with an unknown value."""
+LOCKED_FILES: set[str] = set()
+"""The files of variables that no password of this run opens. The worker of a task inherits them."""
+
+
+def is_only_playbook() -> bool:
+    """Return whether the command line has only the playbook validate. Any other play needs the real variables."""
+    own = PLAYBOOKS / "validate.yml"
+    playbooks = context.CLIARGS["args"]
+    return all(name == "meshwork.swarm.validate" or Path(name).resolve() == own for name in playbooks)
+
+
+def skip_locked_files(loader: Any) -> None:
+    """Let a DataLoader read a file that it cannot decrypt as an empty one. Ansible would stop before the first task."""
+    load = loader.load_from_file
+
+    def load_or_skip(file_name: str, *args: Any, **options: Any) -> Any:
+        try:
+            return load(file_name, *args, **options)
+        except AnsibleVaultError:
+            LOCKED_FILES.add(min(os.path.relpath(file_name), str(file_name), key=len))
+            return {}
+
+    loader.load_from_file = load_or_skip
+
+
+def tolerant_template(templar: Any, variables: Mapping[str, Any], report: Report) -> Callable[[Any], Any]:
+    """Return `Templar.template` for the variables of a host. It lists each placeholder as not checked."""
+
+    def placeholder(value: Unresolved) -> str | None:
+        if value.is_rest:
+            return REST
+        reason = _reason(value, variables)
+        if not reason:
+            return None
+        message = located(where(value.template), reason)
+        # the parser evaluates the variables of a template again, without a place
+        if not any(listed.endswith(message) for listed in report.not_checked):
+            report.skip(message)
+        return UNKNOWN
+
+    return with_replacements(templar.copy_with_new_env(available_variables=variables), placeholder)
+
+
+def _reason(value: Unresolved, variables: Mapping[str, Any]) -> str:
+    """Return why only a real run can know a value; "" if it is a mistake."""
+    if value.is_encrypted:
+        return "this value needs the vault password."
+    if not value.undefined_name:
+        return ""
+    if value.undefined_name.startswith(VAULT_PREFIX) and (LOCKED_FILES or not has_vault_password()):
+        return f"{value.undefined_name} needs the vault."
+    if find_fact_use([trust_as_template(str(value.template))], variables).used:
+        return "this value needs the facts of a host."
+    if LOCKED_FILES:
+        return f"{value.undefined_name} is undefined, unless an encrypted file has it."
+    return ""
