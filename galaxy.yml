@@ -29,4 +29,10 @@ build_ignore:
   - .hypothesis
   - tests
   - molecule
+  - .config
+  - Makefile
+  - ansible.cfg
+  - pyproject.toml
+  - requirements
+  - inventories/lab/nodes.py
   - "*.tar.gz"

@@ -14,6 +14,8 @@ from testinfra.host import Host
 
 INVENTORY = Path(__file__).resolve().parent / "common" / "hosts"
 
+pytest.register_assert_rewrite("publishing")
+
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:

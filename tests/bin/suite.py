@@ -26,14 +26,16 @@ LAB_NAME = os.environ.get("LAB_NAME") or "test"
 STORIES = CHECKOUT / "tests" / "integration"
 REMOVES_THE_CLUSTER = re.compile(r'\b(bare: None|building: list)|"(bare|building)"')
 """The fixtures of a story after which the next one must build the cluster again."""
-STARTS_A_LAB = re.compile(r'"up",|\brent\(')
+STARTS_A_LAB = re.compile(r'"up",|\brent\(|OWN_LAB')
 """What the file of a story has if it starts a lab of its own."""
 SLOWEST = 10
 WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs", "galaxy-import")
 
+SCENARIOS = tuple(sorted(path.parent.name for path in CHECKOUT.glob("molecule/*/molecule.yml")))
+
 WITH_NEW_CLUSTERS = ("test_credentials.py",)
 """The stories of a release that begin without a swarm."""
-ON_THEIR_OWN_LABS = ("test_takeover.py", "test_guard.py")
+ON_THEIR_OWN_LABS = ("test_changes.py", "test_own_roles.py", "test_takeover.py", "test_guard.py")
 """The guard's story measures seconds, so it runs last, when the least else runs."""
 ON_ONE_CLUSTER = (
     "test_trace.py",
@@ -42,7 +44,6 @@ ON_ONE_CLUSTER = (
     "test_network_replacement.py::test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
     "test_ingress.py::test_the_role_replaces_the_network_while_a_client_works",
     "test_package_upgrade.py",
-    "test_firewalld.py",
 )
 """The stories that use the cluster of molecule/default. Those that count lost requests run late, when a `make check` has ended."""
 
@@ -66,6 +67,16 @@ LONGEST_STORIES = (
 def make(target: str, title: str = "") -> Phase:
     """A phase that runs a target of the Makefile."""
     return Phase(title or target, ["make", "--no-print-directory", target], RESULTS / f"{target}.log")
+
+
+def topologies() -> list[Phase]:
+    """The scenarios of molecule but default. Each replaces the lab with one of its own size, and removes it."""
+    phases = []
+    for name in SCENARIOS:
+        if name != "default":
+            command = ["make", "--no-print-directory", "molecule", f"SCENARIO={name}"]
+            phases.append(Phase(f"molecule: {name}", command, RESULTS / f"molecule-{name}.log"))
+    return phases
 
 
 def stories(name: str, *selection: str) -> Phase:
@@ -95,7 +106,7 @@ def everything() -> list[Phase]:
     own_labs = [name for name in files if STARTS_A_LAB.search((STORIES / f"{name}.py").read_text())]
     return [
         *(stories(name, f"tests/integration/{name}.py") for name in own_labs),
-        make("molecule-ha"),
+        *topologies(),
         make("firewall-matrix"),
         *(stories(name, f"tests/integration/{name}.py") for name in files if name not in own_labs),
         stories("contract", "tests/integration/contract", "-m", "lab"),
@@ -117,7 +128,7 @@ def release() -> list[list[Phase]]:
 
     return [
         [*map(story, WITH_NEW_CLUSTERS), make("lab-down", "remove the first lab"), *map(story, ON_THEIR_OWN_LABS)],
-        [make("molecule"), *map(story, ON_ONE_CLUSTER)],
+        [*topologies(), make("molecule"), *map(story, ON_ONE_CLUSTER)],
     ]
 
 

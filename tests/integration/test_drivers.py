@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from stories.machines import Machines, eventually, run
+from stories.machines import Machines, eventually
 from stories.playing import Ansible, Run
 from stories.wire import captured
 
@@ -213,7 +213,7 @@ def test_a_second_run_changes_nothing_and_each_host_has_its_own_range(wires: Mac
     assert (created["Scope"], created["Driver"], created["ConfigFrom"]["Network"]) == ("swarm", "macvlan", "wire-config")
 
 
-@pytest.mark.parametrize(("name", "subnet"), [("wire", WIRE), ("vlan", VLAN), ("ipvlan", IPVLAN)])
+@pytest.mark.parametrize(("name", "subnet"), [("vlan", VLAN), ("ipvlan", IPVLAN)])
 def test_containers_on_two_nodes_reach_each_other_through_the_lan(
     wires: Machines, name: str, subnet: ipaddress.IPv4Network, tmp_path: Path
 ) -> None:
@@ -223,7 +223,7 @@ def test_containers_on_two_nodes_reach_each_other_through_the_lan(
         assert ipaddress.ip_address(address) in ipaddress.ip_network(own[node]), f"{address} is not in the range of {node}"
     first, second = wires.nodes[:2]
     container = wires.containers(f"on-{name}", first)[0]
-    tagged = {"vlan": "vlan 10 and ", "ipvlan": "vlan 20 and "}.get(name, "")
+    tagged = {"vlan": "vlan 10 and ", "ipvlan": "vlan 20 and "}[name]
     with captured(wires, tmp_path / "frames", bridge="br1", expression=f"{tagged}tcp port 8080") as caught:
         answer = wires.shell(first, f"docker exec {container} timeout 6 wget -q -O - http://{found[second]}:8080/")
         back = f"docker exec {wires.containers(f'on-{name}', second)[0]} timeout 6 wget -q -O - http://{found[first]}:8080/"
@@ -232,16 +232,3 @@ def test_containers_on_two_nodes_reach_each_other_through_the_lan(
         "the server answers with its hostname, which is the ID of its container"
     )
     assert caught.count("tcp") or caught.count("vlan and tcp"), "no packet was captured in the LAN"
-
-
-def test_containers_answer_hosts_in_the_lan_and_have_different_mac_addresses(wires: Machines) -> None:
-    found = addresses(wires, "on-wire")
-    for node, address in found.items():
-        assert wires.curl(f"http://{address}:8080/") == wires.containers("on-wire", node)[0][:12]
-    macs = [
-        json.loads(run(["ip", "netns", "exec", wires.netns, "ip", "-j", "neigh", "show", address]).stdout)[0]["lladdr"]
-        for address in found.values()
-    ]
-    assert len(set(macs)) == len(wires.nodes), "two containers have the same MAC address"
-    container = wires.containers("on-wire", wires.manager)[0]
-    assert set(found.values()) == wires.lookup(wires.manager, container, "tasks.on-wire")

@@ -167,6 +167,11 @@ def test_the_stories_of_a_release_exist():
         assert f"def {test or 'test_'}" in (suite.STORIES / file).read_text()
 
 
+def test_a_release_runs_all_scenarios_and_the_table_of_changes():
+    parts = {phase.log.stem for phases in suite.release() for phase in phases}
+    assert {"molecule", "molecule-ha", "molecule-encrypted", "molecule-data-path", "molecule-teams", "test_changes"} <= parts
+
+
 def test_all_integration_tests_are_part_of_the_suite() -> None:
     words = [word for phase in suite.everything() for word in phase.command]
     for path in (phases.CHECKOUT / "tests" / "integration").glob("test_*.py"):
