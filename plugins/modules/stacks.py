@@ -59,7 +59,7 @@ options:
       files:
         description:
           - The Compose files on the controller. Later files override earlier ones.
-          - Relative paths begin at the directory in which you start Ansible.
+          - A relative path is searched in the current directory, then in your role, and then beside the playbook.
           - Since version 1.6.0, a file that ends with C(.j2) is a Jinja template, and all files of a stack can be in Ansible Vault.
         type: list
         elements: path

@@ -7,10 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._networks.definitions.address_plan import list_names
 from ...module_utils._services.spec.schedule import SCHEDULE_LABEL
+from .exclusive import exclusive_options
 from .run import Run
 from .variables import Variables
 
@@ -44,12 +46,16 @@ def timers(run: Run) -> Json | None:
         pruned = [stack["name"] for stack in acting.stacks_list if stack.get("prune") or stack.get("state") == "absent"]
     scheduled = schedules(services)
     unchanged = [service["name"] for service in services if _keeps_labels(service)]
+    exclusive: Json = {"exclusive": False}
+    if run.selects("services"):
+        exclusive = exclusive_options(replace(run, host=run.hosts.manager or run.host), "services")
+    unchanged += exclusive.pop("_declared", ())
     return {
         "schedules": scheduled,
         "unscheduled": sorted({service["name"] for service in services}.difference(scheduled, unchanged)),
         "unchanged": unchanged,
         "pruned": pruned,
-        "exclusive": bool(run.selects("services") and acting.services_exclusive),
+        **exclusive,
         "only_listed": bool(run.selection),
         "notifications": run.own.value("swarm_job_notifications") or [],
     }

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils._base.core.table import Json
@@ -67,10 +67,12 @@ def play_warnings(task: Any, run: Run, phase: str) -> list[str]:
     return warnings
 
 
-def step_lines(run: Run, steps: Sequence[Json]) -> list[str]:
+def step_lines(task: Any, run: Run, result: Json) -> list[str]:
     """Return what a role has removed. In check mode, return all that it would change."""
-    if not run.own_play:
+    # a task with changed_when only plans for the next one
+    if not run.own_play or not result.get("changed") or task.no_log or task.changed_when:
         return []
+    steps = result.get("steps", ())
     if run.check_mode:
         return [f"would {step['description']}" for step in steps]
     return [step["description"] for step in steps if step["action"] in REMOVALS]

@@ -25,6 +25,7 @@ from .._site.call_variables import with_own_entries, with_those_of_play
 from .._site.engine import planned_drains
 from .._site.last_deploy import with_last_deploy
 from .._site.phases import TASKS, Task
+from .._site.role_timers import missing_timers
 from .._site.run import SWARM_ROLES, Run
 from .._site.scope import with_play_tags
 from .._site.selection import limited
@@ -178,9 +179,12 @@ def with_phase(run_module: ActionRun) -> ActionRun:
             record_entries(action._task.action.rpartition(".")[2], action._task.args)
             return run_or_plan(action, task_vars or {}, lambda: run_module(action, tmp, task_vars))
 
-        if PHASE not in action._task.args:
-            return _with_long_forms(action, execute)
-        return _run_phase(action, current_run(action, task_vars or {}), execute)
+        if PHASE in action._task.args:
+            return _run_phase(action, current_run(action, task_vars or {}), execute)
+        result = _with_long_forms(action, execute)
+        for warning in missing_timers(result):
+            Display().warning(warning)
+        return result
 
     return readable(run_phase)
 
@@ -210,8 +214,7 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
         # a task with `until` runs again
         action._task.args = given
     result = _for_output(action, run, gate.judge(result))
-    steps = () if action._task.no_log else result.get("steps", ())
-    for note in (*result.get("notes", ()), *step_lines(run, steps)):
+    for note in (*result.get("notes", ()), *step_lines(action._task, run, result)):
         Display().display(f"{run.host}: {note}")
     if not task.reads:
         for warning in variable_warnings(run):

@@ -9,6 +9,8 @@
 
 - name: Install the timers of jobs
   ansible.builtin.import_tasks: role_timers.yml
+  vars:
+    __services_removed: []
 
 - name: Limit the clients of new ports
   ansible.builtin.include_role:
@@ -28,3 +30,9 @@
     apply:
       tags: [always]
   when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
+
+- name: Remove the timers of removed jobs
+  ansible.builtin.include_tasks: role_timers.yml
+  vars:
+    __services_removed: "{{ __services_result._release.removed | default([]) }}"
+  when: __services_removed | length > 0

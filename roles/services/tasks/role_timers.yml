@@ -2,14 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Before the deploy, so that a wrong schedule stops it, and a failed release leaves no job without its timer.
-- name: List the managers that need timers for jobs
+# The roles run these tasks before the deploy, so that a wrong schedule stops it. They run them again if it has removed services.
+- name: List the managers whose timers can change
   meshwork.swarm._decide:
     what: timer_managers
   register: __services_timers
   run_once: true
 
-- name: Create or update the timers of jobs
+- name: Create, update or remove the timers of jobs
   meshwork.swarm._job_timers:
     _phase: role_timers
   loop: "{{ __services_timers.managers }}"

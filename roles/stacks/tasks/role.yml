@@ -19,6 +19,8 @@
   ansible.builtin.import_role:
     name: meshwork.swarm.services
     tasks_from: role_timers
+  vars:
+    __services_removed: []
 
 - name: Limit the clients of new ports
   ansible.builtin.include_role:
@@ -38,3 +40,13 @@
     apply:
       tags: [always]
   when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
+
+- name: Remove the timers of removed jobs
+  ansible.builtin.include_role:
+    name: meshwork.swarm.services
+    tasks_from: role_timers
+    apply:
+      tags: [always]
+  vars:
+    __services_removed: "{{ __stacks_result._release.removed | default([]) }}"
+  when: __services_removed | length > 0

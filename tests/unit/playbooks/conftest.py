@@ -46,7 +46,7 @@ with open({log!r} + ".runs", "a") as log:
 def run(name, options):
     with open({log!r}, "a") as log:
         given = {{key: value for key, value in options.items() if not key.startswith(("_ansible", "_run", "_progress", "_inventory"))}}
-        log.write(json.dumps([{host!r}, name, given]) + "\\n")
+        log.write(json.dumps([{host!r}, name, given, bool(options.get("_ansible_check_mode"))]) + "\\n")
     answer = answers.get(name, {{}})
     if name == "cluster_info" and "_ports" in options.get("gather", ()) and "failed" not in answer:
         answer = {{"_listeners": {{"programs": {{}}, "ssh": []}}, **answer}}
@@ -112,6 +112,7 @@ class Called:
     host: str
     module: str
     options: Mapping[str, Any]
+    check_mode: bool = False
 
 
 @dataclass(frozen=True)

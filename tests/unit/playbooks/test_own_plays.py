@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
+from . import conftest
 from .conftest import Node, Play, Played
 
 HOSTS = {"m1": Node("manager"), "w1": Node()}
@@ -139,3 +140,11 @@ def test_a_role_that_cannot_plan_stops_at_the_drift_gate(play: Play) -> None:
     done = play(playbook({"roles": ["meshwork.swarm.engine"]}), ONE, site_fail_on_changes=True)
     assert (done.returncode, done.calls) == (2, []), done.output
     assert "site_fail_on_changes: the role engine cannot plan without --check" in done.text
+
+
+def test_a_removed_service_loses_its_timer(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+    answers = conftest.answers
+    result = {"changed": True, "_release": {"removed": ["tick"]}}
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "services": result})
+    done = play(playbook({"roles": [SERVICES]}), ONE, swarm_services=[{"name": "tick", "state": "absent"}])
+    assert options_of(done, "_job_timers") == [{"unscheduled": ["tick"], "only_listed": True}]

@@ -23,6 +23,7 @@ class Release:
     version, by the run or by Docker. `failed` were not done when the run ended.
     `unverified` still have their record, which a later task removes after the verification.
     `scheduled` are the updated jobs with a schedule, which an update does not start.
+    `need_timers` are the new ones.
     `resumed` have the unverified release of an earlier run, and this run cannot roll it back.
     """
 
@@ -34,6 +35,7 @@ class Release:
     failed: list[str] = field(default_factory=list)
     unverified: list[str] = field(default_factory=list)
     scheduled: list[str] = field(default_factory=list)
+    need_timers: list[str] = field(default_factory=list)
     resumed: list[str] = field(default_factory=list)
 
     def note(self, step: Step) -> None:
@@ -45,7 +47,9 @@ class Release:
         elif is_job({"Spec": step.call.body}):
             if not schedule_of({"Spec": step.call.body}):
                 self.jobs.append(step.name)
-            elif step.action == "update" and not isinstance(step.call, NewCredentials):
+            elif step.action == "create":
+                self.need_timers.append(step.name)
+            elif not isinstance(step.call, NewCredentials):
                 self.scheduled.append(step.name)
         elif step.action == "create":
             self.created.append(step.name)
