@@ -128,6 +128,11 @@ options:
     type: str
     default: wait_timeout
     version_added: 1.5.0
+  _continued:
+    description: Private. The stacks whose deploy a later wave continues.
+    type: list
+    elements: str
+    version_added: 1.7.0
   _keep_unproved:
     description: Private. A later wave of the stacks proves the releases.
     type: bool

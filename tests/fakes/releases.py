@@ -25,6 +25,9 @@ from .module import Runner
 from .scheduling import SchedulingEngine
 from .sweep import Killed
 
+RECORD = "io.meshwork.swarm.release"
+UNVERIFIED = "io.meshwork.swarm.unproved"
+
 
 class _Handler(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
@@ -104,7 +107,9 @@ class CheckedStack:
         return dict(task["Spec"]["ContainerSpec"]["Image"].partition("@")[0].split(":") for task in tasks)
 
     def configs(self) -> tuple[str, ...]:
-        return tuple(config["Spec"]["Name"] for config in self.engine.managed().configs.values())
+        """The names of the configs, except for the records of verified releases, which are meant to stay."""
+        specs = [config["Spec"] for config in self.engine.managed().configs.values()]
+        return tuple(spec["Name"] for spec in specs if RECORD not in spec["Labels"] or UNVERIFIED in spec["Labels"])
 
     def document(self) -> Json:
         return next(service for service in self.engine.get("/services") if service["Spec"]["Name"] == "shop_web")

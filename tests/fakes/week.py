@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 from pathlib import Path
 
 import yaml
@@ -82,6 +83,11 @@ class App:
 
     def container(self, name: str) -> Json:
         return self.service(name)["Spec"]["TaskTemplate"]["ContainerSpec"]
+
+    def records(self) -> str:
+        """The text of all records of deploys."""
+        specs = [config["Spec"] for config in self.engine.get("/configs")]
+        return "\n".join(base64.b64decode(spec["Data"]).decode() for spec in specs if spec["Name"].startswith("meshwork.swarm.release."))
 
     def images(self) -> dict[str, str]:
         return {name: self.container(name)["Image"] for name in self.services if name != "db"}

@@ -12,7 +12,6 @@ import json
 
 import pytest
 from stories.emergencies import commands
-from stories.machines import eventually
 from stories.packages import offer
 
 PORT, DATA_NODE = 8480, "node2"
@@ -116,13 +115,13 @@ def test_a_release_that_answers_500_is_rolled_back(shop):
     assert shop.answers() == {"v1 first"}
 
 
-def test_the_docker_cli_returns_from_a_release_with_another_config(shop):
+def test_a_rollback_returns_from_a_release_with_another_config(shop):
     rollback, deploy = commands("A bad release")
     shop.check_out("v3")
     shop.play(*deploy).succeeded()
     assert shop.answers() == {"v3 first"}
-    shop.cluster.shell(shop.cluster.manager, " ".join(rollback), timeout=180)
-    eventually(shop.answers, {"v1 first"}.__eq__, 30, "the earlier release answers")
+    shop.play(*rollback).succeeded()
+    assert shop.answers() == {"v1 first"}
     shop.check_out("v1")
     shop.play(*deploy).succeeded()
     assert shop.answers() == {"v1 first"}

@@ -12,6 +12,7 @@ from typing import Any
 from .._base.core.item import STACK_LABEL
 from .._base.core.table import Json
 from .._base.engine.client import Engine
+from .._base.engine.releases import is_record
 from .._services.rollout.way_back import needed_for_rollback
 from .._services.secrets.model import NAME_LABEL
 
@@ -42,5 +43,5 @@ def _objects(engine: Engine, kind: str, stacks: Collection[str]) -> Iterator[tup
     for document in engine.get(f"/{kind}") or ():
         spec: Mapping[str, Any] = document if kind == "networks" else document["Spec"]
         labels = spec.get("Labels") or {}
-        if labels.get(STACK_LABEL) in stacks:
+        if labels.get(STACK_LABEL) in stacks and not is_record(document):
             yield str(labels.get(NAME_LABEL) or spec["Name"]), str(labels[STACK_LABEL]), document.get("ID") or document["Id"]

@@ -57,7 +57,7 @@ def _objects(engine: Any, kind: str) -> Iterator[tuple[str, str, str]]:
     """
     # only one host compiles these
     from .._base.engine.lock import NAME as LOCK
-    from .._base.engine.releases import service_of
+    from .._base.engine.releases import is_record
     from .._networks.definitions.parallel import PARALLEL_LABEL
     from .._services.secrets.model import NAME_LABEL
 
@@ -65,5 +65,5 @@ def _objects(engine: Any, kind: str) -> Iterator[tuple[str, str, str]]:
     for document in engine.get(f"/{kind}", query) or ():
         spec: Mapping[str, Any] = document.get("Spec") or document
         labels, name = spec.get("Labels") or {}, str(spec["Name"])
-        if not (spec.get("Ingress") or PARALLEL_LABEL in labels or service_of(document) or (kind, name) == ("configs", LOCK)):
+        if not (spec.get("Ingress") or PARALLEL_LABEL in labels or is_record(document) or (kind, name) == ("configs", LOCK)):
             yield name, str(labels.get(NAME_LABEL) or name), str(labels.get(STACK_LABEL) or "")

@@ -6,13 +6,15 @@
 
 from __future__ import annotations
 
-import json
+import re
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict, replace
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json
-from ...module_utils._services.rollout.history import Deploy, digest
+from ...module_utils._services.rollout.fingerprints import differing, places
+from ...module_utils._services.rollout.history import Deploy
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 
@@ -76,9 +78,12 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     stack = load(variables)
     values = {name: variables[name] for name in names if name in variables}
     _refuse_secrets(stack, values)
-    stack = _with_deploy(stack, Deploy(values=values, inherited=[name for name in inherited if name in values]))
-    if len(inherited) == len(names):
-        stack = _with_completed_jobs(stack, last.get("jobs", {}), values, lambda earlier: load({**variables, **earlier}))
+
+    def load_with(others: Mapping[str, str]) -> Stack:
+        return load({**variables, **others})
+
+    deploy = Deploy(values, inherited=[name for name in inherited if name in values])
+    stack = _with_completed_jobs(_with_deploy(stack, deploy, load_with), last.get("jobs", {}), deploy, load_with)
     return replace(stack, warnings=(*stack.warnings, *warnings))
 
 
@@ -98,46 +103,65 @@ def _refuse_secrets(stack: Stack, values: Mapping[str, str]) -> None:
     for secret in stack.secrets:
         for name, value in values.items():
             if value and secret.get("content") == value:
-                reason = f"{name} is the content of secret {secret['name']}, and a label of the services would show it"
+                reason = f"{name} is the content of secret {secret['name']}, and the record of the deploy would show it"
                 raise SwarmError(f"stack {stack.name}: keep_env: {reason}. Remove it from keep_env.")
 
 
-def _with_deploy(stack: Stack, deploy: Deploy) -> Stack:
+def _with_deploy(stack: Stack, deploy: Deploy, load: Load) -> Stack:
     """Return the stack with the option `_deploy` in each service."""
-    deploy = replace(deploy, id=digest([stack.services, stack.secrets, stack.configs, deploy.values]))
-    users = {name: _users(stack, value) for name, value in deploy.values.items()}
+    users = {name: _users(stack, name, value, load) for name, value in deploy.values.items()}
+    jobs = {service["name"] for service in stack.services if service.get("mode") in JOBS}
     services = []
     for service in stack.services:
-        used = [name for name in users if service["name"] in users[name]]
-        services.append({**service, "_deploy": asdict(replace(deploy, used=used))})
+        own = {name: users[name][service["name"]] for name in users if service["name"] in users[name]}
+        # no rollback returns a job, so its value counts only if no other service uses it
+        used = [name for name in own if service["name"] not in jobs or jobs.issuperset(users[name])]
+        services.append({**service, "_deploy": asdict(replace(deploy, places=own, used=used))})
     return replace(stack, services=tuple(services))
 
 
-def _users(stack: Stack, value: str) -> list[str]:
-    """Return the services that remember a value. A job does so only alone, because no rollback returns it."""
-    text = json.dumps(value)[1:-1]
-    showing = [service for service in stack.services if text in json.dumps(service, default=str)]
-    # the value can also be in the content of a config
-    users = showing or stack.services
-    running = [service for service in users if service.get("mode") not in JOBS]
-    return [service["name"] for service in running or users]
+def _users(stack: Stack, name: str, value: str, load: Load) -> dict[str, list[str]]:
+    """Return the places that another value of a variable changes, by service.
+
+    This also finds its ways through other variables, env files, `extends`, secrets and configs.
+    """
+    current = _places(stack)
+    # a number, a size or a duration stays valid with another digit
+    other_digit = re.sub(r"\d(?=\D*$)", lambda digit: "2" if digit[0] == "1" else "1", value)
+    for other in (other_digit, f"{value}x", "true", "false", ""):
+        with suppress(SwarmError):
+            probe = current if other == value else _places(load({name: other}))
+            users = {service: differing(own, probe.get(service, {})) for service, own in current.items() if own != probe.get(service)}
+            if users:
+                return users
+    return {service: [] for service in current}
 
 
-def _with_completed_jobs(stack: Stack, jobs: Mapping[str, Json], values: Mapping[str, str], load: Load) -> Stack:
+def _places(stack: Stack) -> dict[str, Json]:
+    """Return the options of each service by their paths, with the contents of its secrets and configs."""
+    found = {service["name"]: places(service) for service in stack.services}
+    for kind in ("secrets", "configs"):
+        contents = {entry["name"]: entry for entry in getattr(stack, kind)}
+        for options in found.values():
+            options[kind] = [(file, contents.get(file["source"])) for file in options.get(kind) or ()]
+    return found
+
+
+def _with_completed_jobs(stack: Stack, jobs: Mapping[str, Json], deploy: Deploy, load: Load) -> Stack:
     """Let each job keep the values with which it completed. After a rollback, it would run again with the earlier ones.
 
     Only the manager knows whether another change runs the job. For that case, `rerun` has the options with today's values.
     """
     services = []
     for service in stack.services:
-        earlier = {name: value for name, value in jobs.get(service["name"], {}).items() if name in values}
-        job_values = {**values, **earlier}
-        if job_values == values:
+        earlier = {name: value for name, value in jobs.get(service["name"], {}).items() if name in deploy.inherited}
+        job_values = {**deploy.values, **earlier}
+        if job_values == deploy.values:
             services.append(service)
             continue
         unchanged = next((job for job in load(earlier).services if job["name"] == service["name"]), service)
         options = {**unchanged, **service}
         rerun = {option: service.get(option) for option in options if service.get(option) != unchanged.get(option)}
-        deploy = {**service["_deploy"], "values": job_values, "inherited": [], "rerun": rerun}
-        services.append({**unchanged, "_deploy": deploy})
+        completed = {**service["_deploy"], "values": job_values, "inherited": [], "rerun": rerun}
+        services.append({**unchanged, "_deploy": completed})
     return replace(stack, services=tuple(services))

@@ -18,7 +18,6 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.registries.image_references import with_references
-from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack, convert_project
 from .._compose.convert_service import normalized
@@ -31,7 +30,7 @@ from .._inventory.source import WORDS, Sources
 from .deploy import StackDeploy
 from .kept_env import LAST_DEPLOY, load_with_kept
 from .search_path import find_files
-from .waves import periodic_jobs_last, with_replaced_secret
+from .waves import as_one_release, periodic_jobs_last, with_replaced_secret
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
@@ -135,7 +134,8 @@ def apply_stacks(
     services_plan = plans.get(f"{PREFIX}services", {})
     deploy = StackDeploy(request.stacks, request.warnings, services_plan, run_module)
     stacks = waits_last(periodic_jobs_last(request.stacks, services_plan), services_plan, waits)
-    runs = _verified_together([(module, options) for module, options in module_runs(stacks, request.entries, plans) if options[module]])
+    runs = [(module, options) for module, options in module_runs(stacks, request.entries, plans) if options[module]]
+    runs = as_one_release(runs, stacks, services_plan)
     outcomes = run_all(runs) if run_all else starmap(run_module, runs)
     for index, outcome in enumerate(outcomes):
         deploy.add(outcome)
@@ -153,22 +153,6 @@ def apply_stacks(
                 result["msg"] += f"\nIn spite of keep_previous, the old contents of these {kind} can still be in use: {names}."
         return result
     return deploy.result
-
-
-def _verified_together(runs: list[tuple[str, Json]]) -> list[tuple[str, Json]]:
-    """Return the runs of modules so that the last wave verifies those before it that `rollback_all` can still roll back."""
-    waves = [index for index, (module, _options) in enumerate(runs) if module == "services"]
-    runs = list(runs)
-    earlier = []
-    for index in waves[:-1]:
-        _module, options = runs[index]
-        if any(service.get("on_failure") == ROLLBACK_ALL for service in options["services"]):
-            runs[index] = ("services", {**options, "_keep_unproved": True})
-            earlier += [service["name"] for service in options["services"]]
-    if earlier:
-        _module, options = runs[waves[-1]]
-        runs[waves[-1]] = ("services", {**options, "_proved": earlier})
-    return runs
 
 
 def _validated(entry: Mapping[str, Any]) -> dict[str, Any]:

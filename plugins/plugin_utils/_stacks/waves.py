@@ -10,6 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ...module_utils._base.core.table import Json
 from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
@@ -34,6 +35,22 @@ def periodic_jobs_last(stacks: Sequence[Stack], plan: Mapping[str, Any]) -> list
         jobs = tuple(service["name"] for service in stack.services if service["name"] in late)
         reordered.append(replace(stack, waves=(*waves, *padding, jobs)))
     return reordered
+
+
+def as_one_release(runs: Sequence[tuple[str, Json]], stacks: Sequence[Stack], plan: Mapping[str, Any]) -> list[tuple[str, Json]]:
+    """Return the runs of modules so that the waves of each stack share one record."""
+    joined = [(module, dict(options)) for module, options in runs]
+    waves = [options for module, options in joined if module == "services"]
+    changed = {step["item"] for step in plan.get("steps", ())}
+    stack_of = {f"service {service['name']}": stack.name for stack in stacks for service in stack.services}
+    for number, wave in enumerate(waves[:-1], 1):
+        later = [f"service {service['name']}" for other in waves[number:] for service in other["services"]]
+        wave["_continued"] = sorted({stack_of[item] for item in changed.intersection(later)})
+        # `rollback_all` can still roll these back, so the last wave verifies them
+        if any(service.get("on_failure") == ROLLBACK_ALL for service in wave["services"]):
+            wave["_keep_unproved"] = True
+            waves[-1].setdefault("_proved", []).extend(service["name"] for service in wave["services"])
+    return joined
 
 
 def with_replaced_secret(stacks: Sequence[Stack], secrets_plan: Mapping[str, Any]) -> list[Stack]:

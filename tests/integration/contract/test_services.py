@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import OutOfSequence
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.read import read_ingress
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read import read_cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.fingerprints import NO_RELEASE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.read import ServiceList
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from fakes.module import Runner
@@ -156,10 +157,18 @@ def test_change_of_one_option_keeps_all_others(equipped: Subject, run_module: Ru
     reads = 2 * 7 + 1 + 2 + 2 + 3
     # the rule about data inspects both images, and a local Engine is asked for the ports of the swarm
     reads += 2 + equipped.engine.on_this_host
-    assert equipped.engine.calls - calls <= len(names) + reads, "one call for each change"
+    # the records and their key
+    reads += 2
+    assert equipped.engine.calls - calls <= 2 * len(names) + reads, "one call for each change, and one for its record"
     after = _found(equipped)
     for option, name in names.items():
         assert {each for each in after[name] if after[name][each] != before[name][each]} == {option}, option
+    # a rollback needs the same fingerprint for the spec that was sent, and for the one that the Engine returns
+    released = [option for option in names if option not in NO_RELEASE]
+    run({option: {"_earlier_release": True} for option in released})
+    returned = _found(equipped)
+    for option in released:
+        assert returned[names[option]] == before[names[option]], option
     for option in names:
         equipped.delete(f"/services/{equipped.service(names[option])['ID']}")
 

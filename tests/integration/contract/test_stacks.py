@@ -10,7 +10,6 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.history import LABEL, record_of
 from fakes.module import Runner
 
 from .subjects import IMAGE, Real
@@ -80,8 +79,6 @@ def test_change_of_a_stack_service_keeps_the_options_of_the_stack(stack: Real, m
     assert sorted(after["TaskTemplate"].pop("Networks"), key=str) == sorted([front, aside], key=str)
     assert after.pop("EndpointSpec")["Ports"] == [{"Protocol": "tcp", "TargetPort": 8080, "PublishedPort": 8090, "PublishMode": "ingress"}]
     assert after.pop("Mode") == {"Replicated": {"Replicas": 2}}
-    assert record_of(after).options == ["labels", "networks", "publish"]
-    del after["Labels"][LABEL]
     assert after.pop("Labels") == {**before.pop("Labels"), "tier": "2"}
     assert after["TaskTemplate"].pop("ForceUpdate") == before["TaskTemplate"].pop("ForceUpdate") + 1, "new ports replace all tasks"
     del before["TaskTemplate"]["Networks"], before["EndpointSpec"], before["Mode"]

@@ -20,7 +20,8 @@ def commands(heading: str, **names: str) -> list[list[str]]:
     section = page.split(f"\n## {heading}\n")[1].partition("\n## ")[0]
     listed = []
     for line in section.splitlines():
-        if prompt := PROMPT.match(line):
-            command = line[prompt.end() :]
+        without_variables = re.sub(r"^\$ (\w+=\S+ )+", "$ ", line)
+        if prompt := PROMPT.match(without_variables):
+            command = without_variables[prompt.end() :]
             listed.append(shlex.split(re.sub(r"\w+", lambda word: names.get(word[0], word[0]), command)))
     return listed

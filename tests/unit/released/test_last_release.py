@@ -26,6 +26,7 @@ def test_a_stored_record_gives_the_kept_values_and_the_earlier_release(run_modul
         app.engine.do(Call("POST", f"/services/{web['ID']}/update", {"version": web["Version"]["Index"]}, web["Spec"]))
 
     app.deploy()
+    app.engine.managed().configs.clear()
     update("app:6", "A=1", {})
     update("app:7", "A=2", {LABEL: RECORD})
     assert read_releases(app.engine, details=False)["kept"] == {"app": {"APP_IMAGE": "app:7"}}

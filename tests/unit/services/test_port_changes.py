@@ -11,7 +11,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import send_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.results import ANSWERED, NO_ANSWER, ConnectAnswer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.history import LABEL as LAST_RELEASE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.port_change import (
     OPEN,
     REFUSED,
@@ -55,22 +54,27 @@ def test_new_ports_get_a_new_virtual_ip_and_a_rollback_returns_to_the_old_ones(r
     assert after["Endpoint"]["VirtualIPs"] not in (before, [])
     assert (ports(after["PreviousSpec"]), ports(after["Spec"]), after["Spec"]["TaskTemplate"]["ForceUpdate"]) == ([8080], [8080, 8083], 1)
     assert not holds_tasks(after["PreviousSpec"])
-    assert after["PreviousSpec"]["Labels"] == {name: value for name, value in after["Spec"]["Labels"].items() if name != LAST_RELEASE}
+    assert after["PreviousSpec"]["Labels"] == after["Spec"]["Labels"]
+
+
+def updates(engine):
+    return [call for call in engine.done if call.path.startswith("/services/")]
 
 
 def test_other_changes_need_one_call(run_module, engine):
     run_module("services", engine, web(8080, image="nginx:1.28"))
-    assert len(engine.done) == 1
+    assert len(updates(engine)) == 1
 
 
 @pytest.mark.parametrize("port", [8080, 8082])
 def test_interrupted_change_is_completed(run_module, engine, port):
     def end(_call):
-        if len(engine.done) == 2:
+        if len(updates(engine)) == 2:
             raise SwarmError("killed")
 
     engine.interfere = end
     assert run_module("services", engine, web(8082))["failed"] and holds_tasks(service(engine)["Spec"])
+    engine.interfere = None
     result = run_module("services", engine, web(port))
     assert not result["failed"] and "complete an interrupted change" in result["steps"][0]["description"]
     assert (ports(service(engine)["Spec"]), holds_tasks(service(engine)["Spec"])) == ([port], False)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import forget_releases, note_broken
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import mark_verified, note_broken
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_documents import read_documents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import FAILED, PASSED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.unverified import Unverified, before_releases
@@ -119,7 +119,7 @@ def test_the_playbook_rollback_returns_to_a_canceled_release_that_has_stayed(sho
 def test_the_playbook_rollback_does_not_return_to_a_failed_first_release(new_shop):
     assert new_shop.deploy("bad")["failed"]
     new_shop.deploy("2")
-    roll_back(new_shop)
+    assert "which created shop_web" in run_on_running(new_shop.run_module, new_shop.engine, "rollback", "stack", "shop")["msg"]
     assert new_shop.running() == {"web": "2"}
 
 
@@ -165,7 +165,7 @@ def test_the_failure_of_a_stuck_release_names_its_timeout_and_offers_the_rollbac
 @pytest.mark.parametrize(("tag", "records"), [("2", 0), ("stuck", 1)])
 def test_the_comparison_proves_no_update_in_progress(shop, tag, records):
     shop.cancel(tag)
-    forget_releases(shop.engine, ["shop_web"])
+    mark_verified(shop.engine, ["shop_web"])
     assert len(shop.configs()) == records
 
 

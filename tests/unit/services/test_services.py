@@ -66,7 +66,8 @@ def test_update_is_rolled_back_if_its_tasks_fail(run_module: Runner, stopped_as:
     assert "(node1: task: non-zero exit (3))" in result["msg"]
     assert result["msg"].endswith("The run then applied this step: roll back service web to its previous version.")
     assert [step["action"] for step in result["steps"]] == ["update", "rollback"]
-    assert (engine.done[-2].query["rollback"], result["services"][0]["image"]) == ("previous", "nginx:1.27")
+    updates = [call for call in engine.done if call.path.startswith("/services/")]
+    assert (updates[-1].query["rollback"], result["services"][0]["image"]) == ("previous", "nginx:1.27")
     assert (run_module.clock.now < 5) == bool(stopped_as), "the module does not wait for a stopped update"
 
 
@@ -291,7 +292,7 @@ def test_update_of_an_earlier_run_is_repeated_after_a_rollback_by_docker(
     monkeypatch.setattr(FakeEngine, "_pass_time", rolled_back)
     _lines, result, runs = run(run_module, engine, {"services": [{"name": "web", "image": NEWER}], "wait_timeout": 60})
     assert (result["failed"], result["changed"], image(engine)) == (False, True, NEWER), result
-    assert [call.path.rpartition("/")[2] for call in engine.done] == ["update"]
+    assert [call.path.rpartition("/")[2] for call in engine.done if call.path.startswith("/services/")] == ["update"]
     assert (runs > 1) == (run is with_progress)
 
 
@@ -358,7 +359,7 @@ def test_recently_released_port_is_requested_again(run_module: Runner, refusals:
     refused: list[Call] = []
 
     def refuse(call: Call) -> None:
-        if call.body["Name"] == "one" and len(refused) < refusals:
+        if call.body and call.body["Name"] == "one" and len(refused) < refusals:
             refused.append(call)
             raise client._refused(str(call), 400, "port '8080' is already in use by service 'two' (xyz) as an ingress port")
 

@@ -13,6 +13,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.releases import is_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries import logins
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.approval import compare_plans
@@ -76,7 +77,7 @@ class Shop:
         self.compose = {"services": {"web": {**WEB, kind: [{"source": name, "target": "/conf"}]}}, kind: {name: {"file": "app.conf"}}}
 
     def objects(self, kind: str) -> Json:
-        return {document["Spec"]["Name"]: document for document in self.engine.get(f"/{kind}")}
+        return {document["Spec"]["Name"]: document for document in self.engine.get(f"/{kind}") if not is_record(document)}
 
     def tags(self) -> dict[str, str]:
         services = self.objects("services").items()

@@ -9,7 +9,6 @@ import json
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.history import LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import read_service
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import end_failed_rollback
 from fakes.sweep import Killed
@@ -87,7 +86,7 @@ def test_a_second_rollback_changes_nothing_also_after_a_restart(app):
     app.restart()
     result = app.rollback()
     assert not result["changed"]
-    assert "its last deploy is already rolled back" in result["warnings"][0]
+    assert "the release before its last deploy already runs" in result["warnings"][0]
 
 
 def test_a_restart_and_a_scale_are_no_release(app):
@@ -100,7 +99,7 @@ def test_a_restart_and_a_scale_are_no_release(app):
     app.deploy(APP_IMAGE="app:2")
     app.restart()
     app.scale("app_web", 3)
-    assert "planted" not in json.dumps(app.service("web")["Spec"]["Labels"])
+    assert "planted" not in app.records()
     result = app.rollback()
     assert not result["failed"], result["msg"]
     assert app.container("web") == before
@@ -140,7 +139,7 @@ def test_all_kinds_of_options_return(app, first, second):
     before = read_service(app.service("worker")).values
     app.services["worker"] = {"image": "app:2", **second}
     app.deploy()
-    assert "planted" not in app.service("worker")["Spec"]["Labels"][LABEL]
+    assert "planted" not in app.records()
     result = app.rollback()
     assert not result["failed"], result["msg"]
     assert read_service(app.service("worker")).values == before
@@ -236,7 +235,7 @@ def test_a_rollback_changes_nothing_after_a_deploy_has_undone_the_failed_one(fai
     failed.deploy(APP_IMAGE="app:1")
     result = failed.rollback()
     assert not result["changed"]
-    assert "undone a failed deploy" in result["warnings"][0]
+    assert "already runs" in result["warnings"][0]
 
 
 def test_a_failed_restart_does_not_make_its_release_a_failed_one(app):
@@ -276,7 +275,7 @@ def test_a_rollback_that_would_part_a_database_from_its_data_changes_nothing(app
 def test_a_record_is_history_after_a_change_by_another_client(app):
     app.deploy(APP_IMAGE="app:2")
     update_by_hand(app, "web", Image="app:hotfix")
-    assert "service app_web: another client has changed an option of its last release" in app.rollback()["msg"]
+    assert "service app_web: it has changed since the last deploy" in app.rollback()["msg"]
     assert app.images()["worker"] == "app:2"
 
 
@@ -368,7 +367,7 @@ def test_a_rollback_does_not_return_to_the_old_password_in_a_variable(app):
     app.services["db"]["environment"] = {"POSTGRES_PASSWORD": "planted-second"}
     app.deploy()
     message = app.rollback()["msg"]
-    assert "has changed the variable POSTGRES_PASSWORD" in message
+    assert "has changed the password of a database in env.POSTGRES_PASSWORD" in message
     assert "planted" not in message
 
 

@@ -33,7 +33,7 @@ VERSIONS: Mapping[str, int] = {
     "plan": 1,
     "readdress": 1,
     "registry-auth": 1,
-    "release": 1,
+    "release": 2,
     "report": 1,
     "restore": 1,
     "stopped": 1,

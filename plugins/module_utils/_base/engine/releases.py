@@ -2,101 +2,140 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Where the swarm records an unverified release: in one config for each service, from before its update until its checks have passed.
+"""Where the swarm records its deploys: in one config for each stack or lone service.
 
-A label of the service cannot do this. Its removal would be an update, which overwrites the previous spec.
+A label of a service cannot do this. `docker stack deploy` removes it, and each change of it is an
+update, which overwrites the previous spec. `_services/rollout/history.py` defines the content.
 """
 
 from __future__ import annotations
 
 import base64
 import hashlib
-from collections.abc import Collection, Sequence
-from concurrent.futures import ThreadPoolExecutor
-from functools import partial
+from collections.abc import Collection
 from http import HTTPStatus
 
 from ..core.errors import EngineError, SwarmError
 from ..core.formats import read_json, write_json
-from ..core.item import OUR_LABELS
+from ..core.item import OUR_LABELS, STACK_LABEL
 from ..core.lock_holder import LockCall
+from ..core.stack import stack_of
 from ..core.table import Document, Json, dig
 from .client import Engine
 
 PREFIX = "meshwork.swarm.release."
-LABEL = OUR_LABELS + "unproved"
-"""The label with the name of the service, which can be too long for the name of the config."""
-PARALLEL_REMOVALS = 8
+SUBJECT_LABEL = OUR_LABELS + "release"
+UNVERIFIED_LABEL = OUR_LABELS + "unproved"
+"""The services with an unverified release. Up to version 1.6.0, each had a config of its own."""
 
 
-def service_of(config: Document) -> str:
-    """Return the service whose release a config records; "" for any other config."""
-    return str(dig(config, ("Spec", "Labels", LABEL)) or "")
+def subject_of(service: Document) -> str:
+    """Return whose record has a service, such as "stack shop" or "service web"."""
+    stack = stack_of(service)
+    return f"stack {stack}" if stack else f"service {service['Spec']['Name']}"
 
 
-def list_releases(engine: Engine) -> list[Document]:
-    """Return the configs of all unverified releases. Of several for one service, the last one counts."""
-    configs = engine.get("/configs", {"filters": {"label": [LABEL]}}) or ()
-    return sorted(filter(service_of, configs), key=_number)
+def is_record(config: Document) -> bool:
+    """Return whether a config is the record of a deploy."""
+    labels = dig(config, ("Spec", "Labels")) or {}
+    return SUBJECT_LABEL in labels or UNVERIFIED_LABEL in labels
 
 
-def content_of(config: Document) -> Json:
-    """Return the record in a config. Raises SwarmError."""
-    name = config["Spec"]["Name"]
-    try:
-        return read_json("release", base64.b64decode(config["Spec"]["Data"]).decode(), f"config {name}")
-    except ValueError:
-        raise SwarmError(f"config {name}: it is not the record of a release. Remove it with `docker config rm {name}`.") from None
+class ReleaseConfigs:
+    """The configs by their subject, the newest last. Those up to 1.6.0 are by their service."""
+
+    def __init__(self, engine: Engine) -> None:
+        self._engine = engine
+        self.by_subject: dict[str, list[Document]] = {}
+        configs = engine.get("/configs", {"filters": {"name": [PREFIX]}}) or ()
+        for config in sorted(filter(is_record, configs), key=_number):
+            labels = config["Spec"]["Labels"]
+            subject = labels.get(SUBJECT_LABEL) or labels[UNVERIFIED_LABEL]
+            self.by_subject.setdefault(subject, []).append(config)
+
+    def content(self, subject: str) -> Json:
+        """Return a record, or {}. A part without a `time` is new in this config. Raises SwarmError."""
+        if subject not in self.by_subject:
+            return {}
+        config = self.by_subject[subject][-1]
+        name = config["Spec"]["Name"]
+        try:
+            text = base64.b64decode(config["Spec"]["Data"]).decode()
+            content = read_json("release", text, f"config {name}")
+        except ValueError:
+            fix = f"Remove it with `docker config rm {name}`"
+            raise SwarmError(f"config {name}: it is not the record of a release. {fix}.") from None
+        for part in (content, *content.get("unverified", {}).values()):
+            part["time"] = part.get("time") or config.get("CreatedAt", "")
+        return content
+
+    def store(self, subject: str, content: Document) -> None:
+        """Replace a record, or remove an empty one. The content of a config cannot change."""
+        replaced = self.by_subject.get(subject, [])
+        if not content.get("services") and not content.get("unverified"):
+            self.remove(subject)
+            return
+        labels = {SUBJECT_LABEL: subject}
+        if content.get("stack"):
+            # `docker stack rm` then removes the record, too
+            labels[STACK_LABEL] = content["stack"]
+        if content.get("unverified"):
+            labels[UNVERIFIED_LABEL] = " ".join(sorted(content["unverified"]))
+        number = max(map(_number, replaced), default=0) + 1
+        spec = {
+            "Name": f"{PREFIX}{hashlib.sha256(subject.encode()).hexdigest()[:16]}.{number}",
+            "Labels": labels,
+            "Data": base64.b64encode(write_json("release", content).encode()).decode(),
+        }
+        created = self._engine.do(LockCall("POST", "/configs/create", body=spec))
+        self.remove(subject)
+        self.by_subject[subject] = [{"ID": created["ID"], "Spec": spec}]
+
+    def remove(self, subject: str) -> None:
+        """Remove a record."""
+        for config in self.by_subject.pop(subject, ()):
+            try:
+                self._engine.do(LockCall("DELETE", f"/configs/{config['ID']}"))
+            except EngineError as error:
+                if error.status != HTTPStatus.NOT_FOUND:
+                    raise
+
+    def end_unverified(self, names: Collection[str]) -> None:
+        """Record that the releases of these services need no further check."""
+        for subject, configs in list(self.by_subject.items()):
+            labeled = configs[-1]["Spec"]["Labels"].get(UNVERIFIED_LABEL, "").split()
+            if set(names).isdisjoint(labeled):
+                continue
+            content = self.content(subject)
+            unverified = content.get("unverified", {})
+            remaining = {name: part for name, part in unverified.items() if name not in names}
+            self.store(subject, {**content, "unverified": remaining})
 
 
-def store_release(engine: Engine, service: str, content: Document, replaced: Sequence[Document]) -> Document:
-    """Create the config of a service and return it. A content cannot change, so the `replaced` configs are removed afterwards."""
-    number = max(map(_number, replaced), default=0) + 1
-    spec = {
-        "Name": f"{PREFIX}{hashlib.sha256(service.encode()).hexdigest()[:16]}.{number}",
-        "Labels": {LABEL: service},
-        "Data": base64.b64encode(write_json("release", content).encode()).decode(),
-    }
-    created = engine.do(LockCall("POST", "/configs/create", body=spec))
-    remove_releases(engine, replaced)
-    return {"ID": created["ID"], "Spec": spec}
+def mark_verified(engine: Engine, names: Collection[str]) -> None:
+    """Record that these services have passed their checks."""
+    verified = []
+    for service in engine.get("/services") or ():
+        # during an update, the old tasks can have answered
+        is_updating = dig(service, ("UpdateStatus", "State")) == "updating"
+        if service["Spec"]["Name"] in names and not is_updating:
+            verified.append(service["Spec"]["Name"])
+    ReleaseConfigs(engine).end_unverified(verified)
 
 
-def remove_releases(engine: Engine, configs: Sequence[Document]) -> None:
-    """Remove these configs."""
-    with ThreadPoolExecutor(PARALLEL_REMOVALS) as pool:
-        list(pool.map(partial(_remove, engine), configs))
-
-
-def forget_releases(engine: Engine, services: Collection[str]) -> None:
-    """Record that the releases of these services are verified. During an update, the old tasks can have answered in their place."""
-    if not services:
-        return
-    updating = [service for service in engine.get("/services") or () if dig(service, ("UpdateStatus", "State")) == "updating"]
-    verified = set(services).difference(service["Spec"]["Name"] for service in updating)
-    remove_releases(engine, [config for config in list_releases(engine) if service_of(config) in verified])
-
-
-def note_broken(engine: Engine, services: Collection[str], names: Collection[str]) -> None:
-    """Record the ports and checks of other services that the releases of these have broken, so that a retry demands them."""
-    configs = list_releases(engine)
+def note_broken(engine: Engine, names: Collection[str], broken: Collection[str]) -> None:
+    """Record the ports and checks of others that these services broke, so that a retry demands them."""
+    configs = ReleaseConfigs(engine)
     for service in engine.get("/services") or ():
         name = service["Spec"]["Name"]
-        if name not in services:
+        if name not in names:
             continue
-        own = [config for config in configs if service_of(config) == name]
-        content = content_of(own[-1]) if own else {"service_id": service["ID"], "previous": service.get("PreviousSpec")}
-        before = {**content.get("before", {}), **dict.fromkeys(names, True)}
-        if before != content.get("before"):
-            store_release(engine, name, {**content, "before": before}, own)
-
-
-def _remove(engine: Engine, config: Document) -> None:
-    try:
-        engine.do(LockCall("DELETE", f"/configs/{config['ID']}"))
-    except EngineError as error:
-        if error.status != HTTPStatus.NOT_FOUND:
-            raise
+        content = configs.content(subject_of(service))
+        release = content.setdefault("unverified", {}).setdefault(name, {})
+        before = {**release.get("before", {}), **dict.fromkeys(broken, True)}
+        if before != release.get("before"):
+            release.update(before=before, service_id=service["ID"])
+            configs.store(subject_of(service), content)
 
 
 def _number(config: Document) -> int:

@@ -17,7 +17,7 @@ from ..._base.core.errors import EngineError, InvalidOption
 from ..._base.core.table import Json
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import UNIX, PlainEngine, unix_socket
-from ..._base.engine.releases import service_of
+from ..._base.engine.releases import is_record
 from ..._cluster.membership.model import read_membership
 from ..._cluster.membership.read import joined_with
 from ..._networks.definitions.model import TASK_LABEL
@@ -57,7 +57,7 @@ def read_documents(engine: Engine) -> Json:
     if not read_membership(info).live_manager:
         return found
     found.update({path: engine.get(path) or [] for path in ("/nodes", "/services", "/secrets", "/configs")})
-    found["/configs"] = [config for config in found["/configs"] if not service_of(config)]
+    found["/configs"] = [config for config in found["/configs"] if not is_record(config)]
     found["/swarm"] = {key: value for key, value in engine.get("/swarm").items() if key != "JoinTokens"}
     names = network_names(engine, found["/networks"], found["/services"])
     found.update({f"/networks/{identity}": {"Name": name} for identity, name in names.items()})

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-from ..._base.core.item import of_users
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
 from ..._base.engine.client import Engine
 from ..._services.local_data.database_mounts import Files
-from ..._services.rollout.history import kept_values, record_of
+from ..._services.rollout.read import ServiceList
+from ..._services.rollout.read_history import Records
 from ..._services.spec.completion import is_periodic
 from ..._services.spec.model import has_completed, is_job, read_service
 from ..._services.spec.schedule import schedule_of
@@ -19,16 +19,17 @@ from ..._services.spec.schedule import schedule_of
 
 def read_releases(engine: Engine, details: bool) -> Json:
     """Return the `kept` variables by stack, those with which each of the `jobs` completed, and with `details` the `services`."""
-    services = engine.get("/services", {"status": "true"}) or ()
-    stacks: dict[str, list[Document]] = {}
+    records = Records(engine, ServiceList(engine))
+    services = records.services.values()
+    kept = {}
     jobs = {}
-    for service in services:
-        stacks.setdefault(stack_of(service), []).append(service)
+    for service in filter(stack_of, services):
+        name = service["Spec"]["Name"]
+        history = records.of_service(name)
+        kept[stack_of(service)] = history.kept_values
         # an update does not start a job with a schedule
-        values = record_of(service["Spec"]).values if is_job(service) and not schedule_of(service) else {}
-        if values and has_completed(read_service(service)):
-            jobs[service["Spec"]["Name"]] = values
-    kept = {stack: kept_values(group) for stack, group in stacks.items() if stack}
+        if is_job(service) and not schedule_of(service) and has_completed(read_service(service)):
+            jobs[name] = history.state(name).values
     return {"kept": kept, "jobs": jobs, "services": [_summary(service) for service in services] if details else []}
 
 
@@ -41,5 +42,5 @@ def _summary(service: Document) -> Json:
         "is_job": is_job(service) or is_periodic(spec),
         "is_database": bool(files.databases or files.runs_server),
         "is_stopped": dig(spec, ("Mode", "Replicated", "Replicas")) == 0,
-        "labels": of_users(spec.get("Labels") or {}),
+        "labels": read_service(service).values["labels"],
     }

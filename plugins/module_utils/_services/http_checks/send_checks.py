@@ -14,7 +14,7 @@ from ..._base.core.table import Document, Json
 from ..._base.engine.client import Engine, argument_spec
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
-from ..._base.engine.releases import forget_releases, note_broken
+from ..._base.engine.releases import mark_verified, note_broken
 from .answers import Baseline
 from .check_results import CheckResults, RemoteCheck, Request, list_services
 from .model import check_labels, collect_checks, secrets_of
@@ -71,7 +71,7 @@ class SwarmChecks:
         answers = await_answers(sender, self._find_targets, self._before, request.seconds)
         verified = not self._remote_checks and not any(map(self._before.is_worse, answers))
         if verified and request.verifies:
-            forget_releases(self._engine, request.verifies)
+            mark_verified(self._engine, request.verifies)
         if request.broken:
             note_broken(self._engine, request.blamed, request.broken)
         warnings = self._checks.warnings if self._engine.on_this_host else [REMOTE]

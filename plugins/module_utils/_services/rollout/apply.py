@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import cache, partial
+from threading import Lock
 from time import monotonic
 from typing import Any
 
@@ -40,6 +41,7 @@ from ..spec.read_listeners import known_listeners
 from ..spec.suspended_ports import mesh_ports
 from ..spec.taken_ports import with_taken_ports
 from .apply_cutovers import Cutovers
+from .apply_history import Recording
 from .apply_ports import VirtualIP
 from .apply_update import Preparation
 from .apply_verification import Verification
@@ -61,7 +63,7 @@ from .plan import RequestedServices, Services, plan_services, updating
 from .port_change import PortChange
 from .read import ServiceList, tasks_held
 from .read_data import DataReader
-from .read_history import History
+from .read_history import Records
 from .read_options import failure_timeouts, options, planned_objects
 from .read_pulls import PullTests
 from .release import Release
@@ -69,6 +71,10 @@ from .service_progress import Progress, not_started, unfinished
 from .unverified import CHECK, before_releases
 
 __all__ = ["ServicesWork", "options"]
+
+
+def _changes_service(step: Step) -> bool:
+    return step.action in ("create", "update", "remove", CHECK) and step.item == f"service {step.name}"
 
 
 class ServicesWork(ManagerWork[Services]):
@@ -127,8 +133,10 @@ class ServicesWork(ManagerWork[Services]):
         self._cutovers = Cutovers(self.engine, module.params, self.watch.kept if self.watch else {})
         self._listeners = cache(partial(known_listeners, self.engine, module.params["_listeners"]))
         self.timeout_name = module.params["_timeout_name"]
-        self._verification = Verification(self.engine, module.params, items, self.watch.kept if self.watch else {})
-        self._history = History(entries)
+        self._verification = Verification(module.params, items, self.watch.kept if self.watch else {})
+        self._history = Recording(entries, module.params)
+        self._unrecorded: Sequence[Step] = ()
+        self._recording = Lock()
         self._data = DataReader(self.engine, module.params["_backups"])
         # in the plan for a new host, no Engine is installed yet
         api = getattr(self.engine, "services_api", client.SERVICES_API)
@@ -153,7 +161,8 @@ class ServicesWork(ManagerWork[Services]):
             return Services()
         self._read_at = monotonic()
         self.listed = ServiceList(self.engine)
-        self.requested, services = self._history.read(self.listed, self.requested)
+        records = Records(self.engine, self.listed, self.clock)
+        self.requested, services = self._history.read(self.listed, records, self.requested)
         self._ids.update({item.name: item.id for item in services.items})
         self._specs = {item.name: item.document["Spec"] for item in services.items}
         self._broken = services.broken
@@ -171,7 +180,7 @@ class ServicesWork(ManagerWork[Services]):
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
         services = replace(services, data=self._data.read(self.listed, present))
-        self._verification.read(self.listed, self.clock, has_lock=bool(self.updated or self.created))
+        self._verification.read(records)
         stuck = self.listed.stuck(self._requested(services), self.clock)
         services = replace(services, stuck=stuck, unverified=self._verification.recorded)
         return services if self.watch and self.watch.applied else replace(services, stale=self.listed.stale(defined, self._announced))
@@ -180,7 +189,7 @@ class ServicesWork(ManagerWork[Services]):
         self.requested = self._history.with_reruns(self.requested, found)
         plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
         plan = self._cutovers.planned(plan, self.listed)
-        plan = self._history.explained(plan, has_begun=bool(self.updated))
+        plan = self._history.explained(plan, found, has_begun=bool(self.updated))
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
         warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
         plan = replace(plan, warnings=() if self._module.params["_warned"] else warnings)
@@ -191,9 +200,9 @@ class ServicesWork(ManagerWork[Services]):
         changed.update(self.updated, self.created, self.rolled_back)
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
         names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] in ROLLBACKS]
-        ways_back = self._verification.ways_back()
-        rollbacks = found_paused(found.items, self._progress(names), ways_back)
         requested = [name for name in self._module.params["_roll_back"] if name not in self.rolled_back]
+        ways_back = self._verification.ways_back([*names, *requested])
+        rollbacks = found_paused(found.items, self._progress(names), ways_back)
         rollbacks += requested_rollbacks(found.items, self._progress(requested), requested, ways_back)
         steps = (*plan.steps, *self._cutovers.rollbacks(rollbacks, self.listed))
         released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
@@ -201,6 +210,7 @@ class ServicesWork(ManagerWork[Services]):
         if self._checking and not plan.problems:
             for step in plan.steps:
                 self.release.note(step)
+        self._unrecorded = (*plan.steps, *checks)
         return replace(plan, steps=(*steps, *checks))
 
     def _with_tested_images(self, plan: Plan[Services], listed: ServiceList) -> Plan[Services]:
@@ -237,11 +247,17 @@ class ServicesWork(ManagerWork[Services]):
         if isinstance(step.call, ContentRemoval):
             super().apply(step)
             return
+        if step.action == "rollback":
+            # the rollback matters more than its record
+            with suppress(SwarmError):
+                self._history.write([step], {})
+        elif _changes_service(step):
+            with self._recording:
+                self._write_records()
         if step.action == CHECK:
             self._resume(step)
             return
-        if step.action in ("create", "update") and step.name:
-            step = self._before_change(step)
+        step = self._labeled(step)
         if step.action == "rollback" and step.name not in (*self.updated, *self._module.params["_roll_back"]):
             self.waiting.note_paused(self._progress([step.name])[0])
         preparation = Preparation(self.engine, self.listed, self.requested.logins, self._credentials, self._ids, self._broken)
@@ -251,11 +267,10 @@ class ServicesWork(ManagerWork[Services]):
         else:
             super().apply(preparation.with_credentials(step_to_send))
         self.waiting.restart()
-        self._record(step)
+        self._note_applied(step)
 
     def _resume(self, step: Step) -> None:
         """Take over the unverified release of an earlier run."""
-        self._note_checks()
         self._verification.take_over(step.name)
         if step.impact:
             self.updated.append(step.name)
@@ -279,13 +294,27 @@ class ServicesWork(ManagerWork[Services]):
             return True
         return all(progress.done for progress in self._progress([name]))
 
-    def _before_change(self, step: Step) -> Step:
-        """Record the release before a service is created or updated. Return the step with the digest of its image."""
+    def _write_records(self) -> None:
+        """Record all steps of the plan before the first one. They run in parallel, and share records."""
+        steps = [self._labeled(step) for step in self._unrecorded if _changes_service(step)]
+        if not steps:
+            return
         self._tests_images = False
         answers = self._note_checks()
-        if not isinstance(step.call, NewCredentials):
-            self._verification.record(step, answers, self._runs(step.name))
-        step = self._history.recorded(step, self._verification.found_unverified)
+        unverified = {}
+        for step in steps:
+            release = self._verification.release_of(step, answers, self._runs(step.name))
+            if release and not isinstance(step.call, NewCredentials):
+                unverified[step.name] = release
+        self._history.write(steps, unverified)
+        self._verification.taken.extend(step.name for step in steps if step.name in unverified and step.action != CHECK)
+        self._unrecorded = ()
+
+    def _labeled(self, step: Step) -> Step:
+        """Return a step that creates or updates a service with our labels, such as the digest of its image."""
+        if step.action not in ("create", "update") or not step.name:
+            return step
+        step = self._history.labeled(step)
         old_spec = self._specs.get(step.name, {})
         # an entry without an image adds no label to the service of another client
         has_image = any(item.name == step.name and "image" in item.values for item in self.requested.items)
@@ -293,13 +322,11 @@ class ServicesWork(ManagerWork[Services]):
             return self._pulls.labeled(step, old_spec)
         return step
 
-    def _record(self, step: Step) -> None:
-        """Note an applied step."""
+    def _note_applied(self, step: Step) -> None:
         if step.action == "rollback":
             self.rolled_back.append(step.name)
         if step.action == "remove":
             self.removed.append(self._ids[step.name])
-            self._verification.forget([step.name])
         if step.action == "update" and step.impact:
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
@@ -360,7 +387,7 @@ class ServicesWork(ManagerWork[Services]):
         left += not_started(found.items, since, self.clock)
         if not left and not self._checking:
             self._cutovers.complete(self.listed)
-            self._verification.complete(names, self.clock)
+            self._verification.complete(names)
         return left
 
     @property
@@ -387,7 +414,7 @@ class ServicesWork(ManagerWork[Services]):
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
         policies = self._cutovers.policies(self.on_failure)
         steps, additions = plan_rollback(
-            found.items, self.waiting.found, policies, self.updated, self.created, self._verification.ways_back()
+            found.items, self.waiting.found, policies, self.updated, self.created, self._verification.ways_back(self.updated)
         )
         steps = self._cutovers.rollbacks(steps, self.listed, self.updated)
         returning = {step.name for step in steps}
@@ -406,7 +433,7 @@ class ServicesWork(ManagerWork[Services]):
         # the Engine can be the reason for the failure
         with suppress(SwarmError):
             rolled_back = {service.name: service for service in self._progress(self.rolled_back)}
-        results = self.waiting.results(self.engine, self.here, self._released, rolled_back, self._verification.docker_can_roll_back)
+        results = self.waiting.results(self.engine, self.here, self._released, rolled_back, self._verification.is_cli_rollback_safe)
         undone = self.waiting.undone(self._released)
         returned = [service.name for service in undone if service.updating.startswith("rollback")]
         failed = [service.name for service in undone]

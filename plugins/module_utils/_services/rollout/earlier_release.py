@@ -2,214 +2,202 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Turns the records of services into the entries that return them to the release before the last deploy."""
+"""Plans the playbook rollback. It returns to the release before the last deploy, finds it running, or refuses."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from typing import Any
+import copy
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from urllib.parse import unquote
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem, Step
-from ..._base.core.stack import IMAGE_LABEL, stack_of
-from ..._base.core.table import Document, Json, dig, get, read, write
-from ..._base.core.wording import value_text
+from ..._base.core.private import HIDDEN
+from ..._base.core.stack import stack_of
+from ..._base.core.table import Document, Json, differences, read
 from ..local_data.database_mounts import Files
 from ..secrets.model import CONFIG, SECRET, Named, names_by_id
+from ..secrets.use import references
+from ..spec.auto_pin import without_auto_pin
 from ..spec.completion import is_periodic
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from ..spec.schedule import schedule_of
-from .history import ROWS, Record, digest, last_deploy, members, record_of, result_of, shown_options, with_record
+from .fingerprints import changed_options, differing, places, release_options
+from .history import History
 from .plan import Services, updating
+from .problems import ports_of_several_services
 
-DEPLOY_AGAIN = "deploy the earlier release with the playbook stack or service"
+DEPLOY_AGAIN = "deploy the earlier release with the playbook stack or service, and set its variables of keep_env"
 
 
-@dataclass
 class Rollback:
-    """What the playbook rollback does. `values` has the earlier options of each service that returns, by its name."""
+    """What the playbook rollback does. `values` has the earlier options of each service that returns."""
 
-    values: dict[str, Json] = field(default_factory=dict)
-    problems: list[Problem] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)
+    def __init__(self, found: Services | None = None) -> None:
+        self._found = found or Services()
+        self._items = {item.name: item for item in self._found.items}
+        self.values: dict[str, Json] = {}
+        self._problems: list[Problem] = []
+        self._warnings: list[str] = []
 
-    def entry(self, item: Item, current: Mapping[str, Item]) -> Item:
+    def entry(self, item: Item) -> Item:
         """Return the requested item of a service. Its labels say to which stack it belongs."""
-        if item.name not in current:
+        if item.name not in self._items:
             return replace(item, state="absent")
-        return replace(item, state="present", values={"labels": current[item.name].values["labels"], **self.values.get(item.name, {})})
+        labels = self._items[item.name].values["labels"]
+        return replace(item, state="present", values={"labels": labels, **self.values.get(item.name, {})})
 
     def explained(self, plan: Plan[Services]) -> Plan[Services]:
         """Return the plan with the problems and warnings of the rollback."""
-        steps = tuple(map(self._worded, plan.steps))
-        problems = (*self.problems, *plan.problems)
-        return replace(plan, steps=steps, problems=problems, warnings=(*plan.warnings, *self.warnings))
+        if self._problems:
+            return replace(plan, steps=(), problems=tuple(self._problems))
+        return replace(plan, steps=tuple(map(self._worded, plan.steps)), warnings=(*plan.warnings, *self._warnings))
 
     def _worded(self, step: Step) -> Step:
         if step.action != "update" or step.name not in self.values:
             return step
         return replace(step, description=step.description.replace("update service", "roll back service", 1))
 
+    def _refuse(self, where: str, reason: str) -> None:
+        self._problems.append(Problem(where, reason, DEPLOY_AGAIN))
 
-def find_rollback(names: Sequence[str], found: Services, sources: Mapping[str, Sequence[Document]]) -> Rollback:
-    """Return the rollback of the named services. `sources` has the specs in which Docker still has earlier values, by service."""
-    rollback = Rollback()
-    documents = [item.document for item in found.items]
-    groups: dict[str, list[Item]] = {}
-    for item in found.items:
-        if item.name in names:
-            stack = stack_of(item.document)
-            groups.setdefault(f"stack {stack}" if stack else f"service {item.name}", []).append(item)
-    for subject, services in groups.items():
-        group = members(services[0].document, documents)
-        last = last_deploy(group)
-        if not last.number:
-            reason = "no update is recorded, so its earlier release is not known. Versions before 1.6.0 and the docker CLI record none"
-            rollback.problems.append(Problem(subject, reason, DEPLOY_AGAIN))
-            continue
-        deployed = [service for service in group if last.includes(record_of(service["Spec"]))]
-        returning = [item for item in services if item.document in deployed and record_of(item.document["Spec"]).options]
-        handled = []
-        for item in returning:
-            if not schedule_of(item.document):
-                _add_service(rollback, item, found, sources.get(item.name, ()))
-                handled.append(item.name)
-            elif _add_scheduled_job(rollback, item, found, sources.get(item.name, ())):
-                handled.append(item.name)
-        staying = [service for service in deployed if service["Spec"]["Name"] not in handled]
-        if handled:
-            rollback.warnings += [_why_it_stays(service) for service in staying]
+    def add(self, subject: str, history: History, names: Sequence[str]) -> None:
+        """Add the named services of a stack, or a lone service."""
+        members = history.record.services
+        if not members:
+            self._refuse(subject, "no update is recorded. Versions before 1.6.0 and the docker CLI record none")
+            return
+        returned = [name for name in members if history.runs(name, members[name].before)]
+        changed = [name for name in history.services if history.member(name).before and name not in returned]
+        for name in names:
+            reason = ""
+            if not history.runs(name, history.state(name)):
+                reason = "it has changed since the last deploy, as with the docker CLI, so its earlier release is not known"
+            elif name in changed:
+                reason = self._add_service(history, name)
+            # a job must not prevent the rollback of the services
+            if reason and not is_job(history.services[name]):
+                self._refuse(f"service {name}", reason)
+        if self._problems:
+            return
+        created = [name for name in history.services if history.member(name).is_created]
+        removed = [name for name in members if name not in history.services and not members[name].is_created]
+        self._warnings += [_why_it_stays(history, name) for name in (*changed, *created) if name not in self.values]
+        self._warnings += [f"service {name}: it was removed, and only a deploy creates it again." for name in removed]
+        has_returned = history.record.is_open or set(names).intersection(returned)
+        if set(names).intersection(self.values):
+            self._refuse_taken_ports(names)
+        elif has_returned and (history.record.is_rolled_back or not removed) and not set(names) <= {*changed, *created}:
+            images = ", ".join(f"{name} has {image_of(history.spec(name))}" for name in names)
+            self._warnings.insert(0, f"{subject}: the release before its last deploy already runs ({images}).")
         else:
-            rollback.warnings.append(f"{subject}: nothing is rolled back, because {_why_nothing(group, staying, last)}.")
-    return rollback
+            effects = {"changed": changed, "created": created, "removed": removed}
+            done = "; ".join(f"{verb} {', '.join(sorted(found))}" for verb, found in effects.items() if found)
+            self._refuse(subject, f"a rollback of {', '.join(names)} cannot undo its last deploy, which {done or 'left them as they are'}")
+
+    def _add_service(self, history: History, name: str) -> str:
+        """Add the earlier options of a service, or return why it cannot have them."""
+        service = self._items[name]
+        target = history.spec_before(name)
+        if target is None:
+            lost = [path.rpartition(".")[2].lower() for path, value in places(history.member(name).patch).items() if value == HIDDEN]
+            options = ", ".join(lost) or "an option"
+            return f"Docker no longer has the earlier value of {options}, which is not recorded because it can be a secret"
+        for password in _changed_passwords(service, target, self._found.items):
+            return f"its last release has changed {password}. The database keeps the new password, so the earlier release needs it, too"
+        named = copy.deepcopy(without_auto_pin(target))
+        for noun, objects in self._found.contents.items():
+            by_id = names_by_id(objects)
+            planner_names = {content.name: by_id[content.id] for content in objects}
+            key = f"{noun.capitalize()}Name"
+            for reference in named["TaskTemplate"]["ContainerSpec"].get(f"{noun.capitalize()}s") or ():
+                if reference[key] not in planner_names:
+                    return f"its earlier release needs the removed {noun} {reference[key]}"
+                reference[key] = planner_names[reference[key]]
+        earlier = read(SERVICE, {"Spec": named})
+        values = {option: earlier[option] for option in changed_options(history.spec(name), target)}
+        if service.values["pinned"] is True or earlier["pinned"]:
+            values.pop("placement.constraints", None)
+        if schedule_of(service.document):
+            # without the label of the schedule, the update would start the job
+            values.pop("labels", None)
+            # an entry with an image would get the default of such jobs
+            values.setdefault("restart_policy.condition", service.values["restart_policy.condition"])
+            if updating(service):
+                return "it is running"
+        if differences(SERVICE, values, service.values):
+            self.values[name] = values
+            self._warnings += _inventory_advice(history, name, target)
+        return ""
+
+    def _refuse_taken_ports(self, names: Sequence[str]) -> None:
+        """Refuse to return to a port that a service which stays has now."""
+        after = {name: replace(item, values={**item.values, **self.values.get(name, {})}) for name, item in self._items.items()}
+        returning = {name: after[name] for name in names if "publish" in self.values.get(name, ())}
+        for other in sorted(set(after).difference(self.values)):
+            fix = f"remove {other} first with `docker service rm {other}`, or deploy the earlier release with `prune: true`"
+            self._problems += [replace(problem, fix=fix) for problem in ports_of_several_services({**returning, other: after[other]}, ())]
 
 
-def _why_it_stays(service: Document) -> str:
-    name = service["Spec"]["Name"]
+def _why_it_stays(history: History, name: str) -> str:
+    service = history.services[name]
     if schedule_of(service) or is_periodic(service["Spec"]):
         return f"job {name}: its next runs still use the last release, until site or a deploy updates it."
     if is_job(service):
         return f"job {name}: it does not run again, and what it has done is not undone."
-    if record_of(service["Spec"]).options:
-        return f"service {name}: it stays on the last release. To roll back all services together, use -e stack={stack_of(service)}."
-    return f"service {name}: it stays, because it has no earlier release."
+    if history.member(name).is_created:
+        return f"service {name}: it stays, because it has no earlier release."
+    return f"service {name}: it stays on the last release. To roll back all services together, use -e stack={stack_of(service)}."
 
 
-def _why_nothing(group: Sequence[Document], staying: Sequence[Document], last: Record) -> str:
-    has_returned = any(record_of(service.get("PreviousSpec")).number > record_of(service["Spec"]).number for service in group)
-    if last.is_rolled_back or has_returned or not staying:
-        return f"its last deploy is already rolled back. To go further back, {DEPLOY_AGAIN}"
-    names = ", ".join(sorted(service["Spec"]["Name"] for service in staying))
-    changes = f"created services, undone a failed deploy, or changed jobs or other services ({names})"
-    return f"its last deploy has only {changes}. To go further back, {DEPLOY_AGAIN}"
-
-
-def _add_scheduled_job(rollback: Rollback, job: Item, found: Services, sources: Sequence[Document]) -> bool:
-    """Add a job with a schedule, and return whether it can return. It must neither delay nor prevent the rollback of the services."""
-    if updating(job):
-        return False
-    own = Rollback()
-    _add_service(own, job, found, sources)
-    # the labels have the schedule. Without it, the update would start the job
-    values = {option: value for option, value in own.values.get(job.name, {}).items() if option != "labels"}
-    if not values:
-        return False
-    # an entry with an image and without a restart policy would get the default of such jobs
-    rollback.values[job.name] = {"restart_policy.condition": job.values["restart_policy.condition"], **values}
-    rollback.warnings += own.warnings
-    return True
-
-
-def _add_service(rollback: Rollback, service: Item, found: Services, sources: Sequence[Document]) -> None:
-    where = f"service {service.name}"
-    record = record_of(service.document["Spec"])
-    if result_of(service.document["Spec"], record.options) != record.result:
-        reason = f"another client has changed an option of its last release since then ({', '.join(record.options)})"
-        rollback.problems.append(Problem(where, reason, DEPLOY_AGAIN))
-        return
-    earlier = {**record.earlier, **_private_values(record, sources)}
-    lost = [option for option in record.options if option not in earlier]
-    if lost:
-        reason = f"Docker no longer has the earlier value of {', '.join(lost)}, which is not recorded because it can be a secret"
-        rollback.problems.append(Problem(where, reason, DEPLOY_AGAIN))
-        return
-    password = _changed_password(service, earlier, found)
-    if password:
-        reason = f"its last release has changed {password}, and a database does not return to an earlier password"
-        rollback.problems.append(Problem(where, reason, f"{DEPLOY_AGAIN}, and with the password that the database has now"))
-        return
-    for family in (SECRET, CONFIG):
-        objects = found.contents.get(family.noun, ())
-        names = names_by_id(objects)
-        planner_names = {content.name: names[content.id] for content in objects}
-        files = earlier.get(family.plural) or ()
-        removed = [file["source"] for file in files if file["source"] not in planner_names]
-        if removed:
-            rollback.problems.append(Problem(where, f"its earlier release needs the removed {family.noun} {removed[0]}", DEPLOY_AGAIN))
-            return
-        if files:
-            earlier[family.plural] = [{**file, "source": planner_names[file["source"]]} for file in files]
-    rollback.values[service.name] = {option: _canonical(option, value) for option, value in earlier.items()}
-    rollback.warnings += _inventory_advice(where, record, earlier)
-
-
-def _changed_password(service: Item, earlier: Mapping[str, Any], found: Services) -> str:
-    """Describe a secret or a variable of a database that the rollback of this service would give an earlier value; "" if there is none."""
-    databases = [item for item in found.items if Files(item.document["Spec"]).databases]
-    earlier_secrets = {file.get("target"): file["source"] for file in earlier.get("secrets") or ()}
-    for target, secret in _secrets_of(service).items():
-        users = [database.name for database in databases if secret in _secrets_of(database).values()]
-        if users and earlier_secrets.get(target, secret) != secret:
-            return f"the secret {secret} of the database {users[0]}"
-    if service in databases:
-        env = shown_options(service.values, ["env"])["env"] or {}
-        for name, value in (earlier.get("env") or {}).items():
-            if name.endswith("PASSWORD") and env.get(name, value) != value:
-                return f"the variable {name}"
-    return ""
-
-
-def _secrets_of(service: Item) -> dict[str, str]:
-    """Return the names of the secret objects of a service, by their file."""
-    references = dig(service.document, ("Spec", "TaskTemplate", "ContainerSpec", "Secrets")) or ()
-    return {dig(reference, ("File", "Name")): reference["SecretName"] for reference in references}
-
-
-def _canonical(option: str, value: Any) -> Any:
-    """Return a recorded value as the planner takes it. Entries such as mounts get their defaults, or these would be unmanaged."""
-    if value is None:
-        return None
-    row = ROWS[option]
-    parsed = row.kind.parse(value)
-    return get(row, write((row,), {option: parsed}, {})) if row.kind.rows else parsed
-
-
-def _private_values(record: Record, sources: Sequence[Document]) -> Json:
-    """Return the earlier values that the record has only a digest of, as far as Docker has them."""
-    values: dict[str, Any] = {}
-    for spec in sources:
-        for option, value in shown_options(read(SERVICE, {"Spec": spec}), record.private).items():
-            if digest(value) == record.private[option]:
-                values.setdefault(option, value)
-    return values
-
-
-def _inventory_advice(where: str, record: Record, earlier: Mapping[str, Any]) -> list[str]:
-    """Return what the inventory needs so that the next run keeps the rollback. Variables of `keep_env` return with the service."""
-    returning = [value for name, value in record.values_before.items() if value and value != record.values.get(name)]
-    needed = []
-    for option, value in earlier.items():
-        if isinstance(value, str) and any(kept in value for kept in returning):
+def _changed_passwords(service: Item, target: Document, services: Sequence[Item]) -> Iterator[str]:
+    """Describe each place in which a service has the password of a database now, and `target` another one."""
+    spec = service.document["Spec"]
+    networks = {network["name"] for network in service.values["networks"]}
+    passwords: set[str] = set()
+    for database in services:
+        if not Files(database.document["Spec"]).databases:
             continue
-        if option == "image":
-            needed.append(f"image {value_text(value, option)}")
-        else:
-            needed.append(f"the earlier {option}")
+        for file, secret in _secrets_of(spec).items():
+            if secret in _secrets_of(database.document["Spec"]).values() and _secrets_of(target).get(file, secret) != secret:
+                yield f"the secret {secret} of the database {database.name}"
+        is_near = networks.intersection(network["name"] for network in database.values["networks"])
+        if is_near or stack_of(database.document) == stack_of(service.document):
+            env = release_options(database.document["Spec"]).get("env", {})
+            passwords.update(value for name, value in env.items() if value and name.endswith("PASSWORD"))
+
+    def count(value: object) -> int:
+        # the password can be a part of a URL or of a command
+        text = f"{value} {unquote(str(value))}"
+        return sum(len(re.findall(rf"(?<![\w-]){re.escape(password)}(?![\w-])", text)) for password in passwords)
+
+    now = places(release_options(spec))
+    for place, value in places(release_options(target)).items():
+        if place.startswith(("env.", "command", "args")) and place in now and count(now[place]) > count(value):
+            yield f"the password of a database in {place}"
+
+
+def _secrets_of(spec: Document) -> dict[str, str]:
+    """Return the names of the secret objects of a service, by their file."""
+    return {reference["File"]["Name"]: reference["SecretName"] for reference in references(spec, SECRET.noun)}
+
+
+def _inventory_advice(history: History, name: str, target: Document) -> list[str]:
+    """Return what the inventory needs so that the next run keeps the rollback."""
+    member = history.member(name)
+    changed = differing(places(release_options(target)), places(release_options(history.spec(name))))
+    # the variables of `keep_env` return with the service
+    if member.before and member.before.values != member.after.values:
+        changed = [place for place in changed if place not in member.after.places]
+    needed = [f"image {image_of(target)!r}" if place == "image" else f"the earlier {place}" for place in changed]
     if not needed:
         return []
-    return [f"{where}: the next site or deploy undoes this rollback, unless the inventory or the Compose file has {', '.join(needed)}."]
+    return [
+        f"service {name}: the next site or deploy undoes this rollback, unless the inventory or the Compose file has {', '.join(needed)}."
+    ]
 
 
 def with_old_contents(found: Services) -> Services:
@@ -222,14 +210,3 @@ def with_old_contents(found: Services) -> Services:
         return {**every_object, **newest}
 
     return replace(found, secrets=named(SECRET.noun, found.secrets), configs=named(CONFIG.noun, found.configs))
-
-
-def rolled_back_spec(spec: Document) -> Json:
-    """Return the spec of a rollback with its record, which has no earlier release. So a second rollback changes nothing."""
-    record = record_of(spec)
-    values = {name: record.values_before.get(name) for name in record.used}
-    recorded = with_record(spec, Record(record.number, is_rolled_back=True, values=values, used=record.used, since=record.since))
-    # `docker stack deploy` keeps the image of a service if this label has the one of its file
-    if IMAGE_LABEL in recorded["Labels"] and "image" in record.earlier:
-        recorded["Labels"][IMAGE_LABEL] = image_of(spec)
-    return recorded

@@ -2,234 +2,222 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a service remembers of its last release, for the playbook rollback and for `keep_env`.
+"""The record of the last deploy of a stack or a lone service.
 
-The record is a label, written in the same update as the release. So it belongs to this spec: a rollback by Docker returns to the
-earlier record, a restart or a scale keeps it, and it ends with the service. Of a value that can be a secret, it has only a short digest.
+A run writes it before its updates. It does not say which of them were applied or rolled back:
+the fingerprint of each service shows that, and also that another client has changed it.
 """
 
 from __future__ import annotations
 
-import hashlib
-import json
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, field, fields, replace
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields, replace
+from functools import cached_property
 from typing import Any
 
-from ..._base.core.formats import read_json, write_json
-from ..._base.core.item import OUR_LABELS
-from ..._base.core.private import hide
-from ..._base.core.stack import stack_of
-from ..._base.core.table import Document, Json, Values, dig, read
-from ..spec.local_data import AWAITS_LABEL
-from ..spec.model import SERVICE
-
-LABEL = OUR_LABELS + "last-release"
-ROWS = {row.option: row for row in SERVICE}
-NO_RELEASE = ("mode", "replicas", "total_completions", "max_concurrent", "pinned", "team", "placement.platforms")
-"""A change of these options is no release, and a rollback leaves them as they are."""
-WITH_PASSWORDS = ("env", "command", "args", "healthcheck")
-"""Options that users put passwords into, besides those that the output hides."""
+from ..._base.core.table import Document
+from .fingerprints import Earlier, changed_options, patch_to, patched, places, release_options
+from .unverified import Unverified, is_older, is_unfinished
 
 
 @dataclass(frozen=True)
 class Deploy:
-    """What the controller knows about the deploy of a stack. It is the option `_deploy` of each of its services."""
+    """The variables of `keep_env` for one service, in its option `_deploy`."""
 
-    id: str = ""
-    """The same for all waves, and for a run that repeats an interrupted one."""
     values: Mapping[str, str] = field(default_factory=dict)
-    """The variables of `keep_env`."""
+    places: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """Where the service uses each variable, such as "image" or "env.TAG"."""
     used: Sequence[str] = ()
-    """Those of them that this service uses."""
+    """The variables that the stack keeps for this service."""
     inherited: Sequence[str] = ()
-    """Those of them that the run has not set."""
+    """The variables that the run has not set."""
     rerun: Mapping[str, Any] = field(default_factory=dict)
-    """Of a job that keeps a release which was rolled back: the options that it gets if it must run again anyway."""
+    """Of a job whose release was rolled back: the options that it gets if it must run again anyway."""
+
+
+@dataclass(frozen=True)
+class State:
+    """One release of a service, with its `Deploy`. `places` has a digest of each place."""
+
+    fingerprints: Sequence[str] = ()
+    values: Mapping[str, str] = field(default_factory=dict)
+    used: Sequence[str] = ()
+    places: Mapping[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Member:
+    """What the deploy did to a service. Only an updated one has `before`, to which `patch` leads."""
+
+    after: State = State()
+    before: State | None = None
+    patch: Document = field(default_factory=dict)
+    attempt: State | None = None
+    """The unfinished deploy that `after` replaces."""
+    is_created: bool = False
+
+    @property
+    def states(self) -> list[State]:
+        """The releases that the service can have."""
+        return [state for state in (self.after, self.before, self.attempt) if state]
 
 
 @dataclass(frozen=True)
 class Record:
-    """The last release of a service. The services that one deploy of a stack has changed have the same `number`."""
+    """The last deploy. `is_open` says that its later waves have not begun."""
 
-    number: int = 0
-    deploy: str = ""
+    stack: str = ""
+    services: Mapping[str, Member] = field(default_factory=dict)
+    values_before: Mapping[str, str] = field(default_factory=dict)
+    unverified: Mapping[str, Unverified] = field(default_factory=dict)
+    is_open: bool = False
     is_rolled_back: bool = False
-    earlier: Mapping[str, Any] = field(default_factory=dict)
-    """The options that the release has changed, with their values before it."""
-    private: Mapping[str, str] = field(default_factory=dict)
-    """The same for those that can have a secret, each with the digest of its value."""
-    result: str = ""
-    """The digest of all these options after the release."""
-    values: Mapping[str, str | None] = field(default_factory=dict)
-    """The variables of `keep_env`. None stands for the value of the inventory."""
-    values_before: Mapping[str, str | None] = field(default_factory=dict)
-    used: Sequence[str] = ()
-    since: int = 0
-    """The number of the first deploy of the release, if deploys before this one have failed or were canceled."""
-
-    @property
-    def options(self) -> list[str]:
-        """The options that the release has changed."""
-        return sorted({*self.earlier, *self.private})
-
-    def includes(self, other: Record) -> bool:
-        """Return whether another record is of the same release, and no rollback has undone it."""
-        return (self.since or self.number) <= other.number <= self.number and not other.is_rolled_back
+    time: str = ""
 
 
-def record_of(spec: Document | None) -> Record:
-    """Return the record in a spec; an empty one if it has none. Raises SwarmError for a newer format."""
-    text = dig(spec, ("Labels", LABEL))
-    if not text:
-        return Record()
-    try:
-        content = read_json("last-release", text, f"service {dig(spec, ('Name',))}, label {LABEL}")
-    except ValueError:
-        return Record()
-    return Record(**{part.name: content[part.name] for part in fields(Record) if part.name in content})
+def parse_record(content: Document) -> Record:
+    """Parse a stored record."""
+    services = {}
+    for name, member in content.get("services", {}).items():
+        states = {key: _parsed(State, member.get(key)) for key in ("after", "before", "attempt")}
+        services[name] = _parsed(Member, {**member, **states})
+    unverified = {}
+    for name, release in content.get("unverified", {}).items():
+        unverified[name] = _parsed(Unverified, {**release, "earlier": _parsed(Earlier, release.get("earlier"))})
+    record: Record = _parsed(Record, {**content, "services": services, "unverified": unverified})
+    return record
 
 
-def with_record(spec: Document, record: Record) -> Json:
-    """Return the spec with this record."""
-    content = {name: value for name, value in asdict(record).items() if value}
-    return {**spec, "Labels": {**(spec.get("Labels") or {}), LABEL: write_json("last-release", content)}}
+def _parsed(kind: Any, content: Document | None) -> Any:
+    if content is None:
+        return None
+    return kind(**{part.name: content[part.name] for part in fields(kind) if part.name in content})
 
 
-def digest(value: Any) -> str:
-    """Return a text that tells two values apart, and is too short to confirm the guess of a password."""
-    return hashlib.sha256(json.dumps(value, sort_keys=True, default=str).encode()).hexdigest()[:4]
+@dataclass(frozen=True)
+class History:
+    """A record beside its `services` as they are now, by name."""
 
+    record: Record
+    services: Mapping[str, Document]
+    digest: Callable[[Any], str]
+    sources: Callable[[str], Iterable[Document]]
+    """Yields the specs in which Docker can still have earlier private values of a service."""
+    clock: float | None = None
 
-def shown_options(values: Values, options: Iterable[str]) -> Json:
-    """Return some of the canonical values of a service, as users write them."""
-    return {option: None if values[option] is None else ROWS[option].kind.show(values[option]) for option in options}
+    def spec(self, name: str) -> Document:
+        """Return the current spec of a service."""
+        return dict(self.services[name]["Spec"])
 
+    def fingerprint(self, spec: Document) -> str:
+        """Return the fingerprint of a spec. A restart, a scale and our own labels do not change it."""
+        return self.digest(release_options(spec))
 
-def members(service: Document, services: Iterable[Document]) -> list[Document]:
-    """Return the services that are deployed together with one: those of its stack, or itself."""
-    stack = stack_of(service)
-    if stack:
-        return [other for other in services if stack_of(other) == stack]
-    return [service]
+    def member(self, name: str) -> Member:
+        """Return what the deploy did to a service."""
+        return self.record.services.get(name, Member())
 
+    def runs(self, name: str, state: State | None) -> bool:
+        """Return whether a service has this release now."""
+        if state is None or name not in self.services:
+            return False
+        return self.fingerprint(self.spec(name)) in state.fingerprints
 
-def last_deploy(services: Iterable[Document]) -> Record:
-    """Return a record of the last deploy of these services. After an automatic rollback, only the previous specs have one."""
-    records = [record_of(service.get(spec)) for service in services for spec in ("Spec", "PreviousSpec")]
-    return max(records, key=_age, default=Record())
+    def state(self, name: str) -> State:
+        """Return the release that a service has; our last one if another client has changed it."""
+        member = self.member(name)
+        return next((state for state in member.states if self.runs(name, state)), member.after)
 
+    def restored(self, name: str, earlier: Earlier | None) -> Document | None:
+        """Return an earlier spec; None if Docker no longer has its private values."""
+        if earlier is None:
+            return None
+        specs = (patched(self.spec(name), earlier.patch, source) for source in self.sources(name))
+        return next((spec for spec in specs if self.fingerprint(spec) == earlier.fingerprint), None)
 
-def _age(record: Record) -> tuple[int, bool]:
-    return record.number, record.is_rolled_back
+    def spec_before(self, name: str) -> Document | None:
+        """Return the spec of a service before the deploy, if it is known."""
+        member = self.member(name)
+        if member.before is None:
+            return None
+        return self.restored(name, Earlier(member.before.fingerprints[0], member.patch))
 
+    @cached_property
+    def kept_values(self) -> dict[str, str]:
+        """The variables of `keep_env`. A new value counts once all its users have it."""
+        found: dict[str, set[str | None]] = {}
+        for state in map(self.state, self.services):
+            for variable in state.used:
+                found.setdefault(variable, set()).add(state.values.get(variable))
+        kept = {}
+        for variable, values in found.items():
+            value = values.pop() if len(values) == 1 else self.record.values_before.get(variable)
+            if value is not None:
+                kept[variable] = value
+        return kept
 
-def kept_values(services: Iterable[Document]) -> dict[str, str]:
-    """Return the variables of `keep_env` of one stack. Of the services that use one, that with the newest release counts."""
-    values: dict[str, str | None] = {}
-    for record in sorted((record_of(service["Spec"]) for service in services), key=_age):
-        values.update({name: record.values.get(name) for name in record.used})
-    return {name: value for name, value in values.items() if value is not None}
+    def why_stale(self, name: str) -> str:
+        """Return why the unverified release of a service no longer counts; "" if it counts."""
+        release = self.record.unverified[name]
+        if is_older(release.time, self.clock):
+            return "it is older than a day"
+        known = release.fingerprints or self.member(name).after.fingerprints
+        return "the service has changed since" if known and not self.runs(name, State(known)) else ""
 
+    def is_unfinished(self, changing: Collection[str]) -> bool:
+        """Return whether the deploy failed or was canceled. The next one then continues its record."""
+        if self.record.is_rolled_back:
+            return False
+        if self.record.is_open or any(map(self._has_failed, self.services)):
+            return True
+        members = self.record.services
+        missing = [name for name in changing if name not in self.services and self.member(name).is_created]
+        behind = [name for name in members if self.state(name) is not members[name].after]
+        return bool(missing or behind) and not is_older(self.record.time, self.clock)
 
-def changed_options(before: Document, after: Document) -> list[str]:
-    """Return the options in which two specs differ as releases."""
-    old = read(SERVICE, {"Spec": before})
-    new = read(SERVICE, {"Spec": after})
-    changed = []
-    for option, row in ROWS.items():
-        if option in NO_RELEASE or old[option] == new[option]:
-            continue
-        # the constraints of a pinned service say where its data is
-        if option == "placement.constraints" and (old["pinned"] or new["pinned"]):
-            continue
-        if old[option] is None or new[option] is None or not row.kind.same(old[option], new[option]):
-            changed.append(option)
-    return changed
+    def _has_failed(self, name: str) -> bool:
+        """Return whether the update of a service has not passed. That of a restart does not count."""
+        service = self.services[name]
+        if name in self.record.unverified and not self.why_stale(name):
+            earlier = self.record.unverified[name].earlier
+            return earlier is None or earlier.fingerprint != self.fingerprint(service["Spec"])
+        if not is_unfinished(service) or not self.runs(name, self.member(name).after):
+            return False
+        return bool(changed_options(service.get("PreviousSpec") or service["Spec"], service["Spec"]))
 
+    def begun(self, continues: bool) -> History:
+        """Return the history at the start of a deploy, which accepts each service as it is."""
+        record = self.record
+        if not continues:
+            record = Record(values_before=self.kept_values, unverified=record.unverified)
+        members = dict(record.services)
+        for name in self.services:
+            state = self.state(name)
+            if continues and self.runs(name, state):
+                members[name] = replace(members[name], after=state)
+                continue
+            used = [variable for variable in state.used if variable in state.values]
+            members[name] = Member(replace(state, fingerprints=[self.fingerprint(self.spec(name))], used=used))
+        return replace(self, record=replace(record, services=members, time=""))
 
-def recorded_spec(
-    before: Document | None, after: Document, deploy: Deploy | None, group: Sequence[Document], unverified: Mapping[str, Document | None]
-) -> Document:
-    """Return the spec of an update or a creation with its record. `group` has the `members` of the service before the step.
-
-    `unverified` has the last working spec of each service whose release no run has verified. A rollback must not return to such a release,
-    so it becomes a part of the new one.
-    """
-    if before is None and deploy is None:
-        return after
-    own = record_of(before)
-    deploy = deploy or Deploy(values=kept_values(group), used=own.used)
-    # a service that waits for its data has not run yet
-    is_first = before is None or AWAITS_LABEL in (before.get("Labels") or {})
-    options = [] if before is None or is_first else changed_options(before, after)
-    has_new_values = any(own.values.get(name) != deploy.values.get(name) for name in deploy.used)
-    if not (is_first or options or has_new_values):
-        return after
-
-    last = last_deploy(group)
-    continues = bool(deploy.id) and last.deploy == deploy.id and not last.is_rolled_back
-    if continues and own.number == last.number and not has_new_values:
-        # the run only repairs what another client has changed
-        return after
-    record = Record(last.number + 1, deploy.id, values=deploy.values, values_before=kept_values(group), used=deploy.used)
-    if continues:
-        record = replace(record, number=last.number, values_before=last.values_before, since=last.since)
-    elif _is_unverified(last, group, unverified):
-        record = replace(record, values_before=last.values_before, since=last.since or last.number)
-    has_never_worked = after["Name"] in unverified and unverified[after["Name"]] is None
-    if before is None or is_first or has_never_worked:
-        return with_record(after, record)
-
-    record = _with_earlier_values(record, before, options)
-    if record.since and record.includes(own) and result_of(before, own.options) == own.result:
-        record = _with_failed_deploy(record, own, after)
-    if record.options:
-        record = replace(record, result=result_of(after, record.options))
-    return with_record(after, record)
-
-
-def _is_unverified(last: Record, group: Sequence[Document], unverified: Mapping[str, Document | None]) -> bool:
-    """Return whether the last deploy has not passed. A failed restart or scale does not count, since it leaves the record as it is."""
-    for service in group:
-        name = service["Spec"]["Name"]
-        record = record_of(service["Spec"])
-        if name in unverified and last.includes(record) and record != record_of(unverified[name]):
-            return not last.is_rolled_back
-    return False
-
-
-def _with_earlier_values(record: Record, before: Document, options: Sequence[str]) -> Record:
-    earlier = {}
-    private = {}
-    for option, value in shown_options(read(SERVICE, {"Spec": before}), options).items():
-        if _can_be_secret(option, value):
-            private[option] = digest(value)
-        else:
-            earlier[option] = value
-    return replace(record, earlier=earlier, private=private)
-
-
-def _with_failed_deploy(record: Record, failed: Record, after: Document) -> Record:
-    """Return the record with the values before a failed deploy, except for the options that now have these values again."""
-    earlier = {option: value for option, value in record.earlier.items() if option not in failed.options}
-    private = {option: value for option, value in record.private.items() if option not in failed.options}
-    now = shown_options(read(SERVICE, {"Spec": after}), failed.options)
-    earlier.update({option: value for option, value in failed.earlier.items() if value != now[option]})
-    private.update({option: value for option, value in failed.private.items() if value != digest(now[option])})
-    return replace(record, earlier=earlier, private=private)
-
-
-def result_of(spec: Document, options: Sequence[str]) -> str:
-    """Return the digest of some options. It is the same for the spec that is sent, and for the one that the Engine returns."""
-    values = read(SERVICE, {"Spec": spec})
-    # the Engine fills in the default propagation of a bind mount
-    values["mounts"] = tuple({**mount, "bind_options.propagation": ""} for mount in values["mounts"] or ())
-    return digest(shown_options(values, options))
-
-
-def _can_be_secret(option: str, value: Any) -> bool:
-    if not value:
-        return False
-    named = {option.rpartition(".")[2]: value}
-    return option.partition(".")[0] in WITH_PASSWORDS or json.dumps(hide(named)) != json.dumps(named)
+    def deployed(self, name: str, spec: Document, deploy: Deploy | None, is_new: bool) -> Member:
+        """Return the member for a service that the deploy which has `begun` gives this spec."""
+        member = self.member(name)
+        after = replace(member.after, fingerprints=[self.fingerprint(spec)])
+        if deploy:
+            inserted = places(release_options(spec))
+            digests = {place: self.digest(inserted.get(place)) for paths in deploy.places.values() for place in paths}
+            values = {variable: deploy.values[variable] for variable in deploy.places}
+            after = State(after.fingerprints, values, deploy.used, digests)
+        if is_new:
+            return Member(after, is_created=True)
+        if self.runs(name, after):
+            return replace(member, after=after)
+        if member.is_created:
+            return replace(member, after=after, attempt=member.after)
+        before = member.before or member.after
+        # after a rollback, a variable that is new in this deploy is not kept
+        before = replace(before, used=sorted({*before.used, *after.used}))
+        target = self.spec_before(name) if member.before else self.spec(name)
+        patch = patch_to(target, self.spec(name), spec) if target else member.patch
+        return Member(after, before, patch, member.after if member.before else None)

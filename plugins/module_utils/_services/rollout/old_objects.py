@@ -19,7 +19,7 @@ from ..._base.core.table import Document, dig
 from ..secrets.model import CONFIG, SECRET, Family, generations
 from ..secrets.use import CAN_ROLL_BACK, used_with_previous
 from ..spec.model import is_job
-from .history import changed_options
+from .fingerprints import changed_options
 
 
 @dataclass(frozen=True)

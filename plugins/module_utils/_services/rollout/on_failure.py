@@ -81,7 +81,7 @@ def plan_rollback(
             if _can_return(service, ways_back):
                 steps.append(_roll_back(service, progress, ways_back))
             else:
-                explanations.append(f"Service {progress.name} is not rolled back, because its previous version did not work either")
+                explanations.append(f"Service {progress.name} is not rolled back, because Docker has no version of it that worked")
         elif policy in ROLLBACKS and progress.name in created:
             explanations.append(f"Service {progress.name} is new, so there is no previous version for a rollback")
         elif policy == "pause" and progress.name in updated and progress.updating != "paused":

@@ -2,98 +2,90 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Connects the records of releases with the module `services`."""
+"""Reads the records of deploys, each only when a run needs it."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
-from ..._base.core.item import Item
-from ..._base.core.plan import Plan, Problem, Step
-from ..._base.core.stack import stack_of
-from ..._base.core.table import Document, parse
-from ..spec.model import SERVICE
-from .earlier_release import Rollback, find_rollback, rolled_back_spec, with_old_contents
-from .history import Deploy, kept_values, members, record_of, recorded_spec
-from .plan import RequestedServices, Services, plan_services
+from ..._base.core.table import Document
+from ..._base.engine.client import Engine
+from ..._base.engine.releases import ReleaseConfigs, subject_of
+from ..spec.model import named_networks
+from ..spec.suspended_ports import restore_ports
+from .fingerprints import keyed_digest
+from .history import History, parse_record
+from .old_records import old_unverified, record_of_labels
 from .read import ServiceList
 
 
-class History:
-    """The releases of the services in the options of the module."""
+class Records:
+    """The records of a swarm, and its `services` by name, at one point in time."""
 
-    def __init__(self, entries: Sequence[Mapping[str, Any]]) -> None:
-        self._deploys = {entry["name"]: Deploy(**entry["_deploy"]) for entry in entries if entry["_deploy"]}
-        self._returning = [entry["name"] for entry in entries if entry["_earlier_release"]]
-        self._reruns = {}
-        for entry in entries:
-            deploy = self._deploys.get(entry["name"])
-            if deploy and deploy.rerun:
-                self._reruns[entry["name"]] = {**entry, **deploy.rerun}
-        self._rollback = Rollback()
-        self._services: dict[str, Document] = {}
+    def __init__(self, engine: Engine, listed: ServiceList, clock: float | None = None) -> None:
+        self._engine = engine
+        self._listed = listed
+        self.clock = clock
+        self.services: dict[str, Document] = {}
+        self.groups: dict[str, dict[str, Document]] = {}
+        for service in listed.documents:
+            name = service["Spec"]["Name"]
+            specs = {key: self.comparable(service[key]) for key in ("Spec", "PreviousSpec") if service.get(key)}
+            self.services[name] = {**service, **specs}
+            self.groups.setdefault(subject_of(service), {})[name] = self.services[name]
+        self.histories: dict[str, History] = {}
+        """What `history` has read. A run that stores a record clears it."""
 
-    def read(self, listed: ServiceList, requested: RequestedServices) -> tuple[RequestedServices, Services]:
-        """Return the requested and the current services. An entry of the playbook rollback gets the options of its earlier release."""
-        requested = replace(requested, needs_contents=bool(self._returning))
-        found = listed.services(requested)
-        if self._returning:
-            current = {item.name: item for item in found.items}
-            sources = {name: _sources(listed, current[name]) for name in self._returning if name in current}
-            self._rollback = find_rollback(self._returning, found, sources)
-            requested = replace(requested, items=tuple(self._rollback.entry(item, current) for item in requested.items))
-            found = with_old_contents(listed.services(requested))
-        self._services = {item.name: item.document for item in found.items}
-        return requested, found
+    @cached_property
+    def configs(self) -> ReleaseConfigs:
+        """The stored records."""
+        return ReleaseConfigs(self._engine)
 
-    def with_reruns(self, requested: RequestedServices, found: Services) -> RequestedServices:
-        """Return the request in which a job that runs again, as for a new secret, has the release of the services."""
-        if not self._reruns:
-            return requested
-        changing = {step.name for step in plan_services(requested, found).steps}
-        items = {item.name: item for item in requested.items}
-        for name in changing.intersection(self._reruns):
-            entry = self._reruns.pop(name)
-            self._deploys[name] = Deploy(**entry["_deploy"])
-            items[name] = replace(items[name], values=parse(SERVICE, entry, items[name].where))
-        return replace(requested, items=tuple(items.values()))
+    def comparable(self, spec: Document) -> Document:
+        """Return a spec with the ports that a run has suspended, and the names of its networks."""
+        return dict(named_networks({"Spec": restore_ports(spec)}, self._listed.network_names)["Spec"])
 
-    def explained(self, plan: Plan[Services], has_begun: bool) -> Plan[Services]:
-        """Return the plan with what the records say about it. Once a rollback `has_begun`, they describe its own result."""
-        rollback = replace(self._rollback, warnings=[]) if has_begun else self._rollback
-        return rollback.explained(replace(plan, problems=(*self._outdated_values(), *plan.problems)))
+    def of_service(self, name: str) -> History:
+        """Return the history that has a service."""
+        return self.history(subject_of(self.services[name]))
 
-    def _outdated_values(self) -> list[Problem]:
-        """Find the variables of `keep_env` that another deploy has changed since this run read them, as during a wait in the queue."""
-        problems = {}
-        for name, deploy in self._deploys.items():
-            if not deploy.inherited or name not in self._services:
-                continue
-            stack = stack_of(self._services[name])
-            kept = kept_values(members(self._services[name], self._services.values()))
-            for variable in deploy.inherited:
-                if kept.get(variable) not in (None, deploy.values.get(variable)):
-                    reason = f"its last deploy has set {variable} to {kept[variable]}, and this run would undo that"
-                    problems[stack, variable] = Problem(f"stack {stack}", reason, "run the playbook again, or set the variable in the run")
-        return list(problems.values())
+    def history(self, subject: str) -> History:
+        """Return the history of a stack or a lone service. Raises SwarmError for a newer format."""
+        if subject not in self.histories:
+            self.histories[subject] = self._read(subject)
+        return self.histories[subject]
 
-    def recorded(self, step: Step, unverified: Mapping[str, Document | None]) -> Step:
-        """Return a step that creates or updates a service, with the record of its release. See `recorded_spec` for `unverified`."""
-        after = step.call.body
-        if step.name in self._rollback.values:
-            spec: Document = rolled_back_spec(after)
-        else:
-            before = self._services[step.name]["Spec"] if step.action == "update" else None
-            group = members(self._services.get(step.name, {"Spec": after}), self._services.values())
-            spec = recorded_spec(before, after, self._deploys.get(step.name), group, unverified)
-        return replace(step, call=replace(step.call, body=spec))
+    def _read(self, subject: str) -> History:
+        record = parse_record(self.configs.content(subject))
+        history = History(record, self.groups.get(subject, {}), self._digest, self._sources, self.clock)
+        if not record.services:
+            record = record_of_labels(history)
+        unverified = {}
+        for name in history.services:
+            if name in record.unverified:
+                unverified[name] = record.unverified[name]
+            elif name in self.configs.by_subject:
+                unverified[name] = old_unverified(history, name, self.configs.content(name), self._old_spec(name))
+        return replace(history, record=replace(record, unverified=unverified))
 
+    @cached_property
+    def _key(self) -> str:
+        """The key of the fingerprints. Only a client that can read each `env` can read it, too."""
+        swarm = self._engine.get("/swarm")
+        return f"{swarm['ID']} {swarm.get('CreatedAt')}"
 
-def _sources(listed: ServiceList, service: Item) -> list[Document]:
-    """Return where Docker keeps earlier values: in the previous spec until the next update, and in its history of tasks."""
-    if not record_of(service.document["Spec"]).private:
-        return []
-    tasks = listed.tasks([service.id])[service.id]
-    return [service.document.get("PreviousSpec") or {}, *({"TaskTemplate": task["Spec"]} for task in tasks)]
+    def _digest(self, value: Any) -> str:
+        return keyed_digest(self._key, value)
+
+    def _old_spec(self, name: str) -> Document | None:
+        previous = self.configs.content(name).get("previous")
+        return self.comparable(previous) if previous else None
+
+    def _sources(self, name: str) -> Iterator[Document]:
+        service = self.services[name]
+        yield from filter(None, (service["Spec"], service.get("PreviousSpec"), self._old_spec(name)))
+        for task in self._listed.tasks([service["ID"]])[service["ID"]]:
+            yield self.comparable({**service["Spec"], "TaskTemplate": task["Spec"]})

@@ -89,6 +89,7 @@ def options() -> dict[str, Any]:
         "_noted": {"type": "list", "elements": "dict"},
         "_keep_unproved": {"type": "bool", "default": False},
         "_proved": dict(names),
+        "_continued": {"type": "list", "elements": "str"},
         "_timeout_name": {"type": "str", "default": "wait_timeout"},
         "_skip_checks": {"type": "bool", "default": False},
         "_checks": {"type": "list", "elements": "dict", "default": []},

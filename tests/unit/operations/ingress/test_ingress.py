@@ -138,8 +138,6 @@ def test_the_module_services_does_not_change_suspended_ports(run_module: Runner)
     repaired = run_module("services", engine, {"services": [{"name": "dns", "env": {"A": "2"}, "stack": "shop"}]})
     assert repaired["changed"], repaired
     before["dns"]["TaskTemplate"]["ContainerSpec"]["Env"] = ["A=2"]
-    history = "io.meshwork.swarm.last-release"
-    before["dns"]["Labels"][history] = specs(engine)["dns"]["Labels"][history]
     assert specs(engine) == before
     engine.done.clear()
     assert not run_module("ingress_network", engine, REQUESTED)["failed"]

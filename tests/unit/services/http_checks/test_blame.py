@@ -38,7 +38,7 @@ class Teams:
         monkeypatch.setattr(_answers, "Display", lambda: display)
         monkeypatch.setattr(_answers, "refusal", lambda _action, problems: {"failed": True, "msg": problems[0]})
         monkeypatch.setattr(_answers, "execute_module", lambda _action, _name, options, _vars: run_module("_answers", self.engine, options))
-        monkeypatch.setattr(send_checks, "forget_releases", lambda _engine, names: self.proved.extend(names))
+        monkeypatch.setattr(send_checks, "mark_verified", lambda _engine, names: self.proved.extend(names))
         for stack in ("shop", "blog"):
             self.change(stack, "1")
 

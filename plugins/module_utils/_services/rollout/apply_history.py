@@ -1,0 +1,179 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plans with the records of deploys, and writes them before the first change of a service."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict, replace
+from typing import Any
+
+from ..._base.core.plan import Plan, Problem, Step, Wait
+from ..._base.core.stack import IMAGE_LABEL, stack_of
+from ..._base.core.table import Document, parse
+from ..._base.engine.releases import subject_of
+from ..spec.image_names import image_of
+from ..spec.model import SERVICE
+from .earlier_release import Rollback, with_old_contents
+from .fingerprints import changed_options, differing, places, release_options
+from .history import Deploy, History, Record, parse_record
+from .old_records import LABEL
+from .plan import RequestedServices, Services, plan_services
+from .read import ServiceList
+from .read_history import Records
+from .unverified import CHECK, Unverified
+
+
+class Recording:
+    """The deploys of the services in the options of the module."""
+
+    records: Records
+
+    def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any]) -> None:
+        self._params = params
+        self._deploys = {entry["name"]: Deploy(**entry["_deploy"]) for entry in entries if entry["_deploy"]}
+        self._returning = [entry["name"] for entry in entries if entry["_earlier_release"]]
+        self._entries = {entry["name"]: entry for entry in entries}
+        self._rollback = Rollback()
+
+    def read(self, listed: ServiceList, records: Records, requested: RequestedServices) -> tuple[RequestedServices, Services]:
+        """Return the requested and the current services. The entries of a rollback get their options."""
+        self.records = records
+        requested = replace(requested, needs_contents=bool(self._returning))
+        found = listed.services(requested)
+        if not self._returning:
+            return requested, found
+        self._rollback = Rollback(found)
+        for subject, services in records.groups.items():
+            names = [name for name in self._returning if name in services]
+            if names:
+                self._rollback.add(subject, records.history(subject), names)
+        requested = replace(requested, items=tuple(map(self._rollback.entry, requested.items)))
+        return requested, with_old_contents(listed.services(requested))
+
+    def with_reruns(self, requested: RequestedServices, found: Services) -> RequestedServices:
+        """Return the request in which a job that runs again has the release of the services."""
+        jobs = {name for name, deploy in self._deploys.items() if deploy.rerun}
+        if not jobs:
+            return requested
+        items = {item.name: item for item in requested.items}
+        for name in jobs.intersection(step.name for step in plan_services(requested, found).steps):
+            entry = {**self._entries[name], **self._deploys[name].rerun}
+            self._deploys[name] = Deploy(**entry["_deploy"])
+            items[name] = replace(items[name], values=parse(SERVICE, entry, items[name].where))
+        return replace(requested, items=tuple(items.values()))
+
+    def explained(self, plan: Plan[Services], found: Services, has_begun: bool) -> Plan[Services]:
+        """Return the plan with what the records say, which is its own result once it `has_begun`."""
+        if has_begun:
+            return replace(self._rollback.explained(plan), warnings=plan.warnings)
+        updates = {step.name: step.call.body for step in plan.steps if step.action == "update"}
+        changing = {step.name for step in plan.steps}
+        steps = list(plan.steps)
+        problems: list[Problem] = []
+        for name in [item.name for item in found.items if item.name in self._deploys]:
+            problems += self._overruled(name, updates.get(name))
+            new_values = "" if name in changing else self._new_values(name)
+            if new_values:
+                description = f"check service {name}: it already has {new_values}, which keep_env now keeps"
+                steps.append(Step(CHECK, f"service {name}", description, Wait(f"service {name} runs"), name=name))
+        problems = [*dict.fromkeys(problems), *plan.problems]
+        return self._rollback.explained(replace(plan, steps=tuple(steps), problems=tuple(problems)))
+
+    def _new_values(self, name: str) -> str:
+        """Describe the variables that the record has with another value for a service."""
+        values = self._deploys.get(name, Deploy()).values
+        if not values:
+            return ""
+        state = self.records.of_service(name).state(name)
+        recorded = [variable for variable in state.used if variable in values and variable in state.values]
+        return ", ".join(f"{variable}={values[variable]}" for variable in recorded if values[variable] != state.values[variable])
+
+    def _overruled(self, name: str, planned: Document | None) -> Iterator[Problem]:
+        """Yield the changes of others that a variable which the run has not set would undo."""
+        deploy = self._deploys[name]
+        if not deploy.inherited or planned is None:
+            return
+        history = self.records.of_service(name)
+        subject = subject_of(history.services[name])
+        kept = history.kept_values
+        current = places(release_options(history.spec(name)))
+        changing = differing(current, places(release_options(planned)))
+        recorded = history.state(name).places
+        foreign = {place for place in changing if place in recorded and recorded[place] != history.digest(current.get(place))}
+        for variable in sorted(set(deploy.inherited).intersection(kept)):
+            overruled = ", ".join(sorted(foreign.intersection(deploy.places.get(variable, ()))))
+            # another deploy can have ended while this run waited in the queue
+            if kept[variable] != deploy.values[variable]:
+                reason = f"its last deploy has set {variable} to {kept[variable]}, and this run would undo that"
+                yield Problem(subject, reason, "run the playbook again, or set the variable in the run")
+            elif overruled:
+                reason = f"another client has changed its {overruled}, and the kept {variable}={kept[variable]} would undo that"
+                yield Problem(f"service {name}", reason, f"set {variable} in the environment of the run, to the value that you want")
+
+    def labeled(self, step: Step) -> Step:
+        """Return a step that creates or updates a service, with the labels that follow from its record."""
+        spec = step.call.body
+        labels = {name: text for name, text in (spec.get("Labels") or {}).items() if name != LABEL}
+        # `docker stack deploy` keeps the image of a service if this label has the one of its file
+        if IMAGE_LABEL in labels and "image" in self._rollback.values.get(step.name, ()):
+            labels[IMAGE_LABEL] = image_of(spec)
+        return replace(step, call=replace(step.call, body={**spec, "Labels": labels}))
+
+    def write(self, steps: Sequence[Step], unverified: Mapping[str, Unverified]) -> None:
+        """Store the records for the steps of a plan, with the releases that are `unverified` from now on."""
+        groups: dict[str, dict[str, Step]] = {}
+        services: dict[str, Document] = {}
+        for step in steps:
+            service = self.records.services.get(step.name) or {"Spec": step.call.body}
+            services[subject_of(service)] = service
+            groups.setdefault(subject_of(service), {})[step.name] = step
+        for subject, own in groups.items():
+            history = self.records.history(subject)
+            stack = stack_of(services[subject])
+            if self._returning or all(step.action == "rollback" for step in own.values()):
+                record = self._after_rollback(history, own)
+            else:
+                record = self._after_deploy(history, own, stack)
+            releases = {name: unverified[name] for name in own if name in unverified}
+            record = replace(record, stack=stack, unverified={**record.unverified, **releases})
+            if record != parse_record(self.records.configs.content(subject)):
+                self.records.histories.clear()
+                self.records.configs.store(subject, asdict(record))
+
+    def _after_rollback(self, history: History, steps: Mapping[str, Step]) -> Record:
+        """Return the record with each spec that a rollback has adapted, as with a schedule or a digest."""
+        members = dict(history.record.services)
+        for name, step in steps.items():
+            member = history.member(name)
+            if member.before and step.action != CHECK:
+                fingerprint = history.fingerprint(self.records.comparable(step.call.body))
+                if not any(fingerprint in state.fingerprints for state in member.states):
+                    before = replace(member.before, fingerprints=[*member.before.fingerprints, fingerprint])
+                    members[name] = replace(member, before=before)
+        return replace(history.record, services=members, is_rolled_back=history.record.is_rolled_back or bool(self._returning))
+
+    def _after_deploy(self, history: History, steps: Mapping[str, Step], stack: str) -> Record:
+        removed = {name for name, step in steps.items() if step.action == "remove"}
+        created = {name for name, step in steps.items() if step.action == "create"}
+        # a new lone service has neither an earlier release nor variables
+        if (created and not stack) or (not created and removed.issuperset(history.services)):
+            return Record()
+        specs = {name: history.spec(name) for name in history.services if name in self._deploys}
+        specs.update({name: self.records.comparable(step.call.body) for name, step in steps.items() if step.action in ("create", "update")})
+        is_next_wave = history.record.is_open and not set(steps).isdisjoint(self._deploys)
+        if not (created or removed or is_next_wave or any(self._is_release(history, name, specs[name]) for name in specs)):
+            return history.record
+        history = history.begun(bool(self._params["_roll_back"]) or history.is_unfinished(steps))
+        members = {name: history.deployed(name, spec, self._deploys.get(name), name in created) for name, spec in specs.items()}
+        is_open = stack in (self._params["_continued"] or ())
+        return replace(history.record, services={**history.record.services, **members}, is_open=is_open)
+
+    def _is_release(self, history: History, name: str, spec: Document) -> bool:
+        if changed_options(history.spec(name), spec) or self._new_values(name):
+            return True
+        # a variable can also set the number of replicas
+        unrecorded = set(self._deploys.get(name, Deploy()).used).difference(history.state(name).values)
+        return bool(unrecorded) and spec != history.spec(name)

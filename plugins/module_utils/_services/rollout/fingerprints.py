@@ -1,0 +1,121 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""How a record names a spec, and leads back to it, without a value that can be a secret."""
+
+from __future__ import annotations
+
+import hmac
+import json
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from ..._base.core.private import HIDDEN, hide
+from ..._base.core.sensitive import is_sensitive
+from ..._base.core.stack import IMAGE_LABEL
+from ..._base.core.table import Document, Json, read
+from ..spec.auto_pin import without_auto_pin
+from ..spec.local_data import AWAITS_LABEL
+from ..spec.model import SERVICE
+
+NO_RELEASE = ("replicas", "total_completions", "max_concurrent", "pinned", "team", "placement.platforms")
+"""A change of these options is no release, and the playbook rollback leaves them as they are."""
+PRIVATE_FIELDS = ("Env", "Command", "Args", "Test", "Hostname", "DriverOpts")
+PRIVATE_LABEL = re.compile("auth|pass|secret|token|key|credential", re.IGNORECASE)
+
+
+@dataclass(frozen=True)
+class Earlier:
+    """An earlier spec, as a JSON merge patch (RFC 7386) for the current one."""
+
+    fingerprint: str
+    patch: Document
+
+
+def release_options(spec: Document) -> Json:
+    """Return the options that make up a release, the same before and after Docker has stored them."""
+    values = read(SERVICE, {"Spec": without_auto_pin(spec)})
+    # the Engine fills in the default propagation of a bind mount
+    values["mounts"] = tuple({**mount, "bind_options.propagation": ""} for mount in values["mounts"] or ())
+    values["labels"] = {name: text for name, text in values["labels"].items() if name not in (IMAGE_LABEL, AWAITS_LABEL)}
+    # the constraints of a pinned service say where its data is
+    if values["pinned"]:
+        values["placement.constraints"] = ()
+    # without the defaults, a new row of the table changes no stored fingerprint
+    rows = [row for row in SERVICE if values[row.option] not in (None, row.absent, {})]
+    return {row.option: row.kind.show(values[row.option]) for row in rows if row.option not in NO_RELEASE}
+
+
+def places(options: Document) -> Json:
+    """Return nested options by their paths, such as "image" and "env.TAG"."""
+    flat = {}
+    for name, value in options.items():
+        if isinstance(value, Mapping):
+            flat.update({f"{name}.{path}": inner for path, inner in places(value).items()})
+        else:
+            flat[name] = value
+    return flat
+
+
+def differing(old: Document, new: Document) -> list[str]:
+    """Return the keys for which two mappings differ."""
+    return [key for key in {**old, **new} if old.get(key) != new.get(key)]
+
+
+def changed_options(before: Document, after: Document) -> list[str]:
+    """Return the options in which two specs differ as releases."""
+    return differing(release_options(before), release_options(after))
+
+
+def keyed_digest(key: str, value: Any) -> str:
+    """Return a digest with which no password can be guessed, as long as the key is not stored with it."""
+    text = json.dumps(value, sort_keys=True, default=str)
+    return hmac.new(key.encode(), text.encode(), "sha256").hexdigest()[:16]
+
+
+def patch_to(target: Document, current: Document, planned: Document) -> Json:
+    """Return the patch that turns both other specs into `target`, with HIDDEN for private values."""
+    # our labels say which options have a value from the vault
+    labeled = {**target, "Labels": {**planned["Labels"], **target["Labels"]}}
+    secrets = [value for value in places(read(SERVICE, {"Spec": labeled})).values() if is_sensitive(value)]
+    return _patch(target, current, planned, "", secrets)
+
+
+def _patch(target: Document, current: Document, planned: Document, section: str, secrets: Sequence[Any]) -> Json:
+    patch: Json = {}
+    for key in sorted({*differing(target, current), *differing(target, planned)}):
+        value = target.get(key)
+        if isinstance(value, Mapping):
+            patch[key] = _patch(value, current.get(key) or {}, planned.get(key) or {}, key, secrets)
+        elif value and (value in secrets or _is_private(section, key, value)):
+            patch[key] = HIDDEN
+        else:
+            patch[key] = value
+    return patch
+
+
+def _is_private(section: str, key: str, value: Any) -> bool:
+    if key in PRIVATE_FIELDS or (section == "Labels" and PRIVATE_LABEL.search(key)):
+        return True
+    if isinstance(value, Mapping):
+        return any(_is_private(key, name, inner) for name, inner in value.items())
+    if isinstance(value, (list, tuple)):
+        return any(_is_private(section, key, inner) for inner in value)
+    option = {section.lower(): {key: value}}
+    return bool(hide(option) != option)
+
+
+def patched(current: Document, patch: Document, source: Document) -> Json:
+    """Apply a patch, and take its private values from the spec `source`."""
+    result = dict(current)
+    for key, value in patch.items():
+        if isinstance(value, Mapping):
+            result[key] = patched(current.get(key) or {}, value, source.get(key) or {})
+        else:
+            result[key] = source.get(key) if value == HIDDEN else value
+        if result[key] is None:
+            del result[key]
+    return result
