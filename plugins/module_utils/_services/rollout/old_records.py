@@ -74,7 +74,7 @@ def _member(history: History, name: str, first: int, kept: Document) -> Member:
     if dig(spec, ("Labels", IMAGE_LABEL)) != image_of(spec):
         state = replace(state, places={"image": UNKNOWN})
     if newest >= first and (label.get("is_rolled_back") or label["number"] < first):
-        return Member(state, state)
+        return Member(replace(state, fingerprints=[]), state)
     if label["used"] or not is_job(service):
         state = replace(state, values={**state.values, **kept})
     if label["number"] < first or not label.get("result"):
