@@ -38,6 +38,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_chec
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import secrets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.send import Sender, await_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.urls import url_targets, with_owners
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.switch_baseline import with_stored_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import without_log
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import LockState
@@ -168,7 +169,7 @@ class ActionModule(ActionBase):
 
     def _baseline(self) -> CheckResults:
         """Return what answered before this run, and before the unverified releases that it takes over."""
-        baseline = CheckResults.read(self._notes[self._scope])
+        baseline = with_stored_baseline(self._run, CheckResults.read(self._notes[self._scope]))
         return resumed_note(self._run, baseline) if self._judges_release else baseline
 
     def _check_all(self, request: Request) -> Json:

@@ -226,18 +226,19 @@ class DataSwarm:
         self.output += self.runner.warnings
         return json.loads(json.dumps(result))
 
-    def _checks(self, step):
+    def _checks(self, step, must_pass=()):
         self.before_task("checks", {"step": step})
         if step == "note":
             self._answered = self.served().answers
-        elif self._answered and not self.served().answers:
+            return {"passed": ["check"] if self._answered else []}
+        if (self._answered or must_pass) and not self.served().answers:
             return {"failed": True, "msg": "The check fails."}
         return {}
 
     def _run_step(self, step, check):
         options = json.loads(json.dumps(step.options))
         if step.tasks == "checks":
-            return self._checks(options["step"])
+            return self._checks(options["step"], options["must_pass"])
         if step.tasks == "show":
             self.output.append(str(options))
             return {}
@@ -247,7 +248,8 @@ class DataSwarm:
         """Run the tasks before the first step. Raises SwarmError."""
         check = variables.get("ansible_check_mode", False)
         if playbook not in ("drill", "first_start") and not check:
-            self._checks("note")
+            answers = [{"name": name, "state": "passed"} for name in self._checks("note")["passed"]]
+            variables = {**variables, "__checks_notes": {"notes": {"run": {"answers": answers}}}}
         hosts = {}
         for host, node in self.ids.items():
             hosts[host] = {**variables, "live_manager_info": {"membership": {"state": "active", "node_id": node}}}

@@ -18,7 +18,8 @@ from ...module_utils._base.core.table import Json
 from .._runtime.ansible_internals import extra_variables
 from .._site.networks import present
 from .._site.run import Run
-from .switch_steps import Operation
+from .switch_baseline import passed_checks
+from .switch_steps import Operation, Step
 from .switches import next_step
 from .switching import with_history_of
 
@@ -35,7 +36,9 @@ def move_volume(run: Run) -> Json:
     node = _node_id(run, "move_volume_node", host)
     location = _with_history(run, LocationRequest(MOVE, service, node, _members(run), {}))
     seconds = run.own.value("move_volume_timeout")
-    operation = Operation(location, run.live_manager, seconds, run.own.value("move_volume_wait_timeout"), check_mode=run.check_mode)
+    operation = Operation(
+        location, run.live_manager, seconds, run.own.value("move_volume_wait_timeout"), check_mode=run.check_mode, passed=passed_checks(run)
+    )
     return {"operation": asdict(operation), "done": []}
 
 
@@ -43,14 +46,14 @@ def data_step(run: Run) -> Json:
     """Add the result of the last step to the earlier ones, and choose the next step. Raises SwarmError at the end of a failed run."""
     earlier = run.result("__move_volume_next")
     results = list(earlier["done"])
-    if "step" in earlier:
-        last = run.result("__move_volume_done")
+    last = run.result("__move_volume_done")
+    # a drill imports the tasks of each step that it can need
+    if "step" in earlier and not last.get("skipped"):
         results.append({name: value for name, value in last.items() if name not in OF_ANSIBLE})
-    decision = {"operation": earlier["operation"], "done": results, "caller": run.caller}
-    step = next_step(read_record(Operation, earlier["operation"]), results)
-    if step:
-        decision["step"] = asdict(step)
-    return decision
+        if earlier["step"]["tasks"] == "checks":
+            results[-1]["passed"] = list(passed_checks(run))
+    step = next_step(read_record(Operation, earlier["operation"]), results) or Step("", "End", run.caller)
+    return {"operation": earlier["operation"], "done": results, "caller": run.caller, "step": asdict(step)}
 
 
 def restore_volume(run: Run) -> Json:
@@ -128,6 +131,7 @@ def _restore(run: Run, request: RestoreRequest, host: str, test_command: list[st
         restore=request,
         test_command=tuple(test_command),
         check_mode=run.check_mode,
+        passed=passed_checks(run),
     )
     return {"operation": asdict(operation), "done": []}
 

@@ -57,6 +57,8 @@ class Operation:
     restore: RestoreRequest = NO_RESTORE
     test_command: tuple[str, ...] = ()
     check_mode: bool = False
+    passed: tuple[str, ...] = ()
+    """The ports and checks that passed when the run began."""
 
     def on_node(self, title: str, host: str, step: str, *, changes: bool = True, reads: bool = False, **options: Any) -> Step:
         """Build a step of the module `_data_node`."""
@@ -77,9 +79,9 @@ class Operation:
         return self.on_node(title, switch["target"]["host"], step, switch=switch)
 
 
-def checks(title: str, step: str) -> Step:
-    """Build the step that notes what answers, or compares with that."""
-    return Step("checks", title, options={"step": step})
+def checks(title: str, step: str, must_pass: Sequence[str] = ()) -> Step:
+    """Build the step that notes what answers, or compares with that. `must_pass` adds to this baseline."""
+    return Step("checks", title, options={"step": step, "must_pass": list(must_pass)})
 
 
 def show(title: str, changes: bool = False, **parts: Sequence[str]) -> Step:

@@ -16,8 +16,8 @@ from typing import Any
 from ...module_utils._backups.restic.job import DRILL, RESTORE
 from ...module_utils._backups.restore_and_move.model import MOVE, UNDO
 from ...module_utils._base.core.table import Json
-from .switch_steps import Operation, Step, StepFailed, Steps, checks, show, with_cleanup
-from .switching import find_service, give_up, switch_data, wait_for_jobs
+from .switch_steps import Operation, Step, StepFailed, Steps, show, with_cleanup
+from .switching import compare, find_service, give_up, switch_data, wait_for_jobs
 
 KEEP_ANYWAY = "To keep the new data although a check fails, repeat the run with -e swarm_compare=false."
 
@@ -66,12 +66,12 @@ def _move(operation: Operation) -> Steps:
     cleanup = [operation.on_node("Remove the archives", host, "clean", changes=False, plan=plan) for host in planned["hosts"]]
     replaced = yield from with_cleanup(_move_data(operation, found, plan), cleanup)
     # the copy is identical, and a return to the old node would lose what clients have written meanwhile
-    yield checks("Compare with the baseline", "compare")
+    yield from compare(found)
     return (yield show("Show the result", result=[*planned["result"], *replaced.get("lines", ())]))
 
 
 def _move_data(operation: Operation, found: Json, plan: Json) -> Steps:
-    switch = plan["switch"]
+    switch = {**plan["switch"], "unconfirmed": found["unconfirmed"]}
     # this also rolls back a switch that an interrupted run has left half done
     yield operation.on_node("Prepare the new node", switch["target"]["host"], "prepare", changes=switch["moves"], plan=plan)
     if not switch["moves"]:
@@ -217,6 +217,8 @@ def _replace(restore: _Restore, plan: Json) -> Steps:
     if switch or plan["loads_into_service"]:
         yield from wait_for_jobs(operation, restore.found)
     if switch:
+        # the step "finish" confirms them
+        switch = {**switch, "unconfirmed": [*restore.found["passed"], *restore.found["unconfirmed"]]}
         replaced = yield from switch_data(operation, switch)
         lines += replaced["lines"]
     is_loaded = not plan["loads_into_service"]
@@ -227,7 +229,7 @@ def _replace(restore: _Restore, plan: Json) -> Steps:
             is_loaded = True
         # site compares at its own end
         if not operation.restore.keeps_data:
-            yield checks("Compare with the baseline", "compare")
+            yield from compare(restore.found)
     except StepFailed as failure:
         if switch and switch["cause"]["was_running"]:
             yield from give_up(operation, switch, failure, [KEEP_ANYWAY])

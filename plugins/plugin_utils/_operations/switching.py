@@ -11,8 +11,8 @@ from dataclasses import asdict, replace
 
 from ...module_utils._backups.restic.records import read_record
 from ...module_utils._backups.restore_and_move.history import in_order
-from ...module_utils._backups.restore_and_move.interrupted import REVERT, VALIDATE
-from ...module_utils._backups.restore_and_move.model import Journal, LocationRequest
+from ...module_utils._backups.restore_and_move.interrupted import COMPARE, REVERT, VALIDATE
+from ...module_utils._backups.restore_and_move.model import VOID, Journal, LocationRequest
 from ...module_utils._base.core.table import Json
 from .switch_steps import Operation, StepFailed, Steps, checks, show
 
@@ -37,13 +37,15 @@ def find_service(operation: Operation) -> Steps:
     """Find the service, and end the switch of an interrupted run.
 
     Returns its `location`, the switch that is still `interrupted` in check mode, and the cause of one that is `reverted`.
-    If jobs use the service, `job_lines` has a line for each one that runs.
+    If jobs use the service, `job_lines` has a line for each one that runs. The checks that have `passed` are the baseline,
+    with the `unconfirmed` ones: these passed before an interrupted restore, and fail on its data.
     """
     request = operation.location
     found = yield operation.on_manager("Find the service and its data", "locate", reads=True, request=asdict(request))
     interrupted = found.get("interrupted")
+    passed = operation.passed
     if not interrupted:
-        return found
+        return {**found, **_baseline(request, passed)}
     yield show("Show the plan for the interrupted run", changes=operation.check_mode, msg=[interrupted["line"]])
     if operation.check_mode:
         return found
@@ -55,8 +57,26 @@ def find_service(operation: Operation) -> Steps:
         request = with_history_of(request, target["id"], listed["histories"])
     found = yield operation.on_manager("Find the service again", "locate", reads=True, request=asdict(request))
     if ended and not operation.restore.keeps_data:
-        yield checks("Note what answers on the earlier data", "note")
-    return {**found, "interrupted": None, "reverted": switch["cause"] if ended else {}}
+        noted = yield checks("Note what answers on the earlier data", "note")
+        passed = noted.get("passed", ())
+    return {**found, **_baseline(request, passed), "interrupted": None, "reverted": switch["cause"] if ended else {}}
+
+
+def _baseline(request: LocationRequest, passed: Sequence[str]) -> Json:
+    switches = [entry.switch for entry in request.history if entry.outcome != VOID]
+    stored = switches[-1].unconfirmed if switches else ()
+    return {"passed": list(passed), "unconfirmed": [name for name in stored if name not in passed]}
+
+
+def compare(found: Json) -> Steps:
+    """Compare the ports and checks with the baseline of `find_service`."""
+    try:
+        return (yield checks("Compare with the baseline", "compare", found["unconfirmed"]))
+    except StepFailed as failure:
+        if not found["unconfirmed"]:
+            raise
+        names = ", ".join(found["unconfirmed"])
+        raise StepFailed(str(failure), f"These passed before an interrupted restore, whose data can be the cause: {names}.") from None
 
 
 def wait_for_jobs(operation: Operation, found: Json) -> Steps:
@@ -68,7 +88,7 @@ def wait_for_jobs(operation: Operation, found: Json) -> Steps:
 
 def _end_interrupted(operation: Operation, switch: Json, action: str) -> Steps:
     """Keep or revert the switch of an interrupted run. Returns the result of `return_to_old_data`, or {}."""
-    if action == VALIDATE:
+    if action in (VALIDATE, COMPARE):
         try:
             yield operation.service("Wait until the service runs on the new data", "new", switch)
         except StepFailed as failure:
@@ -76,8 +96,16 @@ def _end_interrupted(operation: Operation, switch: Json, action: str) -> Steps:
             if not failure.result.get("has_waited"):
                 raise
             action = REVERT
+    failing = [name for name in switch["unconfirmed"] if name not in operation.passed]
+    # site sends no checks between its steps
+    if action == COMPARE and failing and not operation.restore.keeps_data:
+        try:
+            yield checks("Compare with the baseline of the interrupted run", "compare", failing)
+            failing = []
+        except StepFailed:
+            action = REVERT
     if action != REVERT:
-        yield operation.data("Keep the new data", "confirm", switch)
+        yield operation.data("Keep the new data", "confirm", {**switch, "unconfirmed": failing})
         return {}
     returned = yield from return_to_old_data(operation, switch)
     if returned["new_data"]:

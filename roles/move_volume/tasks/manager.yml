@@ -1,5 +1,6 @@
 ---
 - name: Run a step whose failure the next steps answer
+  when: __move_volume_next.step.tasks == 'manager' and inventory_hostname == __move_volume_next.caller
   block:
     - name: "{{ __move_volume_next.step.title }}"
       meshwork.swarm._data_manager:

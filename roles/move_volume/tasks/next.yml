@@ -9,4 +9,7 @@
 # one host runs the steps: after the rescue of a task with run_once, Ansible would count the other hosts as failed
 - name: Run the step
   ansible.builtin.include_tasks: "{{ __move_volume_next.step.tasks }}.yml"
-  when: __move_volume_next.step is defined and inventory_hostname == __move_volume_next.caller
+  when:
+    - __move_volume_next.step.tasks | length > 0
+    - inventory_hostname == __move_volume_next.caller
+    - __move_volume_imports is undefined

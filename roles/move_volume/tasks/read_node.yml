@@ -5,6 +5,7 @@
   register: __move_volume_done
   delegate_to: "{{ __move_volume_next.step.host }}"
   run_once: true
+  when: __move_volume_next.step.tasks == 'read_node'
 
 - name: Continue
   ansible.builtin.import_tasks: next.yml

@@ -7,6 +7,7 @@
     next: "{{ __move_volume_next.step.options.next | default([]) }}"
   register: __move_volume_done
   run_once: true
+  when: __move_volume_next.step.tasks == 'show'
   changed_when: __move_volume_next.step.changes
 
 - name: Continue

@@ -15,4 +15,4 @@
 - name: Restore the snapshot beside the data
   ansible.builtin.import_role:
     name: meshwork.swarm.move_volume
-    tasks_from: next
+    tasks_from: drill

@@ -54,8 +54,6 @@ class Switches(SwarmMachine):
         """All that clients have seen. A downloaded snapshot may be removed again."""
         self.was_interrupted = False
         self.is_down_through_others = False
-        self.has_unchecked_data = False
-        """A run has said that it keeps the data of an interrupted one without a check, and this data fails the check."""
         self.writes.watch_engine(self.engine)
         self.writes.watch_files(self.folder)
 
@@ -73,10 +71,7 @@ class Switches(SwarmMachine):
         outcome = self.run(lambda: self.swarm.play(playbook, **variables), interruption)
         served = outcome.after.served
         after_success = [Served(node or served.version, data) for data in requested if "wrong" not in data]
-        if "No check has confirmed that data" in " ".join(self.swarm.output):
-            self.has_unchecked_data = True
-        self.has_unchecked_data &= not outcome.before.served.answers
-        if self.is_down_through_others or self.has_unchecked_data:
+        if self.is_down_through_others:
             # a check that has failed before the run is only a warning
             after_success += [Served(node or served.version, data, answers=False) for data in requested]
         if self.is_down_through_others and "does not run, and this run did not change it" in " ".join(self.swarm.output):
@@ -202,8 +197,23 @@ def test_a_repeated_undo_says_that_the_service_does_not_run(switches):
     assert "Service db does not run, and this run did not change it." in " ".join(switches.swarm.output)
 
 
-def test_a_run_that_keeps_the_data_of_an_interrupted_restore_says_that_it_is_unchecked(switches):
+def interrupt_wrong_restore(switches):
     switches.swarm.add_backup("crm", "crm-wrong", dumps="crm")
     switches.swarm.kill("stopped", "restore_volume", count=2, restore_volume_backup="crm")
+
+
+def test_the_next_run_reverts_an_interrupted_restore_that_fails_its_checks(switches):
+    interrupt_wrong_restore(switches)
     switches.swarm.succeeds("move_volume", move_volume_node="node3")
-    assert switches.swarm.shows("No check has confirmed that data")
+    assert switches.swarm.served() == Served("node3", "crm0 rows0 sales0 wal0")
+
+
+def test_a_day_later_its_data_stays_and_no_run_succeeds_until_the_checks_pass(switches):
+    interrupt_wrong_restore(switches)
+    switches.a_day_passes()
+    for node in ("node3", "node2"):
+        switches.swarm.fails("move_volume", "passed before an interrupted restore", move_volume_node=node)
+        assert "crm-wrong" in switches.swarm.served().data
+    switches.swarm.add_backup("crm", "crm-right", dumps="crm", time=switches.now)
+    switches.swarm.succeeds("restore_volume", restore_volume_backup="crm")
+    assert switches.swarm.served().answers

@@ -133,7 +133,8 @@ class Switcher:
         journal = self._journal()
         if journal is None or not journal.is_complete:
             return ""
-        record(self._switch.name, replace(journal, outcome=KEPT))
+        switch = replace(journal.switch, unconfirmed=self._switch.unconfirmed)
+        record(self._switch.name, replace(journal, switch=switch, outcome=KEPT))
         self.programs.run("sync", "--file-system", state.STATE)
         for path in filter(None, map(self.storage.peek, journal.sources)):
             # this fails unless the replaced folder is empty

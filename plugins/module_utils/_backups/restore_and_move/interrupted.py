@@ -22,6 +22,8 @@ from .service import read_stopped
 
 VALIDATE = "validate"
 REVERT = "revert"
+COMPARE = "compare"
+"""Validate it, and also compare the checks with its baseline."""
 KEEP = "keep"
 REPEAT_SECONDS = 3600
 """Within this time, another restore of the same backup begins where the interrupted one began."""
@@ -79,6 +81,9 @@ def _after_start(request: LocationRequest, journal: Journal, nodes: Sequence[Ite
     # this run replaces all that clients have written since, and its checks must compare with the old data
     if is_repeated and age < REPEAT_SECONDS and switch.cause.was_running and not switch.is_partial:
         return REVERT
+    # later, a check can fail for another reason, and the earlier data lacks what clients have written
+    if age < REPEAT_SECONDS and switch.cause.was_running and switch.unconfirmed:
+        return COMPARE
     return VALIDATE
 
 
@@ -103,11 +108,14 @@ def _stop_without_switch(request: LocationRequest, location: Location, nodes: Se
 def _decided(switch: Switch, action: str) -> Interrupted:
     effects = {
         VALIDATE: "Keep its data if the service starts, and otherwise return to the earlier data",
+        COMPARE: "Keep its data if the service starts and answers as before, and otherwise return to the earlier data",
         REVERT: "First start the service on its earlier data. The data of that run is saved",
         KEEP: "Keep its data",
     }
     line = f"The {switch.cause.purpose} of {switch.name} on {switch.target.host} was interrupted. {effects[action]}."
-    # the baseline of that run is lost. A check can have failed before it, so a failure now is no reason to give its data up
-    if action != REVERT and switch.cause.was_running:
+    if action in (VALIDATE, KEEP) and switch.unconfirmed:
+        line += " The checks that passed before it must pass after this run."
+    elif action in (VALIDATE, KEEP) and switch.cause.was_running:
+        # versions before 1.7.0 stored no baseline
         line += f" {UNCHECKED}"
     return Interrupted(switch, action, line)

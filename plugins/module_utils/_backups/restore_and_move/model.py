@@ -87,6 +87,8 @@ class Switch:
     layer: Layer = Layer()
     after: str = ""
     """The stamp of the last entry in the history, on any node."""
+    unconfirmed: tuple[str, ...] = ()
+    """The ports and checks that passed on earlier data, until a run has seen them pass on this data."""
 
 
 NO_SWITCH = Switch("", "", Member())
