@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Jobs with a schedule on three managers, through the loss of the leader. Each test continues the one before.
+"""Jobs with a schedule on three managers in GMT, through the loss of the leader. Each test continues the one before.
 
 The judges are the lines that the jobs write on their node, and those of a receiver on each manager.
 """
@@ -31,6 +31,8 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
 HTTPServer(("127.0.0.1", 8099), Handler).serve_forever()
 """
+# the check of a server, which no job passes
+IMAGE = "docker commit -c 'HEALTHCHECK --interval=2s --retries=1 CMD false' $(docker create meshwork-lab:1) checked:1"
 NEVER = {
     "name": "broken",
     "image": "meshwork-lab:1",
@@ -47,7 +49,7 @@ def job(name, schedule, seconds):
         "labels": {"meshwork.swarm.schedule": schedule},
         "placement": {"constraints": ["node.hostname == node3"]},
     }
-    return {"image": "meshwork-lab:1", "entrypoint": ["sh", "-c", script], "user": "0", "volumes": ["/srv:/runs"], "deploy": deploy}
+    return {"image": "checked:1", "entrypoint": ["sh", "-c", script], "user": "0", "volumes": ["/srv:/runs"], "deploy": deploy}
 
 
 class Story:
@@ -65,9 +67,11 @@ class Story:
             ],
         }
 
-    def stack(self, **services):
-        (self.folder / "compose.yml").write_text(json.dumps({"services": services}))
+    def stack(self, network=None, **services):
+        compose = {"services": services, "volumes": {"files": {}}, "networks": {"default": network or {}}}
+        (self.folder / "compose.yml").write_text(json.dumps(compose))
         self.variables["swarm_stacks"] = [{"name": "shop", "files": [str(self.folder / "compose.yml")], "prune": True}]
+        self.variables["swarm_stacks"][0].update(replace="rolling", pinned=[name for name in services if name == "files"])
 
     def play(self, playbook, *arguments):
         (self.folder / "group_vars").mkdir(exist_ok=True)
@@ -104,6 +108,8 @@ def story(tmp_path_factory):
         story = Story(tmp_path_factory.mktemp("jobs"))
         for node in story.machines.nodes:
             story.machines.shell(node, "cat > /srv/receiver.py; systemd-run python3 /srv/receiver.py", stdin=RECEIVER)
+            story.machines.shell(node, f"{IMAGE} && ln -sf /usr/share/zoneinfo/Etc/GMT /etc/localtime")
+            assert story.machines.shell(node, "date +%Z").strip() == "GMT"
         yield story
     finally:
         run([str(LAB), "--name", NAME, "down"])
@@ -163,7 +169,7 @@ def test_a_deploy_lets_a_run_end_and_removes_the_timer_of_a_removed_job(story):
 
 def test_a_failure_reaches_both_receivers_and_doctor(story):
     assert story.machines.shell("node2", "systemctl start meshwork-run-broken || echo failed", timeout=120).strip() == "failed"
-    notices = story.notices("node2")
+    notices = story.notices("node1", "node2", "node3")
     assert (notices[f"/{SECRET}/broken/fail"], notices[f"/{SECRET}/topic"]) == (1, 1)
     assert len(story.machines.shell("node2", "docker service ps -q broken").split()) == 1
     done = story.play("doctor")
@@ -171,3 +177,60 @@ def test_a_failure_reaches_both_receivers_and_doctor(story):
     assert done.shows("non-zero exit (3)")
     assert done.shows("its last run succeeded")
     assert not done.shows("F201")
+
+
+FILES = {
+    "image": "meshwork-lab:1",
+    "user": "0",
+    "entrypoint": ["sh", "-c", "echo photo > /files/a; exec /serve"],
+    "volumes": ["files:/files"],
+}
+EXPORT = FILES | {
+    "entrypoint": ["sh", "-c", "while [ -e /files/wait ]; do sleep 1; done; cat /files/a && wget -qO- files:8080"],
+    "deploy": {"mode": "replicated-job", "labels": {"meshwork.swarm.schedule": "2099-01-01"}},
+}
+
+
+def tasks(story, service):
+    return story.machines.shell(
+        "node2", f"docker service ps --format '{{{{.Node}}}} {{{{.CurrentState}}}}' {service} | cut -d' ' -f1,2"
+    ).splitlines()
+
+
+def test_a_paused_job_does_not_run_and_another_one_runs_where_its_data_is(story):
+    paused = job("tick", "*:*:0/10", 1)
+    paused["deploy"]["replicas"] = 0
+    before = story.starts()
+    story.stack(tick=paused, files=FILES, export=EXPORT)
+    story.play("stack", "-e", "stack=shop").succeeded()
+    for _run in range(2):
+        story.machines.shell("node2", "systemctl start meshwork-run-shop_export", timeout=120)
+    assert tasks(story, "shop_export") == [tasks(story, "shop_files")[0].replace("Running", "Complete")] * 2
+    journal = "journalctl -u meshwork-job-shop_tick | grep paused"
+    eventually(lambda: story.machines.everywhere(journal, check=False).values(), any, 2 * PERIOD, "a skipped time")
+    assert story.starts() == before
+
+
+def test_a_timer_follows_the_label_of_its_job(story):
+    story.machines.shell("node2", "docker service update --detach --label-add meshwork.swarm.schedule=2098-01-01 broken")
+    shown = "systemctl show --property TimersCalendar meshwork-job-broken.timer"
+    eventually(lambda: story.machines.shell("node2", shown), lambda text: "2098" in text, 6 * PERIOD, "the new schedule")
+
+
+def test_a_job_does_not_block_the_encryption_of_its_network(story):
+    story.stack({"driver_opts": {"encrypted": ""}}, files=FILES, export=EXPORT)
+    story.play("stack", "-e", "stack=shop").succeeded()
+    assert "encrypted" in story.machines.shell("node2", "docker network inspect --format '{{.Options}}' shop_default")
+    assert len(tasks(story, "shop_export")) == 2
+
+
+def test_a_reboot_waits_for_a_job_before_it_stops_the_service_that_the_job_needs(story):
+    node = tasks(story, "shop_files")[0].split()[0]
+    flag = "/var/lib/docker/volumes/shop_files/_data/wait"
+    story.machines.shell(node, f"touch {flag}; systemctl start --no-block meshwork-run-shop_export")
+    eventually(lambda: tasks(story, "shop_export"), lambda found: f"{node} Running" in found, 4 * PERIOD, "the start of the job")
+    # the job ends long after a run that does not wait has drained its node
+    release = f"until docker config inspect meshwork.swarm.lock; do sleep 2; done; sleep 60; rm {flag}"
+    story.machines.shell(node, f"systemd-run sh -c '{release}'")
+    assert story.play("reboot", "--limit", node).succeeded().shows("Job shop_export is running")
+    assert tasks(story, "shop_export") == [f"{node} Complete"] * 3
