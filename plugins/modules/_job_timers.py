@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_job_timers`. Its code is in module_utils/_backups/job_timers."""
+"""The module `_job_timers`. Its code is in module_utils/_operations/job_timers."""
 
 from __future__ import annotations
 
@@ -89,8 +89,8 @@ _jobs:
   elements: dict
 """
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.apply import TimersWork, options
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.apply import TimersWork, options
 
 
 def main() -> None:

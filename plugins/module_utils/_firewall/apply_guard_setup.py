@@ -16,7 +16,7 @@ from .._base.core.reconcile import LOCK_SECONDS
 from .._base.core.waiting import look_until
 from .._base.system.host import Host
 from .._base.system.interpreter import lasting_python
-from .._base.system.program_copy import sources_of
+from .._base.system.program_copy import old_copies, sources_of
 from . import apply_guard, guard
 from .apply_iptables_boot import NOTE
 
@@ -36,6 +36,7 @@ def read_guard(host: Host, requested: bool) -> guard.Guard:
         running=host.exists(guard.RUNNING),
         can_mark=not host.exists(guard.NO_MARKS),
         outdated={path: text for path, text in files.items() if host.read(path) != text},
+        old_copies=old_copies(guard.PACKAGE, files) if requested else (),
     )
 
 

@@ -60,6 +60,7 @@ class Guard:
     running: bool = False
     can_mark: bool = True
     outdated: Mapping[str, str] = field(default_factory=dict)
+    old_copies: Sequence[Action] = ()
 
 
 def unit_text(python: str) -> str:
@@ -111,6 +112,7 @@ def guard_steps(requested: bool, found: Guard, later: Sequence[Step]) -> tuple[S
         # A guard that stops removes its rules. After SIGKILL, they protect the host until the new one takes them over.
         actions.append(Command(("systemctl", "kill", "--kill-who=main", "--signal=SIGKILL", UNIT)))
     actions.append(Command(("systemctl", "restart", UNIT)))
+    actions += found.old_copies
     verb = "install"
     if found.installed:
         verb = "update" if found.outdated else "start"

@@ -252,7 +252,7 @@ def deploy_module(name: str) -> Module:
 
         return services.options(), services.ServicesWork
     if name == "_job_timers":
-        from .._backups.job_timers import apply as jobs
+        from .._operations.job_timers import apply as jobs
 
         return jobs.options(), jobs.TimersWork
     from .._services.secret_rotation import apply as secrets

@@ -9,8 +9,8 @@ from __future__ import annotations
 import functools
 from collections.abc import Iterator
 
-from ...module_utils._backups.job_timers.model import manual_unit, scheduled_unit
 from ...module_utils._diagnosis.evidence.cluster import Cluster
+from ...module_utils._operations.job_timers.model import manual_unit, scheduled_unit
 from ...module_utils._services.jobs.reservations import Leftover
 from ...module_utils._services.spec.schedule import FAILED, JobResult
 from .cases import TASKS, Case

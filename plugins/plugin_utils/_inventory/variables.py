@@ -13,7 +13,6 @@ from typing import Any, Callable
 
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 
-from ...module_utils._backups.job_timers.model import NOTIFICATIONS
 from ...module_utils._backups.schedules.model import BACKUPS
 from ...module_utils._base.core import renames
 from ...module_utils._base.core.errors import SwarmError
@@ -23,6 +22,7 @@ from ...module_utils._hosts.floating_addresses.model import ADDRESSES as FLOATIN
 from ...module_utils._networks.attachments import apply as attachments
 from ...module_utils._networks.gwbridge.plan import TABLE as GWBRIDGE
 from ...module_utils._operations.ingress import apply as ingress
+from ...module_utils._operations.job_timers.model import NOTIFICATIONS
 from ...module_utils._operations.network_replacement import apply as networks
 from ...module_utils._operations.swarm.model import SWARM
 from ...module_utils._services.containers import apply as containers

@@ -15,6 +15,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.model import LAUNCHER
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import WriteFile
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system import program_copy
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from fakes.backup_node import BackupNode, restic_programs
 
@@ -82,12 +83,10 @@ def flat_program(tmp_path, monkeypatch):
 def install():
     for path, text in apply.program_files().items():
         Host().write(WriteFile(path, text))
-    apply.remove_flat_program()
 
 
-def clean_up_later():
-    os.utime(apply.PROGRAM, (0, 0))
-    apply.remove_flat_program()
+def clean_up():
+    program_copy.remove_old_copies(Host(), apply.PACKAGE, apply.program_files(), apply.PROGRAM)
 
 
 def flat_files():
@@ -95,15 +94,15 @@ def flat_files():
 
 
 @pytest.mark.usefixtures("flat_program")
-def test_the_flat_files_stay_unchanged_until_no_timer_can_load_them():
+def test_an_update_changes_no_flat_file_and_then_removes_all_old_copies():
     before = flat_files()
-    clean_up_later()
-    assert flat_files() == before
+    Host().write(WriteFile(f"{apply.PACKAGE}/_backups/moved/old.py", ""))
     install()
     assert flat_files() == before
     assert Path(apply.PROGRAM).read_text() == LAUNCHER
-    clean_up_later()
-    assert list(flat_files()) == ["__init__.py"]
+    clean_up()
+    assert set(map(str, Path(apply.PROGRAM).parent.rglob("*.py"))) == set(apply.program_files())
+    assert not Path(apply.PACKAGE, "_backups/moved").exists()
 
 
 @pytest.mark.slow
@@ -123,8 +122,15 @@ def test_backups_that_began_before_the_installation_save_their_snapshots(tmp_pat
     running = Timer(tmp_path, "make")
     running.load()
     install()
-    assert starting.errors() == ""
-    clean_up_later()
+    errors = []
+
+    def load_during_the_wait(has_ended, *_options):
+        assert not has_ended()
+        errors.append(starting.errors())
+
+    monkeypatch.setattr(program_copy, "look_until", load_during_the_wait)
+    clean_up()
+    assert errors == [""]
     assert running.errors() == ""
     assert Timer(tmp_path, "finish").errors() == ""
     assert Timer(tmp_path, "make").errors() == ""

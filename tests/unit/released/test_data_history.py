@@ -24,14 +24,16 @@ HISTORIES = yaml.safe_load(Path(__file__).with_name("data_history.yml").read_tex
         ("db.switch.json", BACKUPS["1.5.0-beta1"]["journal"], [("restore", "open")]),
         ("db/switch.json", BACKUPS["1.5.0-beta1"]["journal"], [("restore", "kept")]),
         ("db.history.json", HISTORIES["1.6.0"], [("restore", "void"), ("restore", "kept"), ("undo", "kept")]),
+        ("db.history.json", HISTORIES["1.7.0"], [("restore", "open")]),
     ],
-    ids=["1.4.0", "1.5.0 interrupted", "1.5.0", "1.6.0"],
+    ids=["1.4.0", "1.5.0 interrupted", "1.5.0", "1.6.0", "1.7.0"],
 )
 def test_a_stored_file_opens_and_is_rewritten_whole(tmp_path, monkeypatch, file, text, expected):
     monkeypatch.setattr(apply_state, "STATE", str(tmp_path))
     apply_files.save(str(tmp_path / file), text)
     entries = read_histories()["db"]
     assert [(entry.switch.cause.purpose, entry.outcome) for entry in entries] == expected
+    assert bool(entries[-1].switch.unconfirmed) == ("unconfirmed" in text)
     record("db", entries[-1])
     assert read_histories() == {"db": entries}
     assert [path.name for path in tmp_path.rglob("*.json")] == ["db.history.json"]

@@ -7,12 +7,12 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers import apply_run
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.model import Timer
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.read_results import last_result
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.read_timers import installed_timers
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import JobResult
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers import apply_run
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.model import Timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.read_timers import installed_timers
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import without_auto_pin
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import JobResult, last_run, result_of
 
 # as 1.6.0 writes them
 RUN = (
@@ -22,9 +22,10 @@ RUN = (
 TIMER = '{"format_version": 1, "healthchecks_url": "https://hc.example.org/a", "name": "cleanup", "ntfy_url": "", "schedule": "03:00"}'
 
 
-def result(record):
+def result(record, **mode):
     labels = {"meshwork.swarm.schedule": "03:00", "io.meshwork.swarm.job-run": record}
-    return last_result({"Spec": {"Name": "cleanup", "Labels": labels, "Mode": {"ReplicatedJob": {}}}}, 1798600000)
+    service = {"Spec": {"Name": "cleanup", "Labels": labels, "Mode": {"ReplicatedJob": mode}}}
+    return result_of(service, last_run(service), 1798600000)
 
 
 def test_the_last_run():
@@ -38,3 +39,12 @@ def test_the_settings_of_a_timer(tmp_path, monkeypatch):
     monkeypatch.setattr(apply_run, "SETTINGS", str(tmp_path))
     (tmp_path / "cleanup.json").write_text(TIMER)
     assert installed_timers() == {"cleanup": Timer("cleanup", "03:00", "https://hc.example.org/a")}
+
+
+def test_a_pause_a_manual_run_and_an_automatic_pin_of_1_7_0():
+    assert result(RUN, MaxConcurrent=0, TotalCompletions=0).is_paused
+    assert not result(RUN, MaxConcurrent=1, TotalCompletions=0).is_paused
+    assert result(RUN.replace('"next_run"', '"is_manual": true, "next_run"')) == result(RUN)
+    template = {"Placement": {"Constraints": ["node.hostname == node2"]}}
+    spec = {"Labels": {"io.meshwork.swarm.pinned": "auto"}, "TaskTemplate": template}
+    assert without_auto_pin(spec) == {"Labels": {}, "TaskTemplate": {"Placement": {}}}

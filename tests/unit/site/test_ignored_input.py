@@ -9,9 +9,9 @@ import json
 from dataclasses import replace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import _plan
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import data
@@ -64,7 +64,7 @@ def warnings_of(run_module, monkeypatch):
     engine.do(Call("POST", "/swarm/init", body={}))
     run_module("services", engine, {"services": [job("cleanup"), job("shop_tidy", **{"com.docker.stack.namespace": "shop"})]})
     monkeypatch.setattr(apply, "installed_timers", dict)
-    monkeypatch.setattr(apply, "next_run_after", lambda _schedule, _moment: 0)
+    monkeypatch.setattr(apply, "next_run_after", lambda _schedule, moment: moment + 60)
 
     def warnings(selection, **variables):
         run = run_of({"m1": {"live_manager_info": report(1, "manager"), **variables}})

@@ -10,11 +10,12 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ..._base.core.errors import SwarmError
+from ..._base.timers.send_engine import call_engine
 from .apply_files import unescaped
 from .apply_programs import Container, Programs
 from .model import Failed
 from .mounts import TEMPORARY_LABEL
-from .send_engine import EngineRefused, call_engine
 
 
 def copy_of(task: Container, mounts: Sequence[Mapping[str, Any]], label: str, service: str) -> dict[str, Any]:
@@ -58,6 +59,6 @@ def start_container(programs: Programs, name: str, definition: Mapping[str, Any]
     """Create a container through the API, and start it. The docker CLI would have its variables in a command line."""
     try:
         call_engine("POST", f"/containers/create?name={name}", definition)
-    except EngineRefused as error:
+    except SwarmError as error:
         raise Failed(f"Docker does not create the temporary container: {error}") from None
     programs.run("docker", "start", name)

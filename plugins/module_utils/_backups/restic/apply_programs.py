@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import calendar
 import json
 import os
 import re
@@ -18,7 +17,9 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import IO, Any, Callable, TypeVar
 
+from ..._base.core.errors import CommandFailed
 from ..._base.core.waiting import look_until
+from ..._base.timers.read_calendar import next_elapse
 from .model import Busy, Failed, TimedOut
 
 SERVICE_LABEL = "com.docker.swarm.service.name"
@@ -175,24 +176,10 @@ class Programs:
 
 def next_run(schedule: str) -> int:
     """Ask systemd when a timer with this schedule fires next, in seconds since 1970. Raises Failed."""
-    moment = _elapse(schedule)
+    try:
+        moment = next_elapse(schedule)
+    except CommandFailed as error:
+        raise Failed(str(error)) from None
     if moment < time.time() - 60:
         raise Failed("its time is over")
     return moment
-
-
-def next_run_after(schedule: str, base: float) -> int:
-    """Ask systemd when a timer with this schedule fires first after a time, 0 if never. Raises Failed."""
-    moment = _elapse(schedule, f"--base-time=@{int(base)}")
-    return moment if moment > base else 0
-
-
-def _elapse(schedule: str, *options: str) -> int:
-    output = Programs(60).run("systemd-analyze", "calendar", *options, "--", schedule)
-    # in each zone without an offset, such as GMT, systemd leaves the second line out
-    times = re.findall(r"(?:Next elapse|\(in UTC\)): \S+ (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)", output)
-    if times:
-        return calendar.timegm(time.strptime(times[-1], "%Y-%m-%d %H:%M:%S"))
-    if "never" not in output:
-        raise Failed(f"`systemd-analyze calendar` names no next time: {last_lines(output)}")
-    return 0

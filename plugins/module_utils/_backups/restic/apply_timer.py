@@ -12,13 +12,13 @@ from contextlib import suppress
 from pathlib import Path
 
 from ..._base.core.waiting import look_until
+from ..._base.timers.send_notice import notify
 from .apply_backup import NothingHere, make_backup, storage_of
 from .apply_drill import finish_drill, run_drill
 from .apply_load import health
 from .apply_programs import POLL_SECONDS, Programs, next_run
 from .apply_state import Backup, alone
 from .model import Busy, Failed
-from .send_notice import notify
 from .snapshots import DUMP_FILE
 
 BOOT_SECONDS = 600

@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from urllib.parse import urlsplit
 
 from ..._base.core.errors import SwarmError
 
@@ -17,7 +16,6 @@ FORMAT_VERSION = 1
 """That of "volume-backup" in _base/core/formats.py: of the settings, the status and the snapshots."""
 DAY = 86400
 URLS = ("healthchecks_url", "test_healthchecks_url", "ntfy_url")
-URL_FIX = "this is no URL. Use the whole address, which begins with https:// or http://"
 _LOGIN = r"((?P<user>\w[\w.@+-]*)@)?(?P<host>\w[\w.-]*|\[[\w:.]+\])"
 
 
@@ -119,14 +117,3 @@ def ssh_destination(repository: str) -> list[str]:
         if match.groupdict().get(part):
             words += [option, match[part]]
     return [*words, match["host"].strip("[]")]
-
-
-def is_url(text: str) -> bool:
-    """Return whether a notice can be sent to this address."""
-    if not re.fullmatch(r"https?://[!-~]+", text):
-        return False
-    try:
-        url = urlsplit(text)
-        return bool(url.hostname) and url.port != 0
-    except ValueError:
-        return False

@@ -22,7 +22,7 @@ from ..._base.core.table import Document, Json
 from ..._base.core.work import Reconciliation
 from ..._base.system.host import Host
 from ..._base.system.interpreter import lasting_python
-from ..._base.system.program_copy import sources_of
+from ..._base.system.program_copy import outdated_files, remove_old_copies, sources_of
 from ..._services.local_data.read_filesystems import filesystems
 from ..restic import apply_state as state
 from ..restic import apply_timer
@@ -42,8 +42,6 @@ RELOAD = Command(("systemctl", "daemon-reload"))
 REPOSITORY_SECONDS = 120
 CONFIG_SECONDS = 45
 """Since 0.17, restic tries a repository that is down again and again."""
-LOADING_SECONDS = 3600
-"""Far longer than a program needs for its imports. After them, it reads none of its files."""
 
 
 @contextmanager
@@ -64,18 +62,6 @@ def program_files() -> dict[str, str]:
     files.update(sources_of(apply_timer.__name__, PACKAGE))
     files[PROGRAM] = LAUNCHER
     return files
-
-
-def remove_flat_program() -> None:
-    """Remove the program of 1.5.0, unless a timer can still be loading it with the earlier launcher."""
-    launcher = Path(PROGRAM)
-    if not launcher.exists() or launcher.read_text(encoding="utf-8") != LAUNCHER:
-        return
-    if time.time() - launcher.stat().st_mtime < LOADING_SECONDS:
-        return
-    for path in Path(PACKAGE).glob("*.py"):
-        if path.name != "__init__.py":
-            path.unlink(missing_ok=True)
 
 
 class BackupsWork(Reconciliation[Timers]):
@@ -116,7 +102,7 @@ class BackupsWork(Reconciliation[Timers]):
 
     def _outdated_files(self, settings: Settings) -> list[WriteFile]:
         files = {**program_files(), **unit_files(settings, lasting_python())}
-        return [WriteFile(path, text) for path, text in files.items() if self._host.read(path) != text]
+        return outdated_files(self._host, files)
 
     def _is_complete(self, settings: Settings) -> bool:
         is_private = not Path(state.SETTINGS, f"{settings.name}.json").stat().st_mode & 0o077
@@ -152,7 +138,7 @@ class BackupsWork(Reconciliation[Timers]):
         timers = [unit(settings.name, "timer", work) for work in schedules(settings)]
         start = [Command(("systemctl", verb, *timers)) for verb in ("enable", "restart") if timers]
         self._host.do(Commands((*self._outdated_files(settings), RELOAD, *start)))
-        remove_flat_program()
+        remove_old_copies(self._host, PACKAGE, program_files(), PROGRAM)
         state.store(f"{state.SETTINGS}/{settings.name}.json", settings)
         for warning in (*_data_warnings([settings], {settings.name: settings}), *repository_warnings(settings, snapshots)):
             self._module.warn(warning)

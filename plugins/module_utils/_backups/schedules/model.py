@@ -14,9 +14,10 @@ from dataclasses import dataclass
 from ..._base.core.errors import InvalidOptions, SwarmError
 from ..._base.core.item import parse_items
 from ..._base.core.table import Document
+from ..._base.timers.urls import URL_FIX, is_url
 from ..._services.spec.schedule import CALENDAR_EVENT
 from ..restic.databases import DATABASES
-from ..restic.model import URL_FIX, URLS, Settings, is_url, ssh_destination
+from ..restic.model import URLS, Settings, ssh_destination
 from ..restic.records import read_record
 from ..restic.retention import PERIODS
 

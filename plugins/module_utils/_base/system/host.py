@@ -101,7 +101,7 @@ class Host:
             else:
                 self.remove_folder(action)
 
-    def write(self, action: WriteFile) -> None:
+    def write(self, action: WriteFile, mode: int = 0o644) -> None:
         """Replace a file atomically, and create its folder if necessary. Raises CommandFailed."""
         folder = os.path.dirname(action.path)
         try:
@@ -112,7 +112,7 @@ class Host:
                     file.write(action.text)
                     file.flush()
                     os.fsync(file.fileno())
-                os.chmod(temporary, 0o644)
+                os.chmod(temporary, mode)
                 os.replace(temporary, action.path)
             except OSError:
                 os.unlink(temporary)

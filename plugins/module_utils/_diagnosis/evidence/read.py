@@ -12,7 +12,6 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from ..._backups.job_timers.read_timers import running_schedules
 from ..._base.core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, SwarmError
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import host_network, netlink
@@ -29,6 +28,7 @@ from ..._hosts.floating_addresses.read import read_floating
 from ..._hosts.settings.read import files_against_forwarding
 from ..._networks.definitions.read_allocation import read_reason
 from ..._networks.definitions.read_host_addresses import host_addresses
+from ..._operations.job_timers.read_timers import running_schedules
 from ..._operations.swarm.read import read_cluster
 from .cluster import DEFAULT_ROUTE, GWBRIDGE, addresses_of
 from .read_activity import Watch

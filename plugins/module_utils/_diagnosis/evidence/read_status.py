@@ -13,7 +13,6 @@ from contextlib import closing
 from dataclasses import asdict
 from typing import Any
 
-from ..._backups.job_timers.read_results import last_result
 from ..._base.core.errors import SwarmError
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
@@ -21,6 +20,7 @@ from ..._base.engine.client import SOCKET, Engine
 from ..._base.engine.plain import PlainEngine, unix_socket
 from ..._cluster.membership.model import instant
 from ..._cluster.nodes.read import list_nodes, show_node
+from ..._operations.job_timers.read_results import last_result
 from ..._services.spec.image_names import image_of
 from ..._services.spec.model import is_job
 from ..._services.spec.tasks import created, of_template

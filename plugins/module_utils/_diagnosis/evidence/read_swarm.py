@@ -12,7 +12,6 @@ from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
 
-from ..._backups.job_timers.read_results import last_result
 from ..._base.core.credentials import without_credentials
 from ..._base.core.errors import EngineError
 from ..._base.core.item import Item
@@ -23,6 +22,7 @@ from ..._cluster.nodes.read import list_nodes, show_node
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import read_network, subnets_of
 from ..._networks.definitions.pools import read_default_pools
+from ..._operations.job_timers.read_results import last_result
 from ..._services.endpoints.stopped import IS_STOPPED, without_stops
 from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers

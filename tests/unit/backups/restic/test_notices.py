@@ -11,13 +11,14 @@ import threading
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_state, apply_timer, send_notice
+from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_state, apply_timer
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.apply_backup import NothingHere
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.model import Failed
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.apply import BackupsWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._backups.schedules.plan import Timers, plan_backups
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.private import hide
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.timers import send_notice
 from fakes.backup_node import parsed
 from fakes.receiver import receiver
 

@@ -10,11 +10,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
+from ..._base.core.errors import SwarmError
 from ..._base.core.table import Document
+from ..._base.timers.read_calendar import next_run_after
 from ..._services.jobs.outcome import judge_run
 from ..._services.spec.schedule import JobResult, due_time, last_run, result_of, schedule_of, seconds_of
-from ..restic.apply_programs import next_run_after
-from ..restic.model import Failed
 
 
 def last_result(service: Document, now: float, tasks: Sequence[Document] = (), nodes: Sequence[Document] = ()) -> JobResult | None:
@@ -22,7 +22,7 @@ def last_result(service: Document, now: float, tasks: Sequence[Document] = (), n
     if not schedule_of(service):
         return None
     run = replace(last_run(service), next_run=0)
-    with suppress(Failed):
+    with suppress(SwarmError):
         run = replace(run, next_run=due_time(service, next_run_after))
     # the manager that followed the run can be gone. Then nothing has stopped the run at its timeout either
     outcome = judge_run(service, tasks, nodes, run.started) if run.is_running else None

@@ -24,7 +24,7 @@ import sys
 
 sys.dont_write_bytecode = True
 sys.path.append(os.path.dirname(__file__))
-from {PACKAGE}._backups.job_timers.apply_watch import main
+from {PACKAGE}._operations.job_timers.apply_watch import main
 
 raise SystemExit(main(*sys.argv[1:]))
 """

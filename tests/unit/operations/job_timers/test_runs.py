@@ -14,12 +14,12 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers import apply, apply_run, apply_watch, read_results
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.apply_run import Runner
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.model import Timer
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.read_results import last_result
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic import apply_programs
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.restic.send_engine import EngineRefused
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.timers import read_calendar
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.timers.send_engine import EngineRefused
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers import apply, apply_run, apply_watch, read_results
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.apply_run import Runner
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.model import Timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.read_results import last_result
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import pin_of, with_auto_pin
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.local_data import STOPPED_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL
@@ -213,7 +213,7 @@ def test_the_copy_of_the_program_has_all_that_it_imports(tmp_path):
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(text)
     program = (
-        f"import sys; sys.path.append({json.dumps(f'{tmp_path}{apply.FOLDER}')}); import {apply.PACKAGE}._backups.job_timers.apply_watch"
+        f"import sys; sys.path.append({json.dumps(f'{tmp_path}{apply.FOLDER}')}); import {apply.PACKAGE}._operations.job_timers.apply_watch"
     )
     done = subprocess.run([sys.executable, "-BIS", "-c", program], capture_output=True, text=True, check=False)
     assert done.stderr == ""
@@ -297,5 +297,5 @@ def test_the_watcher_corrects_the_timer_that_a_failed_deploy_has_left(swarm, mon
     ],
 )
 def test_the_next_time_in_any_time_zone(monkeypatch, lines, expected):
-    monkeypatch.setattr(apply_programs.Programs, "run", lambda *_argv: lines)
-    assert apply_programs.next_run_after("03:00", 10) == expected
+    monkeypatch.setattr(read_calendar.Host, "output", lambda *_argv: lines)
+    assert read_calendar.next_run_after("03:00", 10) == expected

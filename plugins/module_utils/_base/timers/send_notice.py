@@ -17,9 +17,9 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
-from ..._base.core.waiting import look_until
-from .apply_programs import POLL_SECONDS
+from ..core.waiting import look_until
 
+POLL_SECONDS = 2.0
 ANSWER_SECONDS = 10
 RETRY_SECONDS = 15
 HEADERS = {"Content-Type": "text/plain; charset=utf-8", "User-Agent": "meshwork.swarm"}

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from contextlib import suppress
+from dataclasses import fields
 from pathlib import Path
 
 from ..._base.core.commands import Command
 from ..._base.core.formats import read_json
 from ..._base.system.host import Host
-from ..restic.records import read_record
 from . import apply_run
 from .model import FORMAT, Timer, timer_unit
 
@@ -28,7 +28,8 @@ def installed_timers() -> dict[str, Timer]:
     for path in sorted(Path(apply_run.SETTINGS).glob("*.json")):
         timers[path.stem] = Timer(path.stem, "")
         with suppress(OSError, ValueError, TypeError):
-            timers[path.stem] = read_record(Timer, read_json(FORMAT, path.read_text(encoding="utf-8"), str(path)))
+            stored = read_json(FORMAT, path.read_text(encoding="utf-8"), str(path))
+            timers[path.stem] = Timer(**{key.name: stored[key.name] for key in fields(Timer) if key.name in stored})
     return timers
 
 

@@ -19,13 +19,13 @@ from urllib.parse import urlencode
 from ..._base.core.commands import Command, Commands, WriteFile
 from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
+from ..._base.timers.read_calendar import next_run_after
+from ..._base.timers.send_engine import call_engine
 from ..._services.spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, Service, due_time, has_running_run, schedule_of
-from ..restic.apply_files import save
-from ..restic.apply_programs import next_run_after
-from ..restic.send_engine import call_engine
 from . import apply_run
+from .apply_settings import save_settings
 from .model import RELOAD, UNITS, WATCH, Timer, scheduled_unit, timer_text, timer_unit
-from .read_timers import active_timers, installed_timers, settings_file
+from .read_timers import active_timers, installed_timers
 
 LOCK = "meshwork.swarm.lock"
 
@@ -68,7 +68,7 @@ def _list(kind: str, **filters: str) -> list[Service]:
 
 
 def _start_unit(host: Host, job: Service) -> None:
-    """Start the unit that follows a run, or makes up for a missed one. Raises Failed for a schedule that systemd refuses."""
+    """Start the unit that follows a run, or makes up for a missed one. Raises SwarmError for a schedule that systemd refuses."""
     if 0 < due_time(job, next_run_after) <= time.time() or has_running_run(job):
         host.do(Commands((Command(("systemctl", "start", "--no-block", scheduled_unit(job["Spec"]["Name"]))),)))
 
@@ -77,4 +77,4 @@ def _reschedule(host: Host, timer: Timer) -> None:
     unit = timer_unit(timer.name)
     restart = Command(("systemctl", "restart", unit))
     host.do(Commands((WriteFile(f"{UNITS}/{unit}", timer_text(timer)), RELOAD, restart)))
-    save(settings_file(timer.name), timer.settings)
+    save_settings(timer)

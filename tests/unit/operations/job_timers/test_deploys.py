@@ -10,9 +10,9 @@ from dataclasses import asdict, replace
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.model import Timer
-from ansible_collections.meshwork.swarm.plugins.module_utils._backups.job_timers.plan import RequestedTimers, Timers, plan_timers
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.model import Timer
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.job_timers.plan import RequestedTimers, Timers, plan_timers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import (
     SCHEDULE_LABEL,
     TIMEOUT_LABEL,

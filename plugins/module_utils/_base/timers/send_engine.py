@@ -12,12 +12,12 @@ import socket
 from contextlib import closing
 from typing import Any
 
-from .model import Failed
+from ..core.errors import SwarmError
 
 SOCKET = "/var/run/docker.sock"
 
 
-class EngineRefused(Failed):
+class EngineRefused(SwarmError):
     """Docker has answered with an error."""
 
     def __init__(self, status: int, message: str) -> None:
@@ -26,7 +26,7 @@ class EngineRefused(Failed):
 
 
 def call_engine(method: str, path: str, body: Any = None, seconds: float = 120) -> Any:
-    """Send a request, and return the JSON of its answer. Raises Failed and OSError."""
+    """Send a request, and return the JSON of its answer. Raises SwarmError and OSError."""
     with closing(http.client.HTTPConnection("docker")) as connection:
         connection.sock = socket.socket(socket.AF_UNIX)
         connection.sock.settimeout(seconds)
@@ -36,7 +36,7 @@ def call_engine(method: str, path: str, body: Any = None, seconds: float = 120) 
             response = connection.getresponse()
             answer = json.load(response)
         except (http.client.HTTPException, ValueError):
-            raise Failed("the answer of Docker is incomplete") from None
+            raise SwarmError("the answer of Docker is incomplete") from None
     if response.status >= http.client.BAD_REQUEST:
         raise EngineRefused(response.status, str(answer.get("message")))
     return answer

@@ -27,12 +27,12 @@ from ..._base.engine import client
 from ..._base.engine.plain import reading_engine
 from ..._base.system.host import Host
 from ..._base.system.interpreter import lasting_python
-from ..._base.system.program_copy import sources_of
+from ..._base.system.program_copy import outdated_files, remove_old_copies, sources_of
+from ..._base.timers.read_calendar import next_run_after
+from ..._base.timers.urls import URL_FIX, is_url
 from ..._services.spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, Service, schedule_of
-from ..restic.apply_files import save
-from ..restic.apply_programs import next_run_after
-from ..restic.model import URL_FIX, Failed, is_url
 from . import apply_run, apply_watch
+from .apply_settings import save_settings
 from .model import (
     FOLDER,
     LAUNCHER,
@@ -96,7 +96,7 @@ class TimersWork(Reconciliation[Timers]):
             try:
                 if not next_run_after(timer.schedule, time.time()):
                     past_schedules.add(timer.schedule)
-            except Failed as error:
+            except SwarmError as error:
                 bad_schedules[timer.schedule] = str(error)
         return replace(current, bad_schedules=bad_schedules, past_schedules=past_schedules)
 
@@ -113,7 +113,7 @@ class TimersWork(Reconciliation[Timers]):
 
     def _outdated_files(self, timer: Timer) -> list[WriteFile]:
         files = {**program_files(), **unit_files(timer, lasting_python()), **watcher_files(lasting_python())}
-        return [WriteFile(path, text) for path, text in files.items() if self._host.read(path) != text]
+        return outdated_files(self._host, files)
 
     def plan(self, found: Timers) -> Plan[Timers]:
         plan = plan_timers(self.requested, found)
@@ -134,9 +134,10 @@ class TimersWork(Reconciliation[Timers]):
 
     def _install(self, timer: Timer) -> None:
         """Install a timer. The settings come first and go last, so that a later run finds what an interrupted one has left."""
-        save(settings_file(timer.name), timer.settings)
+        save_settings(timer)
         start = [Command(("systemctl", verb, timer_unit(timer.name), f"{WATCHER}.timer")) for verb in ("enable", "restart")]
         self._host.do(Commands((*self._outdated_files(timer), RELOAD, *start)))
+        remove_old_copies(self._host, f"{FOLDER}/{PACKAGE}", program_files(), PROGRAM)
 
     def _remove(self, name: str) -> None:
         services = (scheduled_unit(name), manual_unit(name))

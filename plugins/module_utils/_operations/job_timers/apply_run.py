@@ -22,17 +22,17 @@ from urllib.parse import urlencode
 
 from ..._base.core.errors import SwarmError
 from ..._base.core.waiting import look_until
+from ..._base.timers.read_calendar import next_run_after
+from ..._base.timers.send_engine import EngineRefused, call_engine
+from ..._base.timers.send_notice import notify
 from ..._services.jobs.outcome import Outcome, has_live_task, judge_run
 from ..._services.spec.auto_pin import following_data, share_data
 from ..._services.spec.local_data import STOPPED_LABEL, mounts_of
 from ..._services.spec.schedule import LATE_SECONDS, JobRun, Service, due_time, is_paused, last_run, schedule_of, spec_with_run, timeout_of
-from ..restic.apply_programs import POLL_SECONDS, next_run_after
-from ..restic.model import Failed
-from ..restic.send_engine import EngineRefused, call_engine
-from ..restic.send_notice import notify
 
 SETTINGS = "/etc/meshwork-swarm/jobs"
 WHEN_DUE, NOW = "due", "now"
+POLL_SECONDS = 2.0
 ANSWER_SECONDS = 30
 RECORD_SECONDS = 10
 
@@ -71,7 +71,7 @@ class Runner:
         self._obstacle = ""
 
     def run(self) -> str:
-        """Return the error of the run, "" if it has succeeded or none is due. Raises Failed and NoJob."""
+        """Return the error of the run, "" if it has succeeded or none is due. Raises SwarmError and NoJob."""
         if look_until(self._try_step, lambda has_ended: has_ended or bool(self._followed.started), LATE_SECONDS, POLL_SECONDS):
             return self._error
         if not self._followed.started:
@@ -79,7 +79,7 @@ class Runner:
         seconds = self._timeout + LATE_SECONDS
         if look_until(self._try_step, bool, seconds, POLL_SECONDS):
             return self._error
-        raise Failed(f"Timed out after {seconds} s waiting for its end: {self._obstacle}")
+        raise SwarmError(f"Timed out after {seconds} s waiting for its end: {self._obstacle}")
 
     def _give_up(self, error: str) -> str:
         """Record a run that cannot start as a failed one, and send its notice. Returns the error."""
@@ -87,7 +87,7 @@ class Runner:
         failed = JobRun(started=time.time(), ended=time.time(), error=error)
 
         def record() -> JobRun | None:
-            with suppress(Failed, OSError):
+            with suppress(SwarmError, OSError):
                 service = self._read_service()
                 if last_run(service).started > began:
                     return last_run(service)
@@ -111,12 +111,12 @@ class Runner:
         """Make one step. An error, such as an election or the update of another manager, leaves it to the next one."""
         try:
             return self.step()
-        except (Failed, OSError) as error:
+        except (SwarmError, OSError) as error:
             self._obstacle = str(error)
             return False
 
     def step(self) -> bool:
-        """Read the job, and start or end a run if it is time. Returns whether nothing is left to do. Raises Failed, OSError and NoJob."""
+        """Read the job, and start or end a run if it is time. Returns whether all is done. Raises SwarmError, OSError and NoJob."""
         service = self._read_service()
         run = last_run(service)
         self._timeout = timeout_of(service)
@@ -150,13 +150,13 @@ class Runner:
 
     def _start(self, service: Service, due: float) -> None:
         if has_live_task(self._read_tasks(service), _get("/nodes")):
-            raise Failed("a task of an earlier run has not stopped")
+            raise SwarmError("a task of an earlier run has not stopped")
         if mounts_of(service["Spec"]):
             service = _with_its_data(service)
         run = JobRun(schedule_of(service), _next_after(service, due), started=time.time(), is_manual=self.is_manual)
         try:
             _record(service, run)
-        except (Failed, OSError):
+        except (SwarmError, OSError):
             # if the swarm has applied it nevertheless, a manual run must not start a second one
             if last_run(self._read_service()) != run:
                 raise
@@ -217,12 +217,12 @@ def _record(service: Service, run: JobRun) -> None:
 
 
 def _with_its_data(job: Service) -> Service:
-    """Return the job on the node that has its data now. Raises Failed while a restore or a move replaces that data."""
+    """Return the job on the node that has its data now. Raises SwarmError while a restore or a move replaces that data."""
     others = [service["Spec"] for service in _get("/services")]
     for spec in others:
         is_stopped = spec["Mode"].get("Replicated", {}).get("Replicas") == 0
         if is_stopped and STOPPED_LABEL in spec["Labels"] and share_data(job["Spec"], spec):
-            raise Failed(f"a restore or a move has stopped service {spec['Name']}, whose data it mounts")
+            raise SwarmError(f"a restore or a move has stopped service {spec['Name']}, whose data it mounts")
     return {**job, "Spec": following_data(job["Spec"], others)}
 
 
