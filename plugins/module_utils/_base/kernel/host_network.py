@@ -73,11 +73,11 @@ def routes() -> list[tuple[str, str]]:
 
 
 def gateways() -> dict[str, str]:
-    """Return the gateway of each IPv4 route in this thread's main table, by subnet: "" if it is reached directly."""
+    """Return the gateway of each IPv4 route in this thread's main table, by subnet: "" without an IPv4 gateway."""
     found: dict[str, str] = {}
     for route in read_routes():
         if route.table == MAIN and ":" not in route.subnet:
-            found.setdefault(route.subnet, route.gateway)
+            found.setdefault(route.subnet, "" if ":" in route.gateway else route.gateway)
     return found
 
 

@@ -21,13 +21,15 @@ FAMILIES = {socket.AF_INET: "0.0.0.0", socket.AF_INET6: "::"}
 TABLES = {253: "default", 254: "main", 255: "local"}
 MAIN = 254
 GET_ROUTE, GET_RULE = 26, 34
-MESSAGE = struct.Struct("=BBxxBxxBI")
-"""struct rtmsg: the family, the length of the prefix, the table, the type and the flags. A rule has its action in place of the type."""
+MESSAGE = struct.Struct("=BBxxBBxBI")
+"""struct rtmsg: the family, the prefix length, the table, the protocol, the type and the flags. A rule has its action as the type."""
 NEXT_HOP = struct.Struct("=Hxxi")
 """struct rtnexthop: its length with its attributes, and the index of the interface."""
-DESTINATION, INTERFACE, GATEWAY, METRICS, MULTIPATH, CACHE_INFO, TABLE = 1, 4, 5, 8, 9, 12, 15
-MTU = 2
-"""RTAX_MTU, inside of METRICS."""
+DESTINATION, INTERFACE, GATEWAY, PRIORITY, SOURCE, METRICS, MULTIPATH, CACHE_INFO, TABLE = 1, 4, 5, 6, 7, 8, 9, 12, 15
+VIA = 18
+"""RTA_VIA: two bytes with a family, and a gateway of it. Unnumbered BGP routes IPv4 through IPv6 gateways."""
+MTU, ADVMSS = 2, 8
+"""Inside of METRICS."""
 EXPIRES = slice(8, 12)
 """rta_expires, inside of CACHE_INFO."""
 UNICAST = 1
@@ -39,13 +41,24 @@ LOOKUP_TABLE = 0x1000
 
 
 class Route(NamedTuple):
-    """A route with its first next hop. `gateway` is empty if the subnet is reached directly. `mtu` is 0 unless it is configured."""
+    """A route, with the interface of its first next hop. `mtu` is 0 unless it is configured."""
 
     subnet: str
     interface_index: int
-    gateway: str
+    gateways: tuple[str, ...]
+    """One for each next hop, "" if that reaches the subnet directly."""
     table: int
     mtu: int
+    kind: int
+    protocol: int
+    source: str
+    metric: int
+    advmss: int
+
+    @property
+    def gateway(self) -> str:
+        """Return the gateway of the first next hop."""
+        return self.gateways[0]
 
 
 class Path(NamedTuple):
@@ -67,11 +80,13 @@ def read_routes() -> list[Route]:
     found = []
     for family in FAMILIES:
         tables = {MAIN, *_tables_of_rules(family)}
-        for message in _messages(GET_ROUTE, family, UNICAST):
-            route = _parse(message)
-            if route.table in tables:
-                found.append(route)
+        found += [route for route in all_routes(family) if route.kind == UNICAST and route.table in tables]
     return sorted(found, key=lambda route: route.table != MAIN)
+
+
+def all_routes(family: int) -> list[Route]:
+    """Return the routes of all tables and types. Raises OSError."""
+    return [_parse(message) for message in _messages(GET_ROUTE, family)]
 
 
 def paths(addresses: Iterable[str]) -> dict[str, Path]:
@@ -94,7 +109,7 @@ def route_to(address: str) -> Route | None:
         packed = socket.inet_pton(family, address)
     except OSError:
         return None
-    body = MESSAGE.pack(family, 8 * len(packed), 0, 0, flags) + _attribute(DESTINATION, packed)
+    body = MESSAGE.pack(family, 8 * len(packed), 0, 0, 0, flags) + _attribute(DESTINATION, packed)
     with _open(ROUTE) as kernel:
         kernel.send(HEADER.pack(HEADER.size + len(body), GET_ROUTE, REQUEST, 1, 0) + body)
         answer = kernel.recv(BUFFER)
@@ -102,35 +117,59 @@ def route_to(address: str) -> Route | None:
     return None if kind == ERROR else _parse(answer[HEADER.size : length])
 
 
-def _messages(request: int, family: int, kind: int) -> list[bytes]:
-    """Return the routes of one type, or the rules with one action. A kernel without the family answers for all others."""
-    found = []
-    for message in _dump(ROUTE, request, MESSAGE.pack(family, 0, 0, 0, 0)):
-        own_family, _prefix, _table, own_kind, _flags = MESSAGE.unpack_from(message)
-        if (own_family, own_kind) == (family, kind):
-            found.append(message)
-    return found
+def _messages(request: int, family: int) -> list[bytes]:
+    """Return the routes or the rules of a family. A kernel without it answers for all others."""
+    messages = _dump(ROUTE, request, MESSAGE.pack(family, 0, 0, 0, 0, 0))
+    return [message for message in messages if message[0] == family]
 
 
 def _tables_of_rules(family: int) -> list[int]:
     try:
-        rules = _messages(GET_RULE, family, LOOKUP)
+        rules = _messages(GET_RULE, family)
     except OSError:
         # the kernel has no policy routing
         return []
-    return [_number(_attributes(rule[MESSAGE.size :]).get(TABLE)) for rule in rules]
+    tables = []
+    for rule in rules:
+        *_others, action, _flags = MESSAGE.unpack_from(rule)
+        if action == LOOKUP:
+            tables.append(_number(_attributes(rule[MESSAGE.size :]).get(TABLE)))
+    return tables
 
 
 def _parse(message: bytes) -> Route:
-    family, prefix, table, _kind, _flags = MESSAGE.unpack_from(message)
+    family, prefix, table, protocol, kind, _flags = MESSAGE.unpack_from(message)
     values = _attributes(message[MESSAGE.size :])
     destination = _address(values[DESTINATION]) if DESTINATION in values else FAMILIES[family]
-    index, hop = _number(values.get(INTERFACE)), values
-    if MULTIPATH in values:
-        length, index = NEXT_HOP.unpack_from(values[MULTIPATH])
-        hop = _attributes(values[MULTIPATH][NEXT_HOP.size : length])
-    gateway = _address(hop[GATEWAY]) if GATEWAY in hop else ""
-    return Route(f"{destination}/{prefix}", index, gateway, _number(values.get(TABLE)) or table, _configured_mtu(values))
+    indexes, gateways = zip(*_next_hops(values))
+    return Route(
+        subnet=f"{destination}/{prefix}",
+        interface_index=indexes[0],
+        gateways=gateways,
+        table=_number(values.get(TABLE)) or table,
+        mtu=_configured_mtu(values),
+        kind=kind,
+        protocol=protocol,
+        source=_address(values[SOURCE]) if SOURCE in values else "",
+        metric=_number(values.get(PRIORITY)),
+        advmss=_number(_attributes(values.get(METRICS, b"")).get(ADVMSS)),
+    )
+
+
+def _next_hops(values: dict[int, bytes]) -> list[tuple[int, str]]:
+    """Return the index of the interface and the gateway of each next hop."""
+    hops = []
+    rest = values.get(MULTIPATH, b"")
+    while rest:
+        length, index = NEXT_HOP.unpack_from(rest)
+        hops.append((index, _gateway(_attributes(rest[NEXT_HOP.size : length]))))
+        rest = rest[length:]
+    return hops or [(_number(values.get(INTERFACE)), _gateway(values))]
+
+
+def _gateway(hop: dict[int, bytes]) -> str:
+    packed = hop.get(GATEWAY) or hop.get(VIA, b"")[2:]
+    return _address(packed) if packed else ""
 
 
 def _configured_mtu(values: dict[int, bytes]) -> int:

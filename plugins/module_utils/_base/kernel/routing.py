@@ -2,13 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Describes routes and rules as `ip` does, and changes routes. It uses pyroute2, in the namespace of the thread.
+"""Describes routes and rules as `ip` does, and changes routes. Each function works in the namespace of its thread.
 
-Each function raises MissingLibrary without pyroute2, and OSError if the kernel does not answer.
+Rules and changes raise MissingLibrary without pyroute2. All raise OSError if the kernel does not answer.
 """
 
 from __future__ import annotations
 
+import errno
 import ipaddress
 import socket
 from collections.abc import Iterator, Mapping
@@ -16,7 +17,7 @@ from contextlib import contextmanager
 from typing import Any, NamedTuple
 
 from ..core.errors import MissingLibrary
-from .routes import MAIN, route_to, table_name
+from .routes import MAIN, Route, all_routes, route_to, table_name
 
 INVERTED = 0x2
 ACTIONS = {2: "goto", 3: "nop", 6: "blackhole", 7: "unreachable", 8: "prohibit"}
@@ -24,6 +25,8 @@ ACTIONS = {2: "goto", 3: "nop", 6: "blackhole", 7: "unreachable", 8: "prohibit"}
 KINDS = {2: "local", 3: "broadcast", 6: "blackhole", 7: "unreachable", 8: "prohibit", 9: "throw"}
 BY_KERNEL = 2
 """The types of routes other than unicast, and RTPROT_KERNEL."""
+ONLINK = 4
+"""RTNH_F_ONLINK: the gateway is on the link, although no subnet of the interface contains it."""
 RANGES = {"uidrange": "FRA_UID_RANGE", "sport": "FRA_SPORT_RANGE", "dport": "FRA_DPORT_RANGE"}
 UNSET = (None, 0xFFFFFFFF, -1)
 
@@ -53,24 +56,23 @@ def _kernel() -> Iterator[Any]:
 def described_routes() -> list[str]:
     """Describe the IPv4 routes of all tables as `ip route` does, except the kernel's for the host's addresses."""
     names = dict(socket.if_nameindex())
-    with _kernel() as kernel:
-        found = [route for route in kernel.route("dump", family=socket.AF_INET) if route["family"] == socket.AF_INET]
-    return [_described(route, names) for route in found if (route["proto"], _table(route, "RTA_TABLE")) != (BY_KERNEL, "local")]
+    routes = all_routes(socket.AF_INET)
+    return [_described(route, names) for route in routes if (route.protocol, table_name(route.table)) != (BY_KERNEL, "local")]
 
 
-def _described(route: Any, names: Mapping[int, str]) -> str:
-    hops, table = route.get_attr("RTA_MULTIPATH") or (route,), _table(route, "RTA_TABLE")
+def _described(route: Route, names: Mapping[int, str]) -> str:
     parts = {
-        "via": " and ".join(filter(None, (hop.get_attr("RTA_GATEWAY") for hop in hops))),
-        "dev": names.get(route.get_attr("RTA_OIF")),
-        "table": "" if table == table_name(MAIN) else table,
-        "src": route.get_attr("RTA_PREFSRC"),
-        "metric": route.get_attr("RTA_PRIORITY"),
-        "mtu": route.get_nested("RTA_METRICS", "RTAX_MTU"),
-        "advmss": route.get_nested("RTA_METRICS", "RTAX_ADVMSS"),
+        "via": " and ".join(filter(None, route.gateways)),
+        "dev": len(route.gateways) == 1 and names.get(route.interface_index),
+        "table": route.table != MAIN and table_name(route.table),
+        "src": route.source,
+        "metric": route.metric,
+        "mtu": route.mtu,
+        "advmss": route.advmss,
     }
-    subnet = f"{route.get_attr('RTA_DST')}/{route['dst_len']}" if route["dst_len"] else "default"
-    return " ".join((KINDS.get(route["type"], ""), subnet, *(f"{name} {value}" for name, value in parts.items() if value))).strip()
+    subnet = "default" if route.subnet.endswith("/0") else route.subnet
+    words = [f"{name} {value}" for name, value in parts.items() if value]
+    return " ".join((KINDS.get(route.kind, ""), subnet, *words)).strip()
 
 
 def rules() -> list[Rule]:
@@ -96,7 +98,7 @@ def _rule(rule: Any) -> Rule:
         return f"{address}/{rule[length]}" if address and rule[length] != host_length else address
 
     mark, mask, suppressed = (rule.get_attr(name) for name in ("FRA_FWMARK", "FRA_FWMASK", "FRA_SUPPRESS_PREFIXLEN"))
-    table = "" if rule["action"] in ACTIONS else _table(rule, "FRA_TABLE")
+    table = "" if rule["action"] in ACTIONS else table_name(rule.get_attr("FRA_TABLE") or rule["table"])
     source = "not from" if rule["flags"] & INVERTED else "from"
     mask_text = "" if not mark or mask in UNSET else f"/{mask:#x}"
     parts = {
@@ -121,19 +123,30 @@ def _range(numbers: str | None) -> str:
 
 def set_source(address: str, source: str) -> None:
     """Add a route to one address that takes the same way as before, with another source address. Raises OSError."""
-    from pyroute2 import NetlinkError
-
     route = route_to(address)
     if route is None:
         raise OSError(f"there is no route to {address}")
-    way = {"oif": route.interface_index, "gateway": route.gateway, "table": route.table, "metrics": route.mtu and {"mtu": route.mtu}}
+    way: dict[str, Any] = {"dst": str(ipaddress.ip_network(address)), "prefsrc": source, "oif": route.interface_index, "table": route.table}
+    if ":" in route.gateway and ":" not in address:
+        way["via"] = {"family": socket.AF_INET6, "addr": route.gateway}
+    elif route.gateway:
+        way["gateway"] = route.gateway
+    if route.mtu:
+        way["metrics"] = {"mtu": route.mtu}
+    try:
+        _replace_route(way)
+    except OSError as error:
+        if not route.gateway or error.errno not in (errno.ENETUNREACH, errno.EHOSTUNREACH):
+            raise
+        # the kernel uses this gateway, and a lookup does not show the flag that allows it
+        _replace_route({**way, "flags": ONLINK})
+
+
+def _replace_route(way: Mapping[str, Any]) -> None:
     with _kernel() as kernel:
+        from pyroute2 import NetlinkError
+
         try:
-            kernel.route("replace", dst=str(ipaddress.ip_network(address)), prefsrc=source, **{k: v for k, v in way.items() if v})
+            kernel.route("replace", **way)
         except NetlinkError as error:
             raise OSError(*error.args) from None
-
-
-def _table(message: Any, attribute: str) -> str:
-    number = message.get_attr(attribute) or message["table"]
-    return table_name(number)

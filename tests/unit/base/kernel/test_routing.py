@@ -39,7 +39,10 @@ found = {"routes": host_network.routes(), "gateways": host_network.gateways(), "
 found["imports pyroute2"] = "pyroute2" in sys.modules
 found["rules"] = routing.rules()
 found["ip rule"] = subprocess.check_output(["ip", "rule"], text=True)
-for address in ("10.0.0.3", "100.64.0.2", "10.7.0.5"):
+for route in ("10.5.0.0/16 via inet6 fe80::5 dev eth0", "10.6.0.0/16 via 203.0.113.1 dev eth0 onlink metric 7 advmss 1200"):
+    subprocess.run(["ip", "route", "add", *route.split()], check=True)
+found["described"] = routing.described_routes()
+for address in ("10.0.0.3", "100.64.0.2", "10.7.0.5", "10.5.0.5", "10.6.0.5"):
     routing.set_source(address, "192.0.2.1")
     found[address] = subprocess.check_output(["ip", "route", "show", "table", "all", address], text=True)
 print(json.dumps(found))
@@ -77,6 +80,8 @@ def test_what_each_run_reads_needs_no_pyroute2(read: Any) -> None:
         ("10.0.0.3", "dev wg0 proto static src 192.0.2.1 mtu 1300"),
         ("100.64.0.2", "dev wg0 table 51820 proto static src 192.0.2.1"),
         ("10.7.0.5", "via 192.0.2.7 dev eth0 proto static src 192.0.2.1"),
+        ("10.5.0.5", "via inet6 fe80::5 dev eth0 proto static src 192.0.2.1"),
+        ("10.6.0.5", "via 203.0.113.1 dev eth0 proto static src 192.0.2.1 onlink"),
     ],
 )
 def test_a_new_source_address_keeps_the_way(read: Any, address: str, route: str) -> None:
@@ -98,3 +103,18 @@ def test_the_kernel_chooses_the_path_to_each_address(read: Any) -> None:
         "10.8.0.1": ["eth0", 1500, "main", "veth"],
         "fd00::2": ["wg0", 1420, "main", "veth"],
     }
+
+
+def test_routes_of_all_tables_and_types_are_described(read: Any) -> None:
+    assert sorted(read["described"]) == [
+        "10.0.0.2/32 dev wg0",
+        "10.0.0.3/32 dev wg0 mtu 1300",
+        "10.5.0.0/16 via fe80::5 dev eth0",
+        "10.6.0.0/16 via 203.0.113.1 dev eth0 metric 7 advmss 1200",
+        "10.7.0.0/16 via 192.0.2.7 dev eth0",
+        "10.8.0.0/16 via 192.0.2.8 and 192.0.2.9",
+        "100.64.0.2/32 dev wg0 table 51820",
+        "192.0.2.0/24 dev eth0 src 192.0.2.1",
+        "198.51.100.0/24 dev wg0 table 7",
+        "blackhole 10.9.0.0/16",
+    ]
