@@ -31,3 +31,11 @@ def parse_distribution(text: str) -> Distribution:
         values.get("VERSION_CODENAME", ""),
         bool({name, *values.get("ID_LIKE", "").split()} & {"rhel", "ol"}),
     )
+
+
+def ubuntu_modules_package(release: str) -> str:
+    """Return the package that brings the extra modules with each update of a kernel such as 5.15.0-1034-raspi."""
+    flavor = release.split("-", 2)[-1]
+    if flavor.startswith("generic") or not flavor[:1].isalpha():
+        return "linux-image-generic"
+    return f"linux-modules-extra-{flavor}"

@@ -24,18 +24,38 @@ def lacks_extra_modules(host: Host, release: str) -> bool:
     found = read_distribution(host)
     if not found.enterprise or found.major < 10 or "uek" in release:
         return False
-    return not any("xt_addrtype" in (host.read(f"/lib/modules/{release}/modules.{name}") or "") for name in ("dep", "builtin"))
+    return not _has_module(host, release, "xt_addrtype")
+
+
+def _has_module(host: Host, release: str, module: str) -> bool:
+    return any(module in (host.read(f"/lib/modules/{release}/modules.{name}") or "") for name in ("dep", "builtin"))
 
 
 def next_kernel_without_modules(host: Host) -> str:
     """Return the release of the kernel that boots next if it `lacks_extra_modules`, else ""."""
     if not read_distribution(host).enterprise:
         return ""
+    release = _next_kernel(host)
+    return release if release and lacks_extra_modules(host, release) else ""
+
+
+def next_kernel_without_vxlan(host: Host) -> str:
+    """Return the release of the Ubuntu kernel that boots next if it lacks VXLAN, else "".
+
+    The kernel of 22.04 for the Raspberry Pi has it in linux-modules-extra.
+    """
+    if read_distribution(host).id != "ubuntu":
+        return ""
+    release = _next_kernel(host)
+    is_installed = release and host.read(f"/lib/modules/{release}/modules.dep")
+    return release if is_installed and not _has_module(host, release, "/vxlan.ko") else ""
+
+
+def _next_kernel(host: Host) -> str:
     default = host.run(Command(("grubby", "--default-kernel"))).output.strip() if host.has("grubby") else ""
     images = [default] if "vmlinuz-" in default else glob("/boot/vmlinuz-*")
     releases = [image.partition("vmlinuz-")[2] for image in images if "rescue" not in image]
-    release = max(releases, key=release_numbers, default="")
-    return release if release and lacks_extra_modules(host, release) else ""
+    return max(releases, key=release_numbers, default="")
 
 
 def release_numbers(release: str) -> list[int]:

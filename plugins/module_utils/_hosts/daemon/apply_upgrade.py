@@ -18,7 +18,7 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.formats import read_words
 from ..._base.core.plan import Plan, Step
 from ..._base.core.work import Reconciliation
-from ..._base.system.distribution import next_kernel_without_modules
+from ..._base.system.distribution import next_kernel_without_modules, next_kernel_without_vxlan
 from ..._base.system.host import Host
 from ..._base.system.packages import installed
 from .offer import APT
@@ -64,11 +64,13 @@ class UpgradeWork(Reconciliation[Software]):
         move = pending_move(host, main_pid(host, "docker.service"))
         # an upgrade of the kernel can still bring the modules
         bare_kernel = "" if "kernel-modules-extra" in found.offer.packages else next_kernel_without_modules(host)
+        brings_modules = any(name.startswith("linux-modules-extra") for name in found.offer.packages)
         record = read_words("reboot", host.read(RECORD) or "", RECORD) if recent else []
         self._found = replace(
             found,
             move=move,
             bare_kernel=bare_kernel,
+            without_vxlan="" if brings_modules else next_kernel_without_vxlan(host),
             boot_id=(host.read(BOOT_ID) or "").strip(),
             recorded=record[0] if record else "",
             starts_at_boot=host.run(Command(("systemctl", "is-enabled", "docker.service"))).output.strip() != "disabled",

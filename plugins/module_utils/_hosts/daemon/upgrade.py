@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.commands import Command, Commands, WriteFile
+from ..._base.core.distribution import ubuntu_modules_package
 from ..._base.core.formats import write_words
 from ..._base.core.plan import Plan, Problem, Step
 from .offer import Offer, containerd_change, containerd_warnings
@@ -30,7 +31,7 @@ class Software:
     of FIREWALLS. `flushed_by` is what has removed the firewall rules of the running Engine. `problems` are those of the requested versions.
     `containerd_stays` is the version that containerd gets, if its next major version is left out.
     `move` says that the next start of Docker would make the node lose its data folder. `bare_kernel` is the release of the
-    kernel that boots next, if it lacks the modules that Docker needs.
+    kernel that boots next, if it lacks the modules that Docker needs. `without_vxlan` is the same for Ubuntu's overlay networks.
     """
 
     offer: Offer = field(default_factory=Offer)
@@ -46,6 +47,7 @@ class Software:
     containerd_stays: str = ""
     move: Problem | None = None
     bare_kernel: str = ""
+    without_vxlan: str = ""
 
 
 def next_action(policy: str, found: Software) -> str:
@@ -98,10 +100,8 @@ def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> P
         problems.append(Problem("packages", f"the package manager refuses the upgrade ({offer.error})", fix))
     if not found.starts_at_boot and (action == "reboot" or (offer.packages and policy == "needed")):
         problems.append(Problem("docker.service", "it would not start after a reboot", "run the playbook site, which enables it"))
-    if found.bare_kernel and action == "reboot":
-        reason = "this kernel boots next, and Docker would not start, since its module xt_addrtype is missing"
-        fix = f"run `dnf install kernel-modules-extra-{found.bare_kernel}` on this host, and run again"
-        problems.append(Problem(f"kernel {found.bare_kernel}", reason, fix))
+    if action == "reboot":
+        problems += _kernel_problems(found)
     if found.move and (action or offer.engine_version):
         problems.append(found.move)
     warnings = {
@@ -114,3 +114,18 @@ def plan_upgrade(policy: str, commands: Sequence[Command], found: Software) -> P
     shown = [text for text, applies in warnings.items() if applies]
     shown += containerd_warnings(offer, found.installed)
     return Plan(found, after, tuple(steps), tuple(problems), tuple(shown))
+
+
+def _kernel_problems(found: Software) -> list[Problem]:
+    """Return a problem if the kernel that boots next lacks a module."""
+    if found.bare_kernel:
+        release = found.bare_kernel
+        reason = "Docker would not start, since its module xt_addrtype is missing"
+        command = f"dnf install kernel-modules-extra-{release}"
+    elif found.without_vxlan:
+        release = found.without_vxlan
+        reason = "no task on an overlay network would start, since its module vxlan is missing"
+        command = f"apt install linux-modules-extra-{release} {ubuntu_modules_package(release)}"
+    else:
+        return []
+    return [Problem(f"kernel {release}", f"this kernel boots next, and {reason}", f"run `{command}` on this host, and run again")]

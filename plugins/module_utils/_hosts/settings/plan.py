@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
+from ..._base.core.distribution import ubuntu_modules_package
 from ..._base.core.plan import Plan, Problem, Step
 from .blocked_modules import Block, block_fix, block_of, lost_at_boot
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
@@ -41,6 +42,7 @@ from .files import (
 )
 from .forwarding import forwarding_files, forwarding_warnings, overridden_files
 from .model import FAULTY_DRIVER, FORWARDING, OFFLOADS, Desired, Feature, FeatureError, Parameter
+from .outer_host import outer_host_warnings, outer_parameters
 from .sysctl import Setting, at_least, dotted, effective, read_settings, same
 
 RP_FILTER = "net/ipv4/conf/{}/rp_filter"
@@ -133,13 +135,15 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
     warnings = tuple(_warnings(parameters, found))
     if found.logs_unlimited:
         warnings += (UNLIMITED_LOGS,)
+    warnings += outer_host_warnings(desired, found.parameters, found.ipv6)
     warnings += lost_at_boot(desired, found.blocks, found.loaded)
     return Plan(found, _after(found, steps), steps, problems, warnings)
 
 
 def requested_parameters(desired: Desired, found: Observed) -> tuple[Parameter, ...]:
     """Return the kernel parameters for this host."""
-    rows = tuple(row for row in desired.parameters if not row.optional or row.key in found.parameters)
+    outer = outer_parameters(desired, found.parameters)
+    rows = tuple(row for row in desired.parameters if row.key in found.parameters or not (row.optional or row in outer))
     if desired.rp_filter is None:
         return rows
     value = str(desired.rp_filter)
@@ -174,7 +178,7 @@ def cards_without_offloads(desired: Desired, found: Observed) -> tuple[Card, ...
 
 def _load_modules(desired: Desired, found: Observed) -> tuple[Step, ...]:
     missing = [row for row in desired.modules(found.ipv6) if row.name in found.loadable and row.name not in found.loaded]
-    if not missing:
+    if not missing or outer_parameters(desired, found.parameters):
         return ()
     names = tuple(row.name for row in missing)
     return (Step("load", "kernel modules", f"load kernel modules {', '.join(names)}", LoadModules(names)),)
@@ -327,8 +331,8 @@ def _missing_feature(feature: Feature, found: Observed, error: FeatureError) -> 
     if block:
         return Problem(f"kernel {release}", f"{block}, so {feature.impact}", block_fix(block))
     fix = (
-        f"install all modules of this kernel (Ubuntu: linux-modules-extra-{release}, Red Hat and Fedora: kernel-modules-extra), "
-        f"or boot a kernel with {feature.option}"
+        f"install all modules of this kernel (Ubuntu: linux-modules-extra-{release}, and {ubuntu_modules_package(release)} for later "
+        f"kernels; Red Hat and Fedora: kernel-modules-extra), or boot a kernel with {feature.option}"
     )
     return Problem(f"kernel {release}", f"no support for {feature.description} ({error.message}), so {feature.impact}", fix)
 

@@ -94,3 +94,11 @@ def test_the_warning_names_the_source_that_ends_it():
     system = System(distribution.read_distribution(Server(DEBIAN)), "apt", denies_sockets=True)
     assert "`engine_source: docker`" in source_warnings(Role(), system)[0]
     assert source_warnings(Role(source="docker"), system) == []
+
+
+@pytest.mark.parametrize(("modules", "is_refused"), [("kernel/net/bridge/bridge.ko:", True), ("kernel/drivers/net/vxlan/vxlan.ko:", False)])
+def test_no_reboot_into_an_ubuntu_kernel_without_vxlan(modules, is_refused):
+    release = "5.15.0-1034-raspi"
+    server = Server({"/etc/os-release": "ID=ubuntu", f"/lib/modules/{release}/modules.dep": modules}, release)
+    problems = plan_upgrade("always", (), Software(without_vxlan=distribution.next_kernel_without_vxlan(server))).problems
+    assert ["linux-modules-extra-raspi`" in problem.fix for problem in problems] == [True] * is_refused
