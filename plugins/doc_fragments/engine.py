@@ -51,6 +51,13 @@ attributes:
     description: A second run changes nothing.
 """
 
+    BRIDGES = r"""
+options:
+  _bridges:
+    description: Private. The addresses and subnets of the inventory, which a new bridge must not cover.
+    type: dict
+"""
+
     LOCKING = r"""
 options:
   _run:

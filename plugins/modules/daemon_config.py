@@ -33,6 +33,7 @@ attributes:
     support: full
     description: A second run changes nothing.
 extends_documentation_fragment:
+  - meshwork.swarm.engine.bridges
   - meshwork.swarm.engine.locking
 options:
   _installed:

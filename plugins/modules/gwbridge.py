@@ -23,6 +23,7 @@ author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine
+  - meshwork.swarm.engine.bridges
   - meshwork.swarm.engine.changing
 options:
   subnets:

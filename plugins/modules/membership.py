@@ -17,11 +17,14 @@ description:
     M(meshwork.swarm.nodes) on a manager.
   - If a host leaves a swarm that is broken, Docker can keep its containers and networks. The module then restarts Docker, after the leave
     or before the next join. It does not restart Docker while standalone containers run on the host.
+  - If Docker could give C(docker_gwbridge) a subnet with the SSH client or a manager, the module first creates it with another one.
+  - A manager demotes the old node that had its address, as after a new installation of its host.
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
   - meshwork.swarm.engine
   - meshwork.swarm.engine.addresses
+  - meshwork.swarm.engine.bridges
   - meshwork.swarm.engine.changing
 options:
   state:

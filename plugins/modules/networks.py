@@ -152,7 +152,8 @@ options:
         type: dict
       replace:
         description:
-          - Whether the module can recreate an overlay network that differs. Options that are not set keep their values.
+          - Whether the module can recreate an overlay network or a local network that differs. Options that are not set keep their
+            values. Only V(rolling) lets Docker choose a new VNI in place of one from 4096 to 4999, where Docker's own begin.
           - V(never), the default, changes nothing and lists the differences.
           - V(unused) recreates the network if no service and no container uses it.
           - V(rolling) moves the services to a parallel network and back, with four rolling updates for each service. The services can reach

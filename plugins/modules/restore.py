@@ -119,6 +119,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.local_addresses import read_local_addresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.apply import (
     StateFolder,
     check_archive_key,
@@ -153,14 +154,19 @@ class RestoreWork(Reconciliation[Target]):
 
     def read(self) -> Target:
         folder = state_folder(self.engine)
-        return Target(own_membership(self.engine, settled=False), self._manifest, folder, StateFolder(folder).occupied(self._digest))
+        membership, occupied = own_membership(self.engine, settled=False), StateFolder(folder).occupied(self._digest)
+        if membership.state != "inactive":
+            return Target(membership, self._manifest, folder, occupied)
+        return Target(membership, self._manifest, folder, occupied, read_local_addresses(self.engine))
 
     def plan(self, found: Target) -> Plan[Target]:
         self._folder = StateFolder(found.folder)
         return plan_restore(self.requested, found, self._old_state)
 
     def apply(self, step: Step) -> None:
-        if step.action == "stop":
+        if step.action == "create":
+            self.engine.do(step.call)
+        elif step.action == "stop":
             apply_service.control(apply_service.STOP, self.deadline)
         elif step.action == "move":
             self._folder.move_to(self._old_state)

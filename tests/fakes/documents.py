@@ -70,7 +70,7 @@ def cluster(body: Mapping[str, Any]) -> Json:
         "TLSInfo": authority.tls(authority.root("swarm-ca", 20)[0]),
         "RootRotationInProgress": False,
         "DefaultAddrPool": body.get("DefaultAddrPool"),
-        "SubnetSize": body.get("SubnetSize") or 24,
+        "SubnetSize": (body.get("DefaultAddrPool") and body.get("SubnetSize")) or 24,
         "DataPathPort": body.get("DataPathPort") or 4789,
         "JoinTokens": {"Worker": authority.token(), "Manager": authority.token()},
     }

@@ -9,8 +9,16 @@ from collections.abc import Iterator
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core import sensitive
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import local_addresses
 from fakes.module import Runner
 from fakes.playing import Ansible
+
+
+@pytest.fixture(autouse=True)
+def without_own_routes(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The routes and the SSH client of this machine are not those of a simulated host."""
+    monkeypatch.setattr(local_addresses, "read_kernel", LocalAddresses)
 
 
 @pytest.fixture

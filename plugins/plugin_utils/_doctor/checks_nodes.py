@@ -14,6 +14,7 @@ from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ...module_utils._hosts.daemon.data_folder import stranded_problem
 from .._hosts import reported
 from .._hosts import states as compare_hosts
+from .._hosts.old_nodes import old_managers
 from .cases import ESP, EVERYTHING, GOSSIP, NETWORK, NODE, TASKS, UNDERLAY, Case
 from .checks_engines import LOST, NO_LEADER
 from .model import UNKNOWN, Finding, Repair, observed
@@ -50,6 +51,7 @@ IMPACTS: Mapping[str, str] = {
     "F43": "the old node stays in the list of nodes",
     "F44": "the tasks of these hosts are restarted again and again",
 }
+OLD_VOTE = "the old node raises the majority but never votes, so fewer managers can fail"
 SEEN: Mapping[str, str] = {
     "F10": "its address is not in the network of the other nodes",
     "F12": "its address has changed",
@@ -111,7 +113,9 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
     known = {node["id"] for node in cluster.nodes}
     # managers refuse the connection of a removed node, which then looks like one that joins
     rejected = {member.name: member for member in members if known and member.membership.node_id and member.membership.node_id not in known}
-    for found in compare_hosts.findings(reported.Cluster(tuple(members), cluster.live, cluster.nodes)):
+    compared = reported.Cluster(tuple(members), cluster.live, cluster.nodes)
+    with_old_vote = set(old_managers(compared).values())
+    for found in compare_hosts.findings(compared):
         if found.state == problems.HALF_JOINED and found.host in rejected:
             found = compare_hosts.removed(rejected[found.host])
         identity = STATES.get(found.state)
@@ -119,6 +123,9 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
             continue
         names = tuple(found.host.split(", "))
         cause = found.reason[:1].lower() + found.reason[1:]
+        impact = IMPACTS.get(identity, LOST)
+        if found.state == compare_hosts.DOWN_DUPLICATE and found.host in with_old_vote:
+            impact = OLD_VOTE
         finding = Finding(
             id=identity,
             host=found.host,
@@ -126,7 +133,7 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
             seen=SEEN.get(identity, "it does not work as a node of this swarm"),
             expected="the host is a working node of the swarm",
             cause=cause,
-            impact=IMPACTS.get(identity, LOST),
+            impact=impact,
             fix=found.fix,
         )
         causes = frozenset((ESP,)) if found.state in HOST_ONLY else EVERYTHING

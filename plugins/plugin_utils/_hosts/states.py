@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -28,6 +28,7 @@ from ...module_utils._cluster.membership.problems import (
 )
 from ...module_utils._cluster.membership.quorum import majority
 from . import address_states
+from .old_nodes import old_managers
 from .reported import CLOCK_WARNING, Cluster, ReportedHost, read_host
 
 IN_ANOTHER_SWARM = "in_another_swarm"
@@ -49,8 +50,8 @@ _WITHOUT_ADDRESS = (HALF_JOINED, FAILED, ISOLATED, QUORUM_LOST, LEADERLESS)
 """The states of a node that follow from an address that is gone. Their fixes would not help."""
 
 
-def findings(cluster: Cluster, ignored: Sequence[str] = ()) -> tuple[HostProblem, ...]:
-    """Return all problems of the hosts. Those with an `ignored` state are warnings."""
+def findings(cluster: Cluster, ignored: Sequence[str] = (), demoted: Collection[str] = ()) -> tuple[HostProblem, ...]:
+    """Return all problems of the hosts. Those with an `ignored` state are warnings. The run demotes the nodes in `demoted`."""
     # if two hosts are the same node, the address in the list of nodes changes between the two
     cloned = {host.name for hosts in _hosts_with_same_id(cluster).values() for host in hosts}
     unique = [host for host in cluster.hosts if host.name not in cloned]
@@ -65,7 +66,7 @@ def findings(cluster: Cluster, ignored: Sequence[str] = ()) -> tuple[HostProblem
         *_cloned_hosts(cluster),
         *_wrong_clocks(cluster),
         *addresses,
-        *_duplicate_nodes(cluster),
+        *_duplicate_nodes(cluster, demoted),
     )
     return tuple(replace(finding, warning=finding.warning or finding.state in ignored) for finding in found)
 
@@ -129,7 +130,9 @@ def _leaderless_swarm(hosts: Sequence[ReportedHost], locked: Sequence[str]) -> H
     answering = {host.membership.node_addr for host in hosts}
     answering |= {host_part(address) for host in hosts for address in host.membership.answering or ()}
     missing = [address for _id, address in managers if host_part(address) not in answering]
-    count, needed = len(managers) - len(missing), majority(len(managers))
+    # the address of a reinstalled manager answers for only one of its nodes
+    count = len({address for _id, address in managers}.difference(missing))
+    needed = majority(len(managers))
     if count >= needed:
         reason = f"the swarm has no leader, although {count} of {len(managers)} managers answer, and a majority is {needed}"
         return HostProblem(LEADERLESS, hosts[0].name, reason, f"{KEEP_CLUSTER}. Then run again")
@@ -223,7 +226,10 @@ def _cloned_hosts(cluster: Cluster) -> Iterator[HostProblem]:
             f"these hosts are the same node ({node_id}), because one is a copy of the other's disk or of its /var/lib/docker/swarm. The "
             "swarm sees only one node, at changing addresses"
         )
-        fix = f"On each copy, {LEAVE}, then run again. The copy joins as a new node. Do not change the original"
+        fix = (
+            f"On each copy, {LEAVE}. Then restart Docker on the original, which the other nodes drop from their gossip when its copy "
+            "leaves. Run again, and the copy joins as a new node"
+        )
         yield HostProblem(CLONED_IDENTITY, ", ".join(host.name for host in hosts), reason, fix)
 
 
@@ -259,41 +265,40 @@ def _duration(seconds: float) -> str:
     return f"{seconds:.0f} s"
 
 
-def _duplicate_nodes(cluster: Cluster) -> Iterator[HostProblem]:
-    """Yield the old nodes of hosts that left without being removed, and joined again."""
-    current = {host.membership.node_id for host in cluster.hosts if host.member}
+def _duplicate_nodes(cluster: Cluster, demoted: Collection[str]) -> Iterator[HostProblem]:
+    """Yield the old nodes of hosts that left without being removed, and join or have joined again."""
+    hosts = {host.membership.node_id: host.name for host in cluster.hosts if host.member}
+    ready = {node["hostname"]: node["id"] for node in cluster.nodes if node["state"] == "ready"}
+    managers = old_managers(cluster)
     for node in cluster.nodes:
-        if node["state"] != "down" or node["id"] in current:
+        old, new = node["id"], ready.get(node["hostname"])
+        if node["state"] == "down" and old not in hosts and new:
+            name = hosts.get(new, str(node["hostname"]))
+            reason = f"this host has two nodes in the swarm: {new} is ready, and {old} is down"
+        elif old in managers:
+            name = managers[old]
+            reason = f"the old node {old} of this host stays in the list of nodes"
+        else:
             continue
-        new = next((other for other in cluster.nodes if other["hostname"] == node["hostname"] and other["state"] == "ready"), None)
-        if new is None:
-            yield from _old_manager(node, cluster)
-            continue
-        name = next((host.name for host in cluster.hosts if host.membership.node_id == new["id"]), str(new["hostname"]))
-        manager = " and still counts for the majority of the managers" if node["role"] == "manager" else ""
-        reason = f"this host has two nodes in the swarm: {new['id']} is ready, and {node['id']} is down{manager}"
-        fix = f"Remove the old node with the playbook remove_node (removal_node={node['id']})"
+        votes = node["role"] == "manager" and old not in demoted
+        if votes:
+            reason += " and still counts for the majority of the managers"
+        fix = f"Remove the old node with the playbook remove_node (removal_node={old})"
         yield HostProblem(DOWN_DUPLICATE, name, reason, fix, warning=True)
 
 
-def _old_manager(node: Mapping[str, Any], cluster: Cluster) -> Iterator[HostProblem]:
-    """Yield the old node of a manager that was installed again, before its host joins.
-
-    After a forced new cluster, old managers do not count.
-    """
-    for host in cluster.hosts:
-        same = node["hostname"] == host.membership.hostname or node["address"] == host.requested.advertise_addr
-        if same and not host.member and node.get("reachability"):
-            reason = f"this host joins as a new node, but its old node {node['id']} still counts for the majority of the managers"
-            fix = f"Remove the old node first with the playbook remove_node (removal_node={node['id']})"
-            yield HostProblem(DOWN_DUPLICATE, host.name, reason, fix, warning=True)
-
-
-def compare_states(hosts: Sequence[Mapping[str, Any]], manager: str, ignored: Sequence[str], unlock_key: bool) -> dict[str, Any]:
-    """Return the problems and warnings of all hosts, and the managers that can be unlocked. Raises KeyError if a value is missing."""
+def read_cluster(hosts: Sequence[Mapping[str, Any]], manager: str, unlock_key: bool = False) -> Cluster:
+    """Return the hosts with the nodes that their live `manager` lists. Raises KeyError if a value is missing."""
     nodes = next((tuple(host["info"]["nodes"]) for host in hosts if host["name"] == manager), ())
-    cluster = Cluster(tuple(map(read_host, hosts)), manager, nodes, unlock_key)
-    found = findings(cluster, ignored)
+    return Cluster(tuple(map(read_host, hosts)), manager, nodes, unlock_key)
+
+
+def compare_states(
+    hosts: Sequence[Mapping[str, Any]], manager: str, ignored: Sequence[str], unlock_key: bool, demoted: Collection[str] = ()
+) -> dict[str, Any]:
+    """Return the problems and warnings of all hosts, and the managers that can be unlocked. Raises KeyError if a value is missing."""
+    cluster = read_cluster(hosts, manager, unlock_key)
+    found = findings(cluster, ignored, demoted)
     problems = [str(finding) for finding in found if not finding.warning]
     warnings = [str(finding) for finding in found if finding.warning]
     return {

@@ -54,7 +54,11 @@ def plan_removal(run: Run) -> Json:
     remaining = [host for host in run.active if members[host]["node_id"] in availability]
     headline = f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm."
     summary = [headline, *detached(run, leaving)]
-    servers = ids + [node["hostname"] for node in nodes if node["id"] in ids]
+    removed = [node for node in nodes if node["id"] in ids]
+    # HAProxy must keep the server of a host that is in the swarm again
+    hostnames = {members[host]["hostname"] for host in remaining}
+    servers = ids + [node["hostname"] for node in removed if leaving or node["hostname"] not in hostnames]
+    successors = [host for host in remaining for node in removed if not leaving and _has_replaced(members[host], node)]
     if has_left and leftovers(run.info_of(name)["host"].get("_held")):
         leaving.append(name)
     drain = [{"id": node_id, "name": name, "availability": "drain", "role": "worker", "_away": REMOVAL} for node_id in ids]
@@ -70,7 +74,13 @@ def plan_removal(run: Run) -> Json:
         "drain": drain,
         "leaving": leaving,
         "remove": remove,
+        "successors": successors,
     }
+
+
+def _has_replaced(membership: Json, node: Json) -> bool:
+    """Return whether a member is the host of an old node."""
+    return bool(membership["node_addr"] == node["address"] or membership["hostname"] == node["hostname"])
 
 
 def _is_named(name: str, host: str, membership: Json) -> bool:

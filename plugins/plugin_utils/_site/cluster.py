@@ -8,12 +8,17 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
+from dataclasses import replace
 
+from ...module_utils._base.core.bridge_subnets import OPTION
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.leftovers import leftovers
 from ...module_utils._cluster.membership.ports import MANAGEMENT_PORT
 from ...module_utils._networks.definitions.address_plan import list_names
-from .._hosts.states import ADDRESS_DIFFERS, compare_states
+from .._hosts.old_nodes import old_managers
+from .._hosts.states import ADDRESS_DIFFERS, compare_states, read_cluster
+from .bridges import bridge_option, bridge_warnings
+from .hosts import gwbridge
 from .member_addresses import foreign_addresses, member_messages
 from .networks import ingress
 from .run import Run
@@ -46,20 +51,40 @@ def restart_option(run: Run) -> Json:
     return {"restart_docker": False} if run.own.engine_restart == "never" else {}
 
 
-def states(run: Run) -> Json:
-    """Return the problems of the hosts as members of the swarm, and the managers that can be unlocked."""
-    own, managers, live = run.own, set(run.site.groups.managers), run.live_manager
+def first_bridge_option(run: Run) -> Json:
+    """Return what a host that enters the swarm must know for its docker_gwbridge."""
+    is_planned = run.planning and run.selects("host") and gwbridge(run) is not None
+    return {**bridge_option(run), "gwbridge_is_planned": is_planned}
+
+
+def _compared_hosts(run: Run) -> list[Json]:
+    managers, live = set(run.site.groups.managers), run.live_manager
     hosts = [{"name": name, "info": run.info_of(name), "manager": name in managers, **_usable_addresses(run, name)} for name in run.active]
     # with --limit, the live manager can be outside of this run
     if live and live not in run.active:
         hosts.append({"name": live, "info": run.info_of(live), "manager": True})
+    return hosts
+
+
+def demoted_nodes(run: Run) -> dict[str, str]:
+    """Return the IDs of the managers that hosts of the run were before, each with its host."""
+    cluster = read_cluster(_compared_hosts(run), run.live_manager)
+    unread = any(name not in run.reports for name in run.site.groups.managers)
+    current = {info["membership"]["node_id"] for info in run.reports.values()}
+    found = old_managers(cluster, by_hostname=not unread)
+    return {node: host for node, host in found.items() if host in run.active and node not in current}
+
+
+def states(run: Run) -> Json:
+    """Return the problems of the hosts as members of the swarm, and the managers that can be unlocked."""
+    own, live, hosts = run.own, run.live_manager, _compared_hosts(run)
     missing = run.view["missing"]
     unseen = list(missing["join"])
     # without a manager in the run, no new swarm is created anyway
     if not unseen and not own.cluster_allow_missing_managers:
         unseen += missing["managers"]
     acting = run.site[run.hosts.manager or run.host]
-    found = compare_states(hosts, live, own.cluster_ignored_states, bool(acting.cluster_unlock_key))
+    found = compare_states(hosts, live, own.cluster_ignored_states, bool(acting.cluster_unlock_key), demoted_nodes(run))
     losses, doubts = judge_joins(run, joining_hosts(run))
     foreign, ignored = member_messages(run)
     # the hosts can have been read again since their comparison
@@ -78,6 +103,9 @@ def prepare(run: Run) -> Json:
     if joining or can_lack_data or (run.hosts.manager in run.targeted and run.hosts.manager not in run.active):
         return {"tasks": ["read_again.yml", "swarm.yml"]}
     found = states(run)
+    if not run.in_site:
+        for name in run.active:
+            found["warnings"] += [f"{name}: {text}" for text in bridge_warnings(replace(run, host=name))]
     tasks = ["unlock.yml", "swarm.yml"] if found["unlock"] else ["swarm.yml"]
     return {**found, "tasks": tasks}
 
@@ -100,6 +128,8 @@ def swarm(run: Run) -> Json:
     options = {**own.cluster_settings, **key, **restart_option(run), **own.options("cluster", "availability", "wait_timeout")}
     if compares_addresses:
         options.update(addresses(run, run.host))
+    if is_new:
+        options[OPTION] = first_bridge_option(run)
     return options
 
 
@@ -125,14 +155,17 @@ def after_swarm(run: Run, result: Json) -> Json:
     tasks = []
     if created and ingress(run):
         tasks.append("ingress.yml")
+    old_nodes = [{"id": node, "name": host, "role": "worker"} for node, host in demoted_nodes(run).items()]
+    if old_nodes:
+        tasks.append("old_managers.yml")
     if roles:
         tasks.append("tokens.yml")
         if "manager" in roles:
             tasks.append("join_managers.yml")
         tasks.append("join.yml")
-    changed = not run.check_mode and (roles or result.get("changed"))
+    changed = not run.check_mode and (roles or old_nodes or result.get("changed"))
     tasks.append("changed.yml" if changed else "repair.yml")
-    return {**result, "tasks": tasks}
+    return {**result, "tasks": tasks, "_old_nodes": old_nodes}
 
 
 def join(role: str) -> Callable[[Run], Json | None]:
@@ -149,6 +182,7 @@ def join(role: str) -> Callable[[Run], Json | None]:
             "role": role,
             "remote_addrs": [f"{address}:{MANAGEMENT_PORT}"],
             "join_token": run.result("cluster_tokens").get("join_tokens", {}).get(role, ""),
+            OPTION: first_bridge_option(run),
             **addresses(run, run.host),
             **restart_option(run),
             **run.own.options("cluster", "availability", "wait_timeout"),

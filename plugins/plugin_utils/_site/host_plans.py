@@ -16,6 +16,7 @@ from .._runtime.messages import with_variables
 from .._stacks.request import load_stacks
 from .answers import plan_warnings
 from .backup_warnings import backup_warnings
+from .bridges import bridge_warnings
 from .gwbridge_mtu import mtu_warnings
 from .jobs import omitted_timers
 from .networks import absent, names
@@ -109,6 +110,7 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
         warnings = [warning for warning in plan["warnings"] if warning != ASSUMED or not run.selects("cluster")]
         if phase == "host":
             warnings += mtu_warnings(run)
+            warnings += bridge_warnings(run)
         messages = {"problems": [locate(problem, lists) for problem in plan["problems"]], "warnings": warnings}
         for kind, texts in messages.items():
             messages[kind] = [with_variables(text, run.own.source) for text in texts]

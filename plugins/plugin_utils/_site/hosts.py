@@ -10,12 +10,14 @@ import re
 import time
 from collections.abc import Sequence
 
+from ...module_utils._base.core.bridge_subnets import OPTION
 from ...module_utils._base.core.table import Json
 from ...module_utils._firewall.model import parse_published
 from ...module_utils._hosts.daemon.role import VARIABLES as ENGINE_VARIABLES
 from .._hosts.user_rules import Drop, find_drops
 from .._preflight.checks import site_messages
 from .._preflight.hosts import check_hosts
+from .bridges import bridge_option
 from .encryption import member_options, unrelated_checks, untested_hosts
 from .gwbridge_mtu import fitted_mtu
 from .networks import preflight_networks
@@ -29,7 +31,10 @@ FIXED_ENGINES = (((25, 0, 19), (26, 0, 0)), ((29, 8, 2), (999, 0, 0)))
 def engine(run: Run) -> Json:
     """Return the options of daemon_config. The module decides on the host what it lacks."""
     role = run.own.options("engine", *ENGINE_VARIABLES)
-    return {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
+    options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
+    if run.info.get("membership", {}).get("state") != "active":
+        options[OPTION] = bridge_option(run)
+    return options
 
 
 def kernel(run: Run) -> Json:
@@ -63,6 +68,7 @@ def gwbridge(run: Run) -> Json | None:
     requested = {**(own.host_gwbridge or {}), **fitted_mtu(run)}
     if own.host_state != "present" or not requested:
         return None
+    requested[OPTION] = bridge_option(run)
     return {**requested, "replace": own.host_gwbridge_replace if run.check_mode else "never", "wait_timeout": own.host_wait_timeout}
 
 

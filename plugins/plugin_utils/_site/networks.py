@@ -21,7 +21,9 @@ from ...module_utils._networks.definitions.pools import DEFAULT
 from ...module_utils._operations.swarm.model import DEFAULT_SUBNET_SIZE
 from .._hosts.local_networks import local_network_problems, parse_host
 from .._preflight.hosts import route_mtu
+from .bridges import bridge_option
 from .exclusive import exclusive_options
+from .network_needs import plugin_users, remote_addresses
 from .run import Run
 from .variables import Variables
 
@@ -88,7 +90,7 @@ def host_addresses(run: Run) -> Json:
     for name, document in zip(run.known_hosts, run.documents(run.known_hosts)):
         hosts.append({**document, "route_mtu": route_mtu(run.site[name].raw)})
     addresses = collect_host_addresses(hosts)
-    earlier = _earlier_phases(run) if run.planning or run.in_site else {}
+    earlier = _earlier_phases(run) if run.planning or run.in_site else remote_addresses(run)
     return {**addresses, "_site": earlier}
 
 
@@ -103,7 +105,9 @@ def _earlier_phases(run: Run) -> Json:
         # only a network that the run creates without a subnet of its own takes one from the end of the pools
         if subnets or network["name"] in created:
             reserved.append([network["name"], subnets])
-    earlier: Json = {"networks": reserved}
+    earlier: Json = {"networks": reserved, **remote_addresses(run)}
+    if run.planning or run.in_site:
+        earlier.update(plugin_users(run, swarm_networks(own)))
     if not run.live_manager:
         earlier.update(_new_pools(own))
     config_only = [network for network in present(requested_local(own)) if network.get("config_only")]
@@ -203,7 +207,9 @@ def absent_local_networks(run: Run) -> Json | None:
 
 
 def _local(run: Run, entries: list[Json]) -> Json | None:
-    return {"scope": "local", "networks": entries, **run.own.options("networks", "wait_timeout")} if entries else None
+    if not entries:
+        return None
+    return {"scope": "local", "networks": entries, "_site": {"local": bridge_option(run)}, **run.own.options("networks", "wait_timeout")}
 
 
 def uses_local_networks(run: Run) -> bool:

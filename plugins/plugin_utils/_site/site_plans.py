@@ -12,15 +12,18 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import parse_items
-from ...module_utils._base.core.plan import planned
+from ...module_utils._base.core.plan import Plan, planned
 from ...module_utils._base.core.table import Json
+from ...module_utils._cluster.membership.first_bridge import with_first_bridge
 from ...module_utils._cluster.membership.leftovers import plan_restart
+from ...module_utils._cluster.membership.replaced_managers import describe_demotion
 from ...module_utils._cluster.nodes.model import NODE, read_node
 from ...module_utils._cluster.nodes.plan import RequestedNodes, joining_node, plan_nodes
 from ...module_utils._networks.definitions.address_plan import list_names
 from .._preflight.hosts import REGISTERED
 from .._runtime.messages import without_positions
 from . import cluster, engine, hosts, networks, volumes
+from .bridges import reported_addresses
 from .groups import CHOICE_VARIABLE
 from .moved_ports import old_limits, plan_limits
 from .node_names import node_names
@@ -170,16 +173,21 @@ def _plan_members(run: Run, plans: Plans) -> Json:
     """Add what the role cluster does for the membership of each host. Return the problems and warnings."""
     if not run.selects("cluster"):
         return {}
-    states = cluster.states(run)
+    states, old_nodes = cluster.states(run), cluster.demoted_nodes(run)
     for name in run.active:
         info, role = run.info_of(name), cluster.joins(run, name)
         address = f" at {run.hosts.addresses[name]}" if name in run.hosts.addresses else ""
         restarts, problems = plan_restart(info["host"].get("_held") if role else None, "membership")
-        steps = [("repair", step.description) for step in restarts]
+        # the action "demote" would start the phases for a host that has become a worker
+        steps = [("repair", describe_demotion(node)) for node, host in old_nodes.items() if host == name]
+        steps += [("repair", step.description) for step in restarts]
         leftovers = cluster.kept(run, name)
         if leftovers:
             steps.append(("repair", f"restart Docker, which still has {leftovers}"))
         if role:
+            bridge = _first_bridge(replace(run, host=name))
+            problems += bridge.problems
+            steps += [(step.action, step.description) for step in bridge.steps]
             steps.append(("join", f"join the swarm as a {role}{address}"))
         if name in states["unlock"]:
             steps.append(("unlock", "unlock this manager"))
@@ -189,6 +197,12 @@ def _plan_members(run: Run, plans: Plans) -> Json:
             steps.append(("repair", "restore the routing mesh, if necessary with a restart of Docker"))
         plans[name]["membership"] = {**planned(steps), "problems": [str(problem) for problem in problems]}
     return states
+
+
+def _first_bridge(run: Run) -> Plan[None]:
+    """Return what the module membership will do for docker_gwbridge of a host that joins."""
+    local = replace(reported_addresses(run, run.host), **cluster.first_bridge_option(run))
+    return with_first_bridge(Plan(None, None), local)
 
 
 def _plan_nodes(run: Run, plans: Plans) -> Json:

@@ -94,6 +94,9 @@ def _recover(run: Run) -> Outcome:
 def _remove_node(run: Run) -> Outcome:
     node = run.own.value("removal_node")
     done = f"Removed {node} from the swarm." if run.result("removal_plan")["remove"] else f"{node} is not in the swarm."
+    successors = run.result("removal_plan").get("successors")
+    if successors:
+        return Outcome([done, f"{', '.join(successors)} stays in the swarm as another node."], (), [])
     guard = (
         "The firewall rules and their guard stay on its host, and admit only the old peers. To remove both: "
         "ansible HOST --become -m meshwork.swarm.firewall -a state=absent"

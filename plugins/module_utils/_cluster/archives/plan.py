@@ -9,8 +9,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.bridge_subnets import LocalAddresses
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
+from ..membership.first_bridge import with_first_bridge
 from ..membership.model import Membership
 from ..membership.problems import not_a_live_manager
 from ..membership.quorum import arithmetic, majority
@@ -102,6 +104,7 @@ class Target:
     manifest: Manifest
     folder: str
     occupied: bool = False
+    local: LocalAddresses = field(default_factory=LocalAddresses)
 
 
 @dataclass(frozen=True)
@@ -127,7 +130,7 @@ def plan_restore(requested: RequestedState, found: Target, old_state: str) -> Pl
     description = f"restore the state of node {manifest.hostname} ({manifest.node_id}) from {manifest.created} to {found.folder}{decrypt}"
     steps.append(Step("restore", RESTORE, description, Work(f"extract {requested.path}")))
     steps.append(Step("start", RESTORE, "start the Engine", START))
-    return Plan(found, after, tuple(steps), problems)
+    return with_first_bridge(Plan(found, after, tuple(steps), problems), found.local)
 
 
 def _restored(found: Target) -> Membership:

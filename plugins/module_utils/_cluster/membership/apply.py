@@ -8,26 +8,31 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import OPTION, LocalAddresses
 from ..._base.core.errors import EngineError, OutOfSequence
 from ..._base.core.plan import Plan, Step
 from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
+from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.kernel.ports import listens, tcp_port_free
 from ..._hosts.daemon.apply_service import control
 from . import apply_manager as manager
 from .apply_unlock import unlock, unlock_after_restart
 from .leftovers import RESTART
-from .model import read_addresses, show_membership
-from .plan import HostMembership, RequestedMembership, plan_membership
+from .model import Membership, read_addresses, show_membership
+from .plan import HostMembership, RequestedMembership, manager_addresses, plan_membership
 from .ports import GOSSIP_PORT
 from .read import left_state, own_membership, read_held
 from .read_interfaces import interfaces
+from .replaced_managers import replaced_managers
 
 CONTINUES = "Timeout was reached before node"
 TIMED_OUT = "context deadline exceeded"
+MANAGES_WITHIN = 60.0
 PORT_CLOSES_WITHIN = 20.0
 """Seconds after a leave in which Docker still says goodbye to its peers. After that, only its restart closes the gossip port."""
 
@@ -53,6 +58,7 @@ class MembershipWork(Reconciliation[HostMembership]):
         self.engine = client.connect(params)
         self.deadline = float(params["wait_timeout"])
         self._module = module
+        self._has_joined = False
 
     def read(self) -> HostMembership:
         membership = own_membership(self.engine, settled=self.requested.state == "joined")
@@ -64,7 +70,25 @@ class MembershipWork(Reconciliation[HostMembership]):
             kept = look_until(lambda: listens("dockerd", GOSSIP_PORT), operator.not_, PORT_CLOSES_WITHIN)
             gossip_port_free = not kept
             held = {**held, "gossip_port": kept}
-        return HostMembership(membership, own_interfaces, gossip_port_free, left_state(self.engine, membership), held)
+        found = HostMembership(membership, own_interfaces, gossip_port_free, left_state(self.engine, membership), held)
+        if self.requested.state == "left":
+            return found
+        if membership.state == "inactive":
+            return replace(found, local=self._read_local())
+        if self._can_have_old_node(membership):
+            return replace(found, nodes=self.engine.get("/nodes"))
+        return found
+
+    def _read_local(self) -> LocalAddresses:
+        params = self._module.params
+        given = dict(params[OPTION] or {})
+        given["needed"] = {**manager_addresses(self.requested), **given.get("needed", {})}
+        return read_local_addresses(self.engine, given, params["docker_host"])
+
+    def _can_have_old_node(self, membership: Membership) -> bool:
+        """Return whether two managers can share an address. A new one does not know all others yet."""
+        addresses = [address for _id, address in membership.managers]
+        return membership.live_manager and (self._has_joined or len(set(addresses)) < len(addresses))
 
     def plan(self, found: HostMembership) -> Plan[HostMembership]:
         return plan_membership(self.requested, found)
@@ -81,6 +105,7 @@ class MembershipWork(Reconciliation[HostMembership]):
         except EngineError as error:
             # After 20 s, the Engine answers and continues the join in the background (moby daemon/cluster/swarm.go).
             if CONTINUES in error.message:
+                self._complete_join()
                 return
             # If tasks stop slowly, the leave times out before it is complete. The next one succeeds (seen with Engine 20.10).
             if step.action == "leave" and TIMED_OUT in error.message:
@@ -88,6 +113,20 @@ class MembershipWork(Reconciliation[HostMembership]):
             raise
         if step.action == "leave":
             self._complete_leave()
+        elif step.action == "join":
+            self._complete_join()
+
+    def _complete_join(self) -> None:
+        """Demote an earlier node of this host, which only a manager sees. The role does so before the join."""
+        if self.requested.role != "manager":
+            return
+        self._has_joined = True
+        found = look_until(self.read, lambda found: found.membership.live_manager, min(self.deadline, MANAGES_WITHIN))
+        if not found.membership.live_manager:
+            return
+        for step in self.plan(found).steps:
+            self.apply(step)
+            self._module.warn(f"{step.item}: the join needed another step: {step.description}.")
 
     def _unlock(self) -> None:
         if self._module.params["_restarted"]:
@@ -116,6 +155,8 @@ class MembershipWork(Reconciliation[HostMembership]):
             if found.gossip_port_free:
                 return ()
             return (f"this host has left its swarm, but Docker still uses port {GOSSIP_PORT}/tcp. Restart Docker on this host",)
+        if membership.node_id in replaced_managers(found.nodes).values():
+            return ("the old node of this host is still a manager",)
         joined = membership.live_manager if self.requested.role == "manager" else membership.state == "active"
         state = membership.error or f"state {membership.state}"
         return () if joined else (f"this host is not a {self.requested.role} yet ({state})",)
@@ -145,5 +186,6 @@ def options() -> dict[str, Any]:
         "node_ids": {"type": "list", "elements": "str", "default": []},
         "restart_docker": {"type": "bool", "default": True},
         "force": {"type": "bool", "default": False},
+        OPTION: {"type": "dict"},
         "_restarted": {"type": "bool", "default": False},
     }

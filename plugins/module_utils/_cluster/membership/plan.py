@@ -6,16 +6,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import LocalAddresses, ipv4
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
-from .addresses import READDRESS, address_differences, address_problems, resolved, without_interface_names
+from .addresses import READDRESS, address_differences, address_problems, host_part, resolved, without_interface_names
+from .first_bridge import with_first_bridge
 from .leftovers import plan_restart
 from .model import Addresses, Interfaces, Membership
 from .ports import GOSSIP_PORT
 from .problems import LEAVE, left_state_problems, own_problem
+from .replaced_managers import demotion_steps
 
 ITEM = "membership"
 GOSSIP_PORT_FREE = "gossip port free"
@@ -25,7 +28,8 @@ GOSSIP_PORT_FREE = "gossip port free"
 class HostMembership:
     """What the module membership reads. `gossip_port_free` is false if a host outside a swarm cannot listen on the gossip port.
 
-    `left_state` is the folder with the state of an interrupted recovery. `held` is only read outside a swarm.
+    `left_state` is the folder with the state of an interrupted recovery. `held` and `local` are only read outside a swarm.
+    `nodes` are only read if another manager can have the address of this one.
     """
 
     membership: Membership
@@ -33,6 +37,8 @@ class HostMembership:
     gossip_port_free: bool = True
     left_state: str = ""
     held: Mapping[str, Any] | None = None
+    local: LocalAddresses = field(default_factory=LocalAddresses)
+    nodes: Sequence[Mapping[str, Any]] = ()
 
 
 @dataclass(frozen=True)
@@ -60,10 +66,17 @@ def plan_membership(requested: RequestedMembership, found: HostMembership) -> Pl
     if requested.state == "left":
         return _leave(requested, found)
     if found.membership.state == "inactive":
-        return _join(requested, found)
+        return with_first_bridge(_join(requested, found), found.local)
     if found.membership.state == "locked" and requested.unlock_key:
         return _unlock(requested, found)
-    return Plan(found, found, problems=_member_problems(requested, found))
+    demotions = demotion_steps(found.nodes, found.membership.node_id)
+    return Plan(found, replace(found, nodes=()), demotions, _member_problems(requested, found))
+
+
+def manager_addresses(requested: RequestedMembership) -> dict[str, str]:
+    """Return the addresses that the join calls, in the form of LocalAddresses.needed."""
+    addresses = map(host_part, requested.remote_addrs)
+    return {address: "a manager" for address in addresses if ipv4([address])}
 
 
 def _unlock(requested: RequestedMembership, found: HostMembership) -> Plan[HostMembership]:

@@ -54,7 +54,8 @@ def _membership(engine: Engine) -> Membership:
     if not leaderless(found):
         return replace(found, managers=managers)
     own = [address for node, address in managers if node == found.node_id]
-    others = answering([address for node, address in managers if node != found.node_id])
+    # the address of a reinstalled manager answers for only one of its nodes
+    others = answering(list(dict.fromkeys(address for _node, address in managers if address not in own)))
     return replace(found, managers=managers, answering=(*own, *others))
 
 

@@ -125,6 +125,9 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     after = tuple(changed_nodes.get(node.id, node) for node in found if node.id not in removed_ids)
     managers = [node for node in after if node.values["role"] == "manager"]
     warnings = list(spread([str(node.values["labels"].get(requested.zone_label) or "") for node in managers]))
+    if any(manager(node) and not reachable(node) for node in after):
+        # these numbers hold only for managers that all work
+        warnings.clear()
     if demoting and len(managers) == 1 and len(after) > 1:
         warnings.append(LAST_MANAGER)
     warnings += _lost_data(removed)

@@ -16,6 +16,7 @@ from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
 from ..._base.engine.client import Engine
 from ..membership.addresses import host_part
+from ..membership.replaced_managers import replaced_managers
 from .model import INVENTORY_NAME, Nodes, hostname, read_node, ready
 
 HELD_STATES = frozenset({"assigned", "accepted", "preparing", "ready", "starting", "running"})
@@ -23,8 +24,17 @@ HELD_STATES = frozenset({"assigned", "accepted", "preparing", "ready", "starting
 
 
 def list_nodes(engine: Engine) -> Nodes:
-    """Return the nodes of the swarm, with their names in the inventory."""
-    nodes = [read_node(document) for document in engine.get("/nodes") or ()]
+    """Return the nodes of the swarm, with their names in the inventory.
+
+    A manager whose address another one has is unreachable, whatever Docker reports.
+    """
+    documents = engine.get("/nodes") or ()
+    replaced = replaced_managers(documents)
+    nodes = []
+    for document in documents:
+        if document["ID"] in replaced:
+            document = {**document, "ManagerStatus": {**document["ManagerStatus"], "Reachability": "unreachable"}}
+        nodes.append(read_node(document))
     names = match_names(HOSTS, [_identity(node) for node in nodes]) if HOSTS else {}
     for index, node in enumerate(nodes):
         if node.id in names:

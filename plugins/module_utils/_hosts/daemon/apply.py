@@ -14,6 +14,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import OPTION
 from ..._base.core.commands import Command, Commands, Finished, WriteFile
 from ..._base.core.errors import CommandFailed
 from ..._base.core.formats import read_json, write_json
@@ -21,11 +22,13 @@ from ..._base.core.lock_holder import run_option
 from ..._base.core.plan import Plan, Step
 from ..._base.core.venv import POINTER
 from ..._base.core.work import Reconciliation
+from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.system.host import Host
 from ..._base.system.packages import installed, libraries
 from .apply_start import RolledBack, find_reason, has_credentials, previous_file, remove_previous, restart_or_roll_back, save_previous
 from .certificates import certificate_files
 from .data_folder import losses
+from .default_bridge import can_move, plan_default_bridge
 from .image_store import read_choice
 from .model import DEFAULT_FILE, effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
@@ -67,6 +70,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._version: tuple[int, ...] = ()
         self._role = None if params.get("_role") is None else parse_role(params["_role"], params.get("_installed"))
         self._needs = params.get("_needs")
+        self._bridges = params.get(OPTION)
         self.requested = RequestedDaemon(
             params["path"], params["settings"], params["swarm"], tuple(params["packages"]), params["libraries"], params["restart"]
         )
@@ -118,6 +122,9 @@ class DaemonWork(Reconciliation[Daemon]):
             has_previous=self._host.exists(previous_file(self._host)),
             restarted=self._restarted,
         )
+        if can_move(before, after, running):
+            local = read_local_addresses(None, self._bridges)
+            daemon = replace(daemon, bridge=plan_default_bridge(before, self.requested.settings, arguments, local))
         return self._with_folders(daemon, after, unit["MainPID"])
 
     def _with_folders(self, daemon: Daemon, after: Mapping[str, Any], pid: str) -> Daemon:
@@ -303,6 +310,7 @@ def options() -> dict[str, Any]:
         "restart": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 300},
         "_role": {"type": "dict"},
+        OPTION: {"type": "dict"},
         "_needs": {"type": "dict"},
         "_installed": {"type": "str", "choices": ["done", "up_to_date"]},
         **run_option(),

@@ -13,6 +13,7 @@ from typing import Any
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
 from .data_folder import Container, DataFolder, move_problem
+from .default_bridge import DefaultBridge
 from .image_store import check_store, read_choice
 from .installation import System
 from .model import DEFAULT_FILE, Settings, argument, changes, effects, flag_keys, merge, same_settings
@@ -100,6 +101,7 @@ class Daemon:
     files: Mapping[str, str | None] = field(default_factory=dict)
     system: System = field(default_factory=System)
     order: StartOrder = field(default_factory=StartOrder)
+    bridge: DefaultBridge = field(default_factory=DefaultBridge)
 
 
 def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -110,14 +112,13 @@ def missing(requested: RequestedDaemon, found: Daemon) -> tuple[tuple[str, ...],
 def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = False) -> Plan[Daemon]:
     """Write the merged settings, and reload the Engine if that is enough. The Engine restarts only if that is requested."""
     before = found.settings or {}
-    after = merge(before, requested.settings)
+    after = merge(before, {**requested.settings, **found.bridge.added})
     differ = not same_settings(before, after)
     reload, restart = effects(before, after) if found.running else ((), ())
     reload, restart = _union(found.reload, reload), _union(found.restart, restart)
     steps = []
     if differ:
-        description = f"{requested.path}: {'; '.join(changes(before, after))}"
-        steps.append(Step("write", requested.path, description, Work(f"write {requested.path}")))
+        steps.append(write_step(requested.path, before, after))
     restarts = requested.restart and not found.restarted
     if restarts:
         description = "restart the Engine" if found.running else "start the Engine"
@@ -134,7 +135,8 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
     problems += _unfit_for_swarm(requested, found, after)
     problems += _set_twice(requested, found, after)
     refused, warnings = _check_state(requested.path, found, after, bool(differ or restart or restarts))
-    problems += refused
+    problems += [*refused, *found.bridge.problems]
+    warnings += found.bridge.warnings
     warnings += _firewall_warnings(requested.path, found, after)
     if found.objection and not problems:
         problems.append(Problem(requested.path, f"dockerd refuses the settings: {found.objection}", "correct the settings"))
@@ -151,6 +153,11 @@ def plan_daemon(requested: RequestedDaemon, found: Daemon, checking: bool = Fals
         restarted=found.restarted or restarts,
     )
     return Plan(found, outcome, tuple(steps), tuple(problems), tuple(warnings))
+
+
+def write_step(path: str, before: Settings, after: Settings) -> Step:
+    """Return the step that writes the settings."""
+    return Step("write", path, f"{path}: {'; '.join(changes(before, after))}", Work(f"write {path}"))
 
 
 def _check_state(path: str, found: Daemon, after: Settings, acts: bool) -> tuple[list[Problem], list[str]]:

@@ -17,8 +17,9 @@ from ..._base.core.private import mask
 from .certificates import plan_certificates
 from .data_folder import stranded_problem
 from .installation import Installation, System, plan_installation, refuse_python, source_warnings
+from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
-from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon
+from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, write_step
 from .role import Role
 from .start_order import plan_start_order
 
@@ -26,7 +27,7 @@ from .start_order import plan_start_order
 def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: bool) -> Plan[Daemon]:
     """Return the steps of the role. Those of the installation are only shown, in check mode.
 
-    In a real run, the plan is empty as long as something is missing: the role installs it, and runs the module again.
+    In a real run, the plan has only the subnet of docker0 while something is missing: the role installs it, and runs the module again.
     """
     installation = plan_installation(role, found.system, found.member)
     installs = () if role.installed else tuple(_installation_steps(role, installation, found))
@@ -49,13 +50,22 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
         # the Engine that the role is about to install decides which settings are valid
         if found.objection:
             problems = [problem for problem in problems if problem not in settings.problems]
-        return Plan(found, found, (), tuple(problems), tuple(warnings))
+        return replace(_before_installation(requested.path, found), problems=tuple(problems), warnings=tuple(warnings))
     after = replace(settings.after, files=_files_after(found.files, steps), enabled=found.enabled or found.disabled, disabled=False)
     reason = _reason(installation, after) if role.restart == "never" else ""
     if reason:
         warnings.append(f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.")
     all_steps = (*installs, *steps, *settings.steps)
     return Plan(found, after, all_steps, tuple(problems), (*settings.warnings, *warnings))
+
+
+def _before_installation(path: str, found: Daemon) -> Plan[Daemon]:
+    """Write the subnet of docker0, since the packages of Debian and Ubuntu start Docker."""
+    before = found.settings or {}
+    after = merge(before, found.bridge.early)
+    if found.running or same_settings(before, after):
+        return Plan(found, found)
+    return Plan(found, replace(found, settings=after), (write_step(path, before, after),))
 
 
 def _unavailable(installation: Installation, system: System) -> tuple[Problem, ...]:

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, Union
 
+from ..._base.core.bridge_subnets import SMALLEST_SUMMARY, SSH_CLIENT, LocalAddresses, describe
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
@@ -30,8 +31,6 @@ IPV6_HEADER = 20
 """The outer header of IPv6 is this many bytes larger than that of IPv4, for which the driver calculates (moby overlay.go: vxlanEncap)."""
 DEFAULT_ROUTE_PREFIX = 1
 """Routes to /0 are default routes. VPNs replace them with two routes to /1."""
-SMALLEST_SUMMARY = 2**17
-"""A route to at least so many addresses, such as 10.0.0.0/8 in a cloud, is a summary: most of them are not in use."""
 SHOWN_NAMES = 3
 
 
@@ -73,6 +72,7 @@ class HostAddresses:
     In `site`, the plan also needs what the run will have created before: the `new_pools` of a swarm that does not exist yet, and the
     `networks` of the inventory, by name with their requested subnets. `ingress_subnet` is the one that was chosen for a new swarm.
     `config_only` has the names of the config-only networks in the inventory of the manager.
+    `local` has the other machines that the hosts talk to. Chosen subnets avoid them, and requested ones are not refused for them.
     """
 
     used_subnets: tuple[UsedSubnet, ...] = ()
@@ -81,6 +81,21 @@ class HostAddresses:
     networks: Mapping[str, Sequence[str]] = field(default_factory=dict)
     ingress_subnet: str = ""
     config_only: Sequence[str] = ()
+    local: LocalAddresses = field(default_factory=LocalAddresses)
+
+    @cached_property
+    def remote(self) -> dict[str, str]:
+        """Return the other machines that are in no network of the hosts, each with its origin."""
+        found = dict(self.local.needed)
+        if self.local.ssh_client:
+            found[self.local.ssh_client] = SSH_CLIENT
+        known = [used.subnet for used in self.used_subnets if not used.summary]
+        return {address: origin for address, origin in found.items() if not any(overlap(address, own) for own in known)}
+
+    @cached_property
+    def avoided(self) -> tuple[UsedSubnet, ...]:
+        """Return what a subnet that the plan chooses must not overlap."""
+        return (*self.used_subnets, *(UsedSubnet(address, origin) for address, origin in self.remote.items()))
 
     @cached_property
     def smallest_underlay(self) -> Underlay | None:
@@ -110,7 +125,13 @@ def parse_host_addresses(options: Mapping[str, Any]) -> HostAddresses:
     )
     pools = DefaultPools(tuple(site["pools"]), int(site["size"])) if site.get("pools") else None
     return HostAddresses(
-        tuple(used), tuple(underlays), pools, dict(site.get("networks") or ()), site.get("ingress_subnet", ""), site.get("config_only", ())
+        used_subnets=tuple(used),
+        underlays=tuple(underlays),
+        new_pools=pools,
+        networks=dict(site.get("networks") or ()),
+        ingress_subnet=site.get("ingress_subnet", ""),
+        config_only=site.get("config_only", ()),
+        local=LocalAddresses(**site.get("local", {})),
     )
 
 
@@ -164,7 +185,26 @@ def check_host_addresses(
         reason, mtu = _mtu_fault(item, hosts)
         if reason:
             warnings.append(f"network {item.name}: large packets are fragmented or lost: {reason}. Recreate the network with `mtu: {mtu}`.")
+    names = {item.name for item in requested}
+    for item in (*new.values(), *existing):
+        if item.name in names:
+            warnings += _remote_warnings(item, hosts)
     return problems, warnings
+
+
+def _remote_warnings(item: Item, hosts: HostAddresses) -> list[str]:
+    """Warn about other machines inside the subnet of an overlay network."""
+    if item.values.get("driver", "overlay") != "overlay":
+        return []
+    effect, variable = "which its containers cannot reach", "swarm_networks or the Compose file"
+    if item.document.get("Ingress"):
+        effect, variable = "to which published ports do not answer", "swarm_ingress"
+    warnings = []
+    for own in subnets_of(item):
+        inside = {address: origin for address, origin in hosts.remote.items() if address != own and overlap(own, address)}
+        if inside:
+            warnings.append(f"network {item.name}: its subnet {own} overlaps {describe(inside)}, {effect}. Set another one in {variable}.")
+    return warnings
 
 
 def _overlapped(item: Item, hosts: HostAddresses) -> list[UsedSubnet]:

@@ -59,7 +59,7 @@ def first_ingress_subnet(hosts: HostAddresses) -> str:
     Otherwise empty.
     """
     pools = hosts.new_pools
-    if pools is None or not any(overlap(pools.first_free(()), used.subnet) for used in hosts.used_subnets if not used.summary):
+    if pools is None or not any(overlap(pools.first_free(()), used.subnet) for used in hosts.avoided if not used.summary):
         return ""
     return _free(pools.first_free, _taken((), hosts), hosts)
 
@@ -96,7 +96,7 @@ def _needs_subnet(item: Item) -> bool:
 def _in_pools(pools: DefaultPools, hosts: HostAddresses) -> list[UsedSubnet]:
     if not pools.size:
         return []
-    return [used for used in hosts.used_subnets if any(overlap(used.subnet, pool) for pool in pools.subnets)]
+    return [used for used in hosts.avoided if any(overlap(used.subnet, pool) for pool in pools.subnets)]
 
 
 def _taken(networks: Sequence[Item], hosts: HostAddresses) -> list[str]:
@@ -108,9 +108,10 @@ def _taken(networks: Sequence[Item], hosts: HostAddresses) -> list[str]:
 
 def _free(find: Callable[[Sequence[str]], str], used: Sequence[str], hosts: HostAddresses) -> str:
     """Return a subnet that is free on every host. If summary routes cover the pools, one that overlaps only these."""
-    everything = [host_subnet.subnet for host_subnet in hosts.used_subnets]
-    without_summaries = [host_subnet.subnet for host_subnet in hosts.used_subnets if not host_subnet.summary]
-    return find([*used, *everything]) or find([*used, *without_summaries])
+    everything = [host_subnet.subnet for host_subnet in hosts.avoided]
+    without_summaries = [host_subnet.subnet for host_subnet in hosts.avoided if not host_subnet.summary]
+    of_hosts = [host_subnet.subnet for host_subnet in hosts.used_subnets if not host_subnet.summary]
+    return find([*used, *everything]) or find([*used, *without_summaries]) or find([*used, *of_hosts])
 
 
 def _with_subnet(item: Item, subnet: str) -> Item:

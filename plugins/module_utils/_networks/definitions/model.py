@@ -13,7 +13,7 @@ from typing import Any
 
 from ..._base.core.errors import InvalidOption, SwarmError
 from ..._base.core.item import Item, check_labels, of_ours, of_users
-from ..._base.core.table import Json, Kind, Row, Table, Unfit, read
+from ..._base.core.table import Difference, Json, Kind, Row, Table, Unfit, differences, read
 from ..._base.core.values import BOOLEAN, INTEGER, LABELS, TEXT, WORDS, choice, labels, subnet
 from .access import ACCESS
 from .pools import DefaultPools
@@ -35,6 +35,12 @@ IPAM_SERIAL = "com.docker.network.ipam.serial"
 
 NODE_LOCAL = ("bridge", "macvlan", "ipvlan")
 """Drivers for one host. For a swarm-wide network with such a driver, each node creates its own network with the same name."""
+
+BUILT_IN = {
+    "driver": (*NODE_LOCAL, "overlay", "host", "null", "internal", "l2bridge", "l2tunnel", "nat", "transparent"),
+    "ipam_driver": ("default", "null", "windows"),
+}
+"""The drivers of Linux and Windows, by option. All others are plugins."""
 
 DEFAULT_MTU = 1500
 VXLAN_OVERHEAD = 50
@@ -385,6 +391,17 @@ def align_vnis(requested: Item, existing: Item) -> Item:
         return requested
     by_subnet = dict(zip(subnets, vnis))
     return replace(requested, values={**requested.values, "vnis": tuple(by_subnet[own] for own in subnets_of(existing))})
+
+
+def changes_of(requested: Item, existing: Item) -> tuple[Difference, ...]:
+    """Return how an existing network differs from the requested one."""
+    values = dict(align_vnis(requested, existing).values)
+    if hides_subnets(existing.document):
+        values.pop("subnets", None)
+    # for a network of the swarm, the Engine shows the options that the plugin has returned
+    if "driver_opts" in values and existing.values["scope"] == "swarm" and existing.values["driver"] not in BUILT_IN["driver"]:
+        values["driver_opts"] = {**existing.values["driver_opts"], **values["driver_opts"]}
+    return differences(NETWORK, values, existing.values)
 
 
 def is_allocated(item: Item) -> bool:

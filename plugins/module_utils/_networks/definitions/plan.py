@@ -12,6 +12,7 @@ from dataclasses import replace
 from ..._base.core.item import Item, owned
 from ..._base.core.plan import Plan, Problem, empty_exclusive_list
 from .address_plan import HostAddresses, check_host_addresses, with_chosen_mtu
+from .bridges import place_bridges
 from .free_subnets import pool_problems, pool_warnings, with_chosen_subnets
 from .ipv6 import check_ipv6
 from .model import Networks, RequestedNetworks, subnets_of
@@ -24,6 +25,7 @@ from .problems import (
     removal_problems,
 )
 from .steps import create_step, network_body, predicted_network, remove_step
+from .successors import former_body, local_successor
 
 
 def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_addresses: HostAddresses) -> Plan[Networks]:
@@ -36,13 +38,18 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     unlisted = _unlisted(requested, existing) if requested.exclusive else []
     unneeded = [existing[item.name] for item in absent if item.name in existing]
     removed = [item for item in unneeded if not _free_later(item, requested, networks)] + unlisted
+    successors = _local_successors(present, existing)
+    replaced = [existing.pop(name) for name in successors]
+    removed += replaced
     removed_ids = {item.id for item in removed}
     remaining = tuple(item for item in networks.items if item.id not in removed_ids)
-    missing = [with_chosen_mtu(item, host_addresses) for item in present if item.name not in existing]
+    missing = [with_chosen_mtu(successors.get(item.name, item), host_addresses) for item in present if item.name not in existing]
     missing = with_chosen_subnets(missing, remaining, networks.default_pools, host_addresses)
+    bridges = place_bridges(missing, remaining, host_addresses.local)
+    missing = bridges.after
 
     unlisted_names = [item.name for item in unlisted]
-    problems = [*recreated.problems, *empty_exclusive_list("networks", present, unlisted_names)]
+    problems = [*recreated.problems, *bridges.problems, *empty_exclusive_list("networks", present, unlisted_names)]
     for item in removed:
         problems += removal_problems(item, networks, remaining)
     for item in present:
@@ -57,7 +64,8 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
     removed.sort(key=lambda item: bool(item.values["config_only"]))
     missing.sort(key=lambda item: (not item.values.get("config_only"), not subnets_of(item)))
     removals = [remove_step(item) for item in removed]
-    creations = [create_step(item, network_body(item)) for item in missing]
+    former = {item.name: former_body(item) for item in replaced}
+    creations = [create_step(item, network_body(item), old=former.get(item.name)) for item in missing]
     after = replace(networks, items=(*remaining, *map(predicted_network, missing)))
 
     address_problems, warnings = _check_addresses(requested, current, after, host_addresses)
@@ -65,7 +73,13 @@ def plan_around(recreated: Plan[Networks], requested: RequestedNetworks, host_ad
         warnings = [*missing_config_warnings(missing, networks, host_addresses.config_only), *warnings]
     warnings += hidden_subnet_warnings(present, existing)
     steps = (*removals, *recreated.steps, *creations)
-    return Plan(current, after, steps, (*problems, *address_problems), (*recreated.warnings, *warnings))
+    return Plan(current, after, steps, (*problems, *address_problems), (*recreated.warnings, *bridges.warnings, *warnings))
+
+
+def _local_successors(present: Sequence[Item], existing: dict[str, Item]) -> dict[str, Item]:
+    """Return the local networks that are recreated, by name."""
+    successors = (local_successor(item, existing[item.name]) for item in present if item.name in existing)
+    return {item.name: item for item in successors if item}
 
 
 def _free_later(network: Item, requested: RequestedNetworks, current: Networks) -> bool:

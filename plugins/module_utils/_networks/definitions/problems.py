@@ -10,14 +10,12 @@ from collections.abc import Collection, Mapping, Sequence
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._base.core.table import differences
 from ..._cluster.membership.addresses import overlaps
 from .address_plan import overlap_problem
 from .model import (
-    NETWORK,
     Networks,
     RequestedNetworks,
-    align_vnis,
+    changes_of,
     hides_subnets,
     is_allocated,
     parent_of,
@@ -25,6 +23,7 @@ from .model import (
     shared_vnis,
     subnets_of,
 )
+from .successors import can_recreate_locally
 
 MIN_WINDOWS_VNI = 4096
 """The lowest VNI that Windows nodes support (Microsoft HNS)."""
@@ -56,9 +55,7 @@ def removal_problems(network: Item, current: Networks, remaining: Sequence[Item]
 
 def change_problems(requested: Item, existing: Item, current: Networks) -> list[Problem]:
     """Return the differences of an existing network, which Docker cannot change, with the ways to resolve them."""
-    changes = differences(NETWORK, align_vnis(requested, existing).values, existing.values)
-    if hides_subnets(existing.document):
-        changes = tuple(change for change in changes if change.option != "subnets")
+    changes = changes_of(requested, existing)
     # a network without an ID is only planned, and was checked with that plan
     if not changes or not is_allocated(existing) or "Id" not in existing.document:
         return []
@@ -66,8 +63,10 @@ def change_problems(requested: Item, existing: Item, current: Networks) -> list[
     if existing.document.get("Ingress"):
         return [Problem(requested.where, f"{shown}. This is the ingress network", USE_INGRESS_MODULE)]
     users = describe_users(existing, current)
-    if existing.values["driver"] != "overlay" or requested_driver(requested) != "overlay":
-        disconnect = f"disconnect {users}, " if users else ""
+    disconnect = f"disconnect {users}, " if users else ""
+    if can_recreate_locally(existing):
+        fix = f"Restore the old value. Or {disconnect}set `replace: unused` and run again"
+    elif existing.values["driver"] != "overlay" or requested_driver(requested) != "overlay":
         fix = f"Restore the old value. Or {disconnect}remove the network (`state: absent`) and run again"
     elif current.users.get(existing.id):
         fix = f"Restore the old value, or set `replace: rolling` to recreate it with rolling updates of {users}"

@@ -8,15 +8,19 @@ from __future__ import annotations
 
 import socket
 from collections.abc import Mapping
+from dataclasses import asdict, replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._base.engine.client import Engine
+from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.kernel import host_network
 from ..._base.kernel.routes import paths
 from ..._cluster.membership.addresses import host_part
+from ..._cluster.membership.first_bridge import NAME_OPTION
+from .address_plan import HostAddresses
 from .model import read_network, subnets_of
 
-NAME_OPTION = "com.docker.network.bridge.name"
 BRIDGE_PREFIX, SHORT_ID = "br-", 12
 
 
@@ -24,7 +28,11 @@ def host_addresses(engine: Engine | None) -> dict[str, Any]:
     """Return the routes, addresses, nameservers and MTUs of the host, and the bridge networks of its Engine."""
     bridges = engine.get("/networks", {"filters": {"driver": ["bridge"]}}) if engine else ()
     routes = [{"subnet": subnet, "interface": interface} for subnet, interface in host_network.routes()]
+    # the pools of the Engine only decide about a new docker_gwbridge
+    has_gwbridge = any(bridge["Name"] == GWBRIDGE for bridge in bridges or ())
+    local = read_local_addresses(None if has_gwbridge else engine)
     return {
+        "_local": asdict(local),
         "routes": routes,
         "addresses": host_network.addresses(),
         "nameservers": host_network.nameservers(),
@@ -32,6 +40,12 @@ def host_addresses(engine: Engine | None) -> dict[str, Any]:
         "_interfaces": {name: list(own) for name, own in host_network.interfaces().items() if own},
         "networks": [_show_bridge(bridge) for bridge in bridges or ()],
     }
+
+
+def with_own_host(hosts: HostAddresses, params: Mapping[str, Any], engine: Engine | None = None) -> HostAddresses:
+    """Add what only the host of a module knows, such as its SSH client. Only bridges need the `engine`."""
+    given = (params.get("_site") or {}).get("local")
+    return replace(hosts, local=read_local_addresses(engine, given, params["docker_host"]))
 
 
 def _show_bridge(network: Mapping[str, Any]) -> dict[str, Any]:

@@ -53,7 +53,11 @@ def describe_network(item: Item) -> str:
 def _describe_addresses(item: Item) -> str:
     if item.values.get("config_from"):
         return f"from config-only network {item.values['config_from']}"
-    return " ".join(_describe_pool(pool) for pool in item.values.get("subnets") or ()) or "with a subnet from the default address pool"
+    if item.values.get("subnets"):
+        return " ".join(map(_describe_pool, item.values["subnets"]))
+    if item.values.get("ipam_driver", "default") != "default":
+        return f"with a subnet from the IPAM driver {item.values['ipam_driver']}"
+    return "with a subnet from the default address pool"
 
 
 def _describe_pool(pool: Pool) -> str:

@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import OPTION
 from ..._base.core.commands import Command, RemoveFile, WriteFile
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Plan, Step
@@ -16,6 +18,7 @@ from ..._base.core.table import argument_spec, show
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._base.engine.client import connect
+from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.system.host import Host
 from ..._cluster.membership.apply_manager import apply_call
 from ..._hosts.daemon.apply_service import control
@@ -54,9 +57,11 @@ class GwbridgeWork(Reconciliation[GatewayBridge]):
         self._host = Host(self.deadline)
         self._restarted = False
         self._needs_drain = False
+        self._params = module.params
 
     def read(self) -> GatewayBridge:
-        return read_bridge(self.engine, self._host)
+        local = read_local_addresses(self.engine, self._params[OPTION], self._params["docker_host"])
+        return replace(read_bridge(self.engine, self._host), local=local)
 
     def plan(self, found: GatewayBridge) -> Plan[GatewayBridge]:
         self._needs_drain = can_replace_when_drained(self.requested, found)
@@ -97,5 +102,6 @@ def options() -> dict[str, Any]:
         **client.argument_spec(),
         **client.wait_option(),
         **argument_spec(TABLE),
+        OPTION: {"type": "dict"},
         "replace": {"type": "str", "choices": ["never", "drained"], "default": "never"},
     }

@@ -17,27 +17,23 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import GWBRIDGE, LocalAddresses
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Json, Table, differences, parse
 from ..._cluster.membership.addresses import overlap
+from ..._cluster.membership.first_bridge import DOCKER_OPTIONS, NAME_OPTION, SUBNET_OPTION
 from ..._cluster.membership.model import Membership
 from ..._cluster.membership.problems import own_problem
 from ..._cluster.membership.quorum import arithmetic, majority
 from ..definitions.address_plan import overlap_problem
+from ..definitions.bridges import place_bridge
 from ..definitions.model import MTU_OPTION, NETWORK, check_network, subnets_of
 from ..definitions.steps import create_step, network_body, predicted_network, remove_step
 
-NAME = "docker_gwbridge"
+NAME = GWBRIDGE
 SANDBOX = "ingress-sbox"
-NAME_OPTION = "com.docker.network.bridge.name"
-DOCKER_OPTIONS = {
-    NAME_OPTION: NAME,
-    "com.docker.network.bridge.enable_icc": "false",
-    "com.docker.network.bridge.enable_ip_masquerade": "true",
-}
-"""The driver options that Docker itself uses (moby libnetwork/default_gateway_linux.go and daemon/cluster)."""
 TABLE: Table = tuple(row for row in NETWORK if row.option in ("subnets", "mtu", "driver_opts", "labels"))
 RESTART_MARKER = "/run/meshwork-swarm-gwbridge"
 """This file exists from the start of a replacement until Docker is restarted. A boot removes it, and restarts Docker, too."""
@@ -68,6 +64,7 @@ class GatewayBridge:
     needs_restart: bool = False
     saved_availability: str = ""
     standalone: tuple[str, ...] = ()
+    local: LocalAddresses = field(default_factory=LocalAddresses)
 
     @property
     def in_swarm(self) -> bool:
@@ -127,11 +124,15 @@ def plan_bridge(requested: Item, current: GatewayBridge, drained: bool, assume_d
         reason = "Docker was not restarted after the last replacement"
     problems = _overlap_problems(requested, current) if create else ()
     warnings: tuple[str, ...] = ()
+    if existing is None or (changes and subnets_of(requested)):
+        placed = place_bridge(requested, current.local, SUBNET_OPTION)
+        requested, warnings = placed.after, placed.warnings
+        problems = problems or placed.problems
     if current.in_swarm:
         problems = (*problems, *_member_problems(current, reason, drained))
         if drained and (current.containers or current.endpoints):
             if assume_drained and not current.standalone:
-                warnings = (f"{NAME}: the plan assumes that the node is drained. Now, {_describe_users(current)}.",)
+                warnings += (f"{NAME}: the plan assumes that the node is drained. Now, {_describe_users(current)}.",)
             else:
                 fix = DRAIN
                 if current.standalone:

@@ -21,6 +21,7 @@ from ..._cluster.membership.apply_manager import ManagerWork
 from ..._networks.definitions.address_plan import HostAddresses, parse_host_addresses
 from ..._networks.definitions.model import NETWORK, Networks, check_network, is_allocated
 from ..._networks.definitions.pools import read_default_pools
+from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._networks.definitions.subnets import SWARM_POOLS
 from ..._services.rollout.port_change import for_all_tasks
 from ..._services.rollout.service_progress import Progress, unfinished
@@ -54,7 +55,7 @@ class IngressWork(ManagerWork[Ingress]):
         if params["attachable"]:
             raise InvalidOption(f"{WHERE}.attachable", "false", True, "Create another network for standalone containers")
         self.requested = RequestedIngress(network, params["replace"] == "in_use", params["resume_only"])
-        addresses = parse_host_addresses(params)
+        addresses = with_own_host(parse_host_addresses(params), params)
         self._host_addresses = HostAddresses() if params["resume_only"] else addresses
         self._repair_nodes: list[str] = params["repair_nodes"]
         self._bypass = bypass.parse_request(params["_bypass"], params["_stage"], bool(module.check_mode))
@@ -74,7 +75,7 @@ class IngressWork(ManagerWork[Ingress]):
         if plan.steps or plan.problems or self._updated or broken_nodes or found.bypass.networks:
             found = read_ingress_users(self.engine, found)
             pools = None
-            if self._host_addresses.used_subnets:
+            if self._host_addresses.avoided:
                 pools = read_default_pools(self.engine.get("/info")["Swarm"].get("Cluster") or {})
             found = replace(found, others=replace(found.others, default_pools=pools))
             if self._bypass:

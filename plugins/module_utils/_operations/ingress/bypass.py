@@ -252,6 +252,7 @@ def _new_networks(plan: Plan[Ingress], hosts: HostAddresses) -> list[Item]:
     networks = (*current.others.items, current.network, plan.after.network or current.network)
     used = [subnet for network in networks for subnet in subnets_of(network)]
     used += [host_subnet.subnet for host_subnet in hosts.used_subnets]
+    used += [address for address in hosts.remote if "/" not in address]
     like_ingress = {option: current.network.values[option] for option in ("encrypted", "mtu")}
     new = []
     for name in sorted(tasks.keys() - {network.name for network in current.bypass.networks}):

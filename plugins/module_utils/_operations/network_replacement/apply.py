@@ -23,9 +23,10 @@ from ..._base.kernel.host_network import interface_names
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._networks.definitions.address_plan import parse_host_addresses
 from ..._networks.definitions.allocation import describe_missing_subnet
-from ..._networks.definitions.model import NETWORK, POLICY, Networks, RequestedNetworks, check_network, is_allocated
+from ..._networks.definitions.model import NETWORK, POLICY, Networks, RequestedNetworks, check_network, is_allocated, requested_driver
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
+from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
 from ..._services.jobs.running import Outage
 from ..._services.spec.schedule import schedule_of
@@ -36,6 +37,7 @@ from .model import UsedNetworks
 from .plan import UPDATED, describe_wait, find_replacements, is_settled, plan_networks
 from .read import read_network_service, read_used_networks
 from .removed_jobs import Removals, without_removed_jobs
+from .read_plugins import PluginCheck
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
 
 READS_BEFORE_JOURNAL = 5
@@ -65,10 +67,18 @@ class NetworksWork(ManagerWork[Networks]):
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
         self._host_addresses = parse_host_addresses(module.params)
         super().__init__(module, "networks")
+        has_bridges = any(requested_driver(item) == "bridge" for item in items)
+        self._host_addresses = with_own_host(self._host_addresses, module.params, self.engine if has_bridges else None)
+        self._plugins = PluginCheck(module, self.engine, self.requested)
         for item in items:
             check_api(NETWORK, item.values, self.engine.api, item.where)
 
     def read(self) -> Networks:
+        found = self._read_networks()
+        self._plugins.read(found)
+        return found
+
+    def _read_networks(self) -> Networks:
         if self.requested.scope == "local":
             return list_local_networks(self.engine, interface_names() if self.engine.on_this_host else None)
         if not self.on_manager():
@@ -96,7 +106,7 @@ class NetworksWork(ManagerWork[Networks]):
         removals: list[Step] = []
         if isinstance(found, UsedNetworks):
             found, removals = without_removed_jobs(found, self._removals)
-        plan = plan_networks(self.requested, found, self._host_addresses)
+        plan = self._plugins.added_to(plan_networks(self.requested, found, self._host_addresses))
         moved = {step.call.service for step in plan.steps if isinstance(step.call, ServiceMove) and step.impact}
         updated = [self.used.services[name].document for name in sorted(moved)]
         plan = with_database_pins(self.engine, replace(plan, steps=(*removals, *plan.steps)), updated)

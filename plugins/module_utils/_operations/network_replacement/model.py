@@ -12,8 +12,7 @@ from dataclasses import dataclass, field, fields
 from typing import Any
 
 from ..._base.core.item import Item
-from ..._base.core.table import differences
-from ..._networks.definitions.model import NETWORK, Networks, align_vnis
+from ..._networks.definitions.model import Networks, changes_of
 from ..._services.rollout.service_progress import Progress
 
 
@@ -103,7 +102,7 @@ class Replacement:
         """Return the differences as text, "" if there are none."""
         if self.existing is None:
             return ""
-        changes = differences(NETWORK, align_vnis(self.requested, self.existing).values, self.existing.values)
+        changes = changes_of(self.requested, self.existing)
         return "; ".join(map(str, changes))
 
 

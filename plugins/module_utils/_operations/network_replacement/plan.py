@@ -22,6 +22,7 @@ from ..._networks.definitions.plan import plan_around
 from ..._networks.definitions.pools import DefaultPools
 from ..._networks.definitions.steps import create_step, describe_network, remove_step
 from ..._networks.definitions.subnets import complete_pools
+from ..._networks.definitions.successors import kept_vnis
 from ..._services.spec.model import stopping_seconds
 from .connectivity_test import connectivity_test_steps, nodes_to_test
 from .containers import container_problems, container_step, container_warnings, containers_on
@@ -186,7 +187,7 @@ def _service_networks(service: NetworkService, replacement: Replacement) -> Serv
 
 
 def _new_network(replacement: Replacement) -> Item:
-    """Return the network after the replacement. Options that are not requested keep their values, except for the VNIs."""
+    """Return the network after the replacement. Options that are not requested keep their values."""
     body = _new_network_body(replacement)
     return Item(replacement.requested.name, read(NETWORK, body), id=f"(new network {replacement.requested.name})", document=body)
 
@@ -208,6 +209,9 @@ def _new_network_body(replacement: Replacement) -> Json:
     elif parallel:
         base = saved_successor(parallel)
     values = dict(replacement.requested.values)
+    vnis = kept_vnis(replacement.requested, existing) if existing else ()
+    if vnis:
+        values.setdefault("vnis", vnis)
     if "subnets" in values:
         values["subnets"] = complete_pools(values["subnets"], read(NETWORK, base)["subnets"])
     return write(NETWORK, values, base)
@@ -219,7 +223,7 @@ def saved_successor(parallel: Item) -> Json:
 
 
 def _old_network_body(replacement: Replacement) -> Json:
-    """Return the body that creates the removed network again, except for its VNIs."""
+    """Return the body that creates the removed network again."""
     old = replacement.existing or replacement.former
     body = _new_network_body(replace(replacement, requested=replace(replacement.requested, values={})))
     labels = old.document.get("Labels") if old else None
@@ -241,6 +245,7 @@ def _parallel_network(replacement: Replacement, current: UsedNetworks, new_netwo
     if not subnet and current.default_pools:
         used = [taken for item in (*current.items, new_network) for taken in subnets_of(item)]
         used += [host_subnet.subnet for host_subnet in hosts.used_subnets]
+        used += [address for address in hosts.remote if "/" not in address]
         subnet = current.default_pools.last_free(_prefix_length(current, current.default_pools), used)
     if not subnet:
         return None

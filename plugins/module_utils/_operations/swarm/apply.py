@@ -10,11 +10,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import OPTION, LocalAddresses
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import argument_spec, parse, show
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
+from ..._base.engine.local_addresses import read_local_addresses
 from ..._base.engine.lock import SwarmLock
 from ..._base.kernel.ports import tcp_port_free
 from ..._base.system.host import Host
@@ -74,7 +76,10 @@ class ClusterWork(Reconciliation[Cluster]):
         held = read_held(self.engine, membership) if membership.state == "inactive" else None
         left = left_state(self.engine, membership)
         stranded = self._stranded() if membership.state == "inactive" and self.engine.on_this_host else None
-        return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded)
+        local = LocalAddresses()
+        if membership.state == "inactive":
+            local = read_local_addresses(self.engine, self._params[OPTION], self._params["docker_host"])
+        return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded, local)
 
     def _stranded(self) -> Problem | None:
         """Return a problem if this host is in no swarm only because its Engine uses another data folder."""
@@ -130,4 +135,5 @@ def options() -> dict[str, Any]:
     spec["unlock_key"] = {"type": "str", "no_log": True}
     spec["rotate"] = {"type": "list", "elements": "str", "choices": list(ROTATIONS), "default": []}
     spec["signing_ca_key"] = {"type": "str", "no_log": True}
+    spec[OPTION] = {"type": "dict"}
     return spec

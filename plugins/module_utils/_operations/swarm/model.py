@@ -18,6 +18,7 @@ from .root_ca import CERTIFICATE, EXTERNAL_CAS, put_signing_cert
 SECOND = 10**9
 DATA_PATH_PORTS = range(1024, 49152)
 DEFAULT_SUBNET_SIZE = 24
+DEFAULT_POOL_SIZE = 8
 SUBNET_SIZE_MAX = 29
 POSITIVE = (
     "snapshot_interval",
@@ -72,6 +73,8 @@ def check_swarm(values: Mapping[str, Any]) -> None:
     size = values.get("subnet_size")
     if size is not None and size > SUBNET_SIZE_MAX:
         raise InvalidOption("subnet_size", f"a prefix length of at most {SUBNET_SIZE_MAX}", size)
+    if size is not None and size < DEFAULT_POOL_SIZE and not values.get("default_addr_pool"):
+        raise InvalidOption("subnet_size", f"a prefix length of at least {DEFAULT_POOL_SIZE}, that of the default pool", size)
     for pool in values.get("default_addr_pool") or ():
         prefix = int(pool.rpartition("/")[2])
         if prefix > (size or DEFAULT_SUBNET_SIZE):

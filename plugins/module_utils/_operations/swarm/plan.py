@@ -10,16 +10,19 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.bridge_subnets import LocalAddresses
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Difference, differences, merged, write
 from ..._base.core.wording import describe_change
 from ..._cluster.archives.model import OnDisk
 from ..._cluster.membership.addresses import READDRESS, address_differences, address_problems, resolved, without_interface_names
+from ..._cluster.membership.first_bridge import with_first_bridge
 from ..._cluster.membership.leftovers import plan_restart
 from ..._cluster.membership.model import Addresses, Interfaces, Membership
 from ..._cluster.membership.plan import wait_for_gossip_port
 from ..._cluster.membership.problems import left_state_problems, not_a_live_manager
+from ..._networks.definitions.pools import DEFAULT
 from . import root_ca
 from .model import DEFAULT_SUBNET_SIZE, SWARM
 from .recovery import plan_new_cluster
@@ -31,6 +34,7 @@ ROTATIONS = {
     "ca": "",
 }
 """The secrets that can be rotated, with their flags of POST /swarm/update. The CA has no flag: its counter ForceRotate is increased."""
+SIZE_FIX = "This setting is fixed when the swarm is created. Remove it, and set `subnet` on each network that needs another size"
 IMMUTABLE_FIX = (
     "This setting is fixed when the swarm is created. Set the current value in the inventory, or remove the swarm and create a new one "
     "(playbooks reset and site), which also removes all services, networks, secrets and configs"
@@ -41,7 +45,7 @@ IMMUTABLE_FIX = (
 class Cluster:
     """What the module cluster reads. `swarm` is set on a live manager. `interfaces`, `nodes` and `on_disk` are read only if required.
 
-    `left_state` is the folder with the state of an interrupted recovery. `held` is only read outside a swarm.
+    `left_state` is the folder with the state of an interrupted recovery. `held` and `local` are only read outside a swarm.
     `stranded` says that another data folder has the state of a swarm.
     """
 
@@ -54,6 +58,7 @@ class Cluster:
     left_state: str = ""
     held: Mapping[str, Any] | None = None
     stranded: Problem | None = None
+    local: LocalAddresses = field(default_factory=LocalAddresses)
 
 
 @dataclass(frozen=True)
@@ -79,7 +84,7 @@ def plan_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
     if requested.force_new_cluster:
         return _force_new_cluster(requested, found)
     if membership.state == "inactive":
-        return _init(requested, found)
+        return with_first_bridge(_init(requested, found), found.local)
     if not membership.live_manager or found.swarm is None:
         return Plan(found, found, problems=(not_a_live_manager(membership, "swarm"),))
     return _update(requested, found, found.swarm)
@@ -99,6 +104,9 @@ def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
         problems += tuple(root_ca.signer_problems(requested.values[root_ca.OPTION], requested.signing_ca_key, external))
     body = write(SWARM, requested.values, base)
     body.pop("TLSInfo", None)
+    # Docker ignores a size without a pool (swarmkit manager/manager.go)
+    if body["SubnetSize"] != DEFAULT_SUBNET_SIZE and not body.get("DefaultAddrPool"):
+        body["DefaultAddrPool"] = [DEFAULT]
     body["Spec"] = _with_key(body["Spec"], requested)
     if requested.availability:
         body["Availability"] = requested.availability
@@ -124,7 +132,7 @@ def _force_new_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Clus
         return Plan(found, found, problems=problems)
     address = resolved(requested.addresses.advertise_addr or found.membership.node_addr, found.interfaces)
     only_manager = replace(found.membership, state="active", control=True, error="", node_addr=address, managers=())
-    return Plan(found, replace(found, membership=only_manager), steps, problems)
+    return with_first_bridge(Plan(found, replace(found, membership=only_manager), steps, problems), found.local)
 
 
 def _update(requested: RequestedCluster, found: Cluster, swarm: Item) -> Plan[Cluster]:
@@ -132,7 +140,10 @@ def _update(requested: RequestedCluster, found: Cluster, swarm: Item) -> Plan[Cl
     changes = tuple(
         change for change in differences(SWARM, requested.values, swarm.values) if not (rotating and change.option == root_ca.OPTION)
     )
-    problems = [Problem("swarm", str(change), IMMUTABLE_FIX) for change in changes if not change.mutable]
+    fixed = [change for change in changes if not change.mutable]
+    ignored = [change for change in fixed if _is_ignored_size(change, requested, swarm)]
+    problems = [Problem("swarm", str(change), IMMUTABLE_FIX) for change in fixed if change not in ignored]
+    problems += [Problem("swarm", str(change), SIZE_FIX) for change in ignored]
     problems += [
         Problem("swarm", str(difference), READDRESS)
         for difference in address_differences(requested.addresses, found.membership, found.interfaces)
@@ -156,6 +167,12 @@ def _update(requested: RequestedCluster, found: Cluster, swarm: Item) -> Plan[Cl
     call = Call("POST", "/swarm/update", query, _with_key(document["Spec"], requested))
     after = replace(swarm, values=result, document=document)
     return Plan(found, replace(found, swarm=after), (_update_step(mutable, requested.rotate, call),), tuple(problems), warnings)
+
+
+def _is_ignored_size(change: Difference, requested: RequestedCluster, swarm: Item) -> bool:
+    """Return whether the swarm can be from `docker swarm init` or a version before 1.7.0, with a size and no pool."""
+    has_default = swarm.values["subnet_size"] == DEFAULT_SUBNET_SIZE
+    return change.option == "subnet_size" and has_default and not requested.values.get("default_addr_pool")
 
 
 def _with_key(spec: Mapping[str, Any], requested: RequestedCluster) -> Mapping[str, Any]:

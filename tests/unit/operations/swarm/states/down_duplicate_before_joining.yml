@@ -18,5 +18,5 @@ more_nodes:
     state: down
     reachability: unreachable
 warnings:
-  - 'node3: this host joins as a new node, but its old node old3 still counts for the majority of the managers. Remove the old node
-    first with the playbook remove_node (removal_node=old3).'
+  - 'node3: the old node old3 of this host stays in the list of nodes and still counts for the majority of the managers. Remove the
+    old node with the playbook remove_node (removal_node=old3).'

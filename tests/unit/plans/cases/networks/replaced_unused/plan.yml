@@ -16,7 +16,8 @@ steps:
         io.meshwork.swarm.owned: 'true'
       Scope: swarm
       Attachable: true
-      Options: {}
+      Options:
+        com.docker.network.driver.overlay.vxlanid_list: '4097'
       IPAM:
         Config:
           - Subnet: 10.20.1.0/24
@@ -34,5 +35,7 @@ after:
     internal: false
     encrypted: false
     mtu: 1450
+    vnis:
+      - 4097
     labels:
       a: b
