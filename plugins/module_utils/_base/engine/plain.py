@@ -10,7 +10,7 @@ import json
 import socket
 from collections.abc import Mapping
 from contextlib import closing, suppress
-from http.client import HTTPConnection, HTTPException
+from http.client import HTTPException
 from types import SimpleNamespace
 from typing import Any, Callable
 from urllib.parse import quote, urlencode
@@ -19,8 +19,9 @@ from ..core.errors import EngineUnreachable, MissingLibrary
 from ..core.lock_holder import LockCall
 from ..core.plan import Call
 from .client import MINIMUM_API, SERVICES_API, TESTED_API, Engine, _message, _refused, _unreachable, _version, connect
+from .socket_client import UNIX, SocketClient, unix_socket
 
-UNIX = "unix://"
+__all__ = ["UNIX", "PlainEngine", "Question", "reading_engine", "unix_socket"]
 
 
 class Question(Call):
@@ -34,8 +35,7 @@ class PlainEngine(Engine):
         self.calls = 0
         self._host = host
         self._client = SimpleNamespace(timeout=None)
-        self._idle: list[HTTPConnection] = []
-        self._opened = opened
+        self._http = SocketClient(opened)
         self._prefix = ""
         self.on_this_host = host.startswith(UNIX)
         try:
@@ -47,15 +47,7 @@ class PlainEngine(Engine):
 
     def close(self) -> None:
         """Close the connections."""
-        while self._idle:
-            self._idle.pop().close()
-
-    def _connection(self) -> HTTPConnection:
-        """Return one that no other thread uses."""
-        try:
-            return self._idle.pop()
-        except IndexError:
-            return HTTPConnection("docker")
+        self._http.close()
 
     def _send(self, call: Call, **options: Any) -> Any:
         if call.method != "GET" and not isinstance(call, (Question, LockCall)):
@@ -63,40 +55,14 @@ class PlainEngine(Engine):
         self.calls += 1
         query = {name: json.dumps(value) if isinstance(value, Mapping) else value for name, value in call.query.items()}
         url = f"{self._prefix}{quote(call.path)}?{urlencode(query)}".rstrip("?")
-        body = None if call.body is None else json.dumps(call.body)
-        headers = {"X-Registry-Auth": call.auth} if call.auth else {}
-        if body:
-            headers["Content-Type"] = "application/json"
-        connection, own_timeout = self._connection(), options.get("timeout")
         try:
-            connection.sock = connection.sock or self._opened()
-            if own_timeout:
-                connection.sock.settimeout(own_timeout)
-            connection.request(call.method, url, body, headers)
-            with closing(connection.getresponse()) as answer:
-                status, content = answer.status, answer.read()
+            status, content = self._http.request(call.method, url, call.body, call.auth, options.get("timeout"))
         except (OSError, HTTPException) as error:
-            connection.close()
             raise _unreachable(self._host, error) from None
-        if own_timeout:
-            connection.close()
-        self._idle.append(connection)
         text = content.decode(errors="replace")
         if status >= 400:
             raise _refused(str(call), status, _message(text))
         return SimpleNamespace(text=text, content=content)
-
-
-def unix_socket(host: str, timeout: float) -> socket.socket:
-    """Connect to an address such as unix:///var/run/docker.sock. Raises OSError."""
-    opened = socket.socket(socket.AF_UNIX)
-    opened.settimeout(timeout)
-    try:
-        opened.connect(host.removeprefix(UNIX))
-    except OSError:
-        opened.close()
-        raise
-    return opened
 
 
 def reading_engine(params: Mapping[str, Any]) -> Engine:
