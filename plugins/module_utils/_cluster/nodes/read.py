@@ -15,6 +15,7 @@ from ..._base.core.item import Item
 from ..._base.core.node_names import Identity, match_names
 from ..._base.core.read_inventory import HOSTS
 from ..._base.engine.client import Engine
+from ..._base.engine.tasks import list_tasks
 from ..membership.addresses import host_part
 from ..membership.replaced_managers import replaced_managers
 from .model import INVENTORY_NAME, Nodes, hostname, read_node, ready
@@ -53,7 +54,7 @@ def list_nodes_with_tasks(engine: Engine, ids: Sequence[str]) -> Nodes:
     if not existing:
         return listed
     # the call fails with HTTP 404 if the filter has an unknown node
-    tasks = engine.get("/tasks", {"filters": {"node": existing}}) or ()
+    tasks = list_tasks(engine, "node", existing)
     held = Counter(str(task["NodeID"]) for task in tasks if task["Status"]["State"] in HELD_STATES and task.get("ServiceID"))
     return tuple(replace(node, document={**node.document, "RunningTasks": held[node.id]}) for node in listed)
 

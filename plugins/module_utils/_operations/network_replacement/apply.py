@@ -36,8 +36,8 @@ from .containers import ContainerMove
 from .model import UsedNetworks
 from .plan import UPDATED, describe_wait, find_replacements, is_settled, plan_networks
 from .read import read_network_service, read_used_networks
-from .removed_jobs import Removals, without_removed_jobs
 from .read_plugins import PluginCheck
+from .removed_jobs import Removals, without_removed_jobs
 from .service import ServiceMove, is_possible, moved_spec, service_addresses
 
 READS_BEFORE_JOURNAL = 5

@@ -12,6 +12,7 @@ from dataclasses import replace
 from ..._base.core.item import Item
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
+from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import node_name, paused, takes_tasks
 from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes
 from ..._networks.definitions.model import Networks, networks_of
@@ -26,7 +27,7 @@ def read_used_networks(engine: Engine, current: Networks, replacements: Sequence
     ids = {identity for replacement in replacements for identity in replacement.ids}
     listed = engine.get("/services", {"status": "true"}) or ()
     documents = [document for document in listed if any(attachment["Target"] in ids for attachment in networks_of(document["Spec"]))]
-    tasks = engine.get("/tasks", {"filters": {"service": [str(document["ID"]) for document in documents]}}) if documents else ()
+    tasks = list_tasks(engine, "service", [str(document["ID"]) for document in documents])
     nodes = {node.id: node for node in list_nodes(engine)}
     services = {str(document["Spec"]["Name"]): _network_service(document, tasks or (), nodes, ids) for document in documents}
     active = sum(takes_tasks(node) for node in nodes.values())

@@ -14,6 +14,7 @@ from ..._base.core.item import STACK_LABEL
 from ..._base.core.stack import stack_of
 from ..._base.core.table import show
 from ..._base.engine.client import Engine
+from ..._base.engine.tasks import list_tasks
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import NETWORK, read_network
 from ..._networks.definitions.read import network_names
@@ -57,7 +58,7 @@ def _services(engine: Engine) -> list[Shown]:
     services = engine.get("/services", {"status": "true"}) or ()
     names = network_names(engine, _swarm_networks(engine), services)
     ending = [service["ID"] for service in services if can_complete(service)]
-    tasks = engine.get("/tasks", {"filters": {"service": ending}}) if ending else ()
+    tasks = list_tasks(engine, "service", ending)
     shown = []
     for service in services:
         own_tasks = [task for task in tasks or () if task["ServiceID"] == service["ID"]]

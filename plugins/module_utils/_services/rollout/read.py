@@ -14,6 +14,7 @@ from functools import cached_property
 from ..._base.core.item import Item
 from ..._base.core.table import Document, read
 from ..._base.engine.client import Engine
+from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.model import Nodes, node_name, paused, ready
 from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes, show_node
 from ..._networks.definitions.capacity import NetworkSpace
@@ -250,7 +251,7 @@ class ServiceList:
         return (starting or monitored) and before == {task["ID"]: task for task in self._tasks_of(sorted(ids))}
 
     def _tasks_of(self, services: list[str]) -> Sequence[Document]:
-        return self._engine.get("/tasks", {"filters": {"service": services}}) or ()
+        return list_tasks(self._engine, "service", services)
 
     def _possible(self, found: Progress, document: Document) -> Progress:
         """Return the progress without the tasks that no active node can run now, because of constraints, host-mode ports or a maximum."""
