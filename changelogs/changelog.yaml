@@ -204,7 +204,7 @@ releases:
           shows each step. The run includes only the phases that have steps.
         - site - the time of the controller grows linearly with the number of hosts.
         - stacks - read Compose files and env files in UTF-16, and the variable ``COMPOSE_PROFILES``.
-        - stacks - refuse files above the limits in ``docs/stacks.md`` with a clear
+        - stacks - refuse files above the limits in ``docs/deploy/stacks.md`` with a clear
           message. Below them, the time is linear.
         - stacks - warn about ``restart`` with the value ``no``, and about ``encrypted``
           with the value ``false``, which encrypts a network in Docker.
@@ -277,7 +277,7 @@ releases:
           See ``docs/adopt.md``.
         - '``swarm_containers`` runs standalone containers on a host, with the role
           and the module ``containers``. A changed container is recreated and keeps
-          its volumes. See ``docs/containers.md``.'
+          its volumes. See ``docs/deploy/containers.md``.'
         - '``swarm_volumes`` creates volumes with drivers and options, and the folders
           of bind mounts, with the role and the module ``volumes``.'
         - backup - the role drains the manager first (``backup_drain``). The manifest
@@ -341,7 +341,7 @@ releases:
           this off.
         - verify - proves isolation, each time with a positive control. Tasks without
           a common network do not reach each other, internal networks have no egress,
-          and ports that are not published are closed. See ``docs/isolation.md``.
+          and ports that are not published are closed. See ``docs/networks/isolation.md``.
         - verify - tests the names of standalone containers across hosts, and lists
           the nodes that it did not test, such as Windows nodes.
         - verify, doctor - ``verify_junit_path`` and ``doctor_junit_path`` write the
@@ -874,7 +874,7 @@ releases:
         - Plans refuse a change that starts a second database server on the files
           of the first, a database on other files, or a service on a node without
           its volume. For other data, they warn. The service labels ``meshwork.swarm.concurrent``
-          and ``meshwork.swarm.abandon`` accept such a change. See ``docs/data.md``.
+          and ``meshwork.swarm.abandon`` accept such a change. See ``docs/data/databases.md``.
         - Runs that change something compare the published ports on all nodes with
           their state before, and fail if one no longer answers after ``swarm_compare_timeout``
           seconds. ``swarm_compare=false`` turns this off.
@@ -1128,7 +1128,7 @@ releases:
           and refuses to replace its running task.
         - services, stacks - the plan refuses a new major version of PostgreSQL, an
           image with another data folder, and a renamed stack that leaves its database
-          behind. ``docs/data.md`` has the steps for the upgrade and the new name.
+          behind. ``docs/data/databases.md`` has the steps for the upgrade and the new name.
         - services, stacks - the plan refuses an update whose reservation fits no
           node, whose image has the architecture of no node, or whose image a rate
           limit withholds.

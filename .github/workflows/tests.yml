@@ -1,5 +1,5 @@
 ---
-# The targets that need no lab. `make test` needs root on Debian: see docs/testing.md.
+# The targets that need no lab. `make test` needs root on Debian: see docs/contributing/testing.md.
 name: Tests
 
 "on":

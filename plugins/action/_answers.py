@@ -49,18 +49,18 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run i
     end_with_ansible,
     this_run,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import answers as rules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.early_checks import is_settled, kept_baseline, kept_comparison
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.failed_checks import (
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.node_names import hosts_of_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import answers as rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.failed_checks import (
     compared_services,
     end_with_failed_checks,
     released_services,
     services_to_verify,
     unchecked_services,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.node_names import hosts_of_nodes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import PHASES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.verification import resumed_note, unverified_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.early_checks import is_settled, kept_baseline, kept_comparison
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.verification import resumed_note, unverified_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.check_waits import await_aloud
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import (
     CHECKS,

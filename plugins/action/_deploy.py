@@ -15,10 +15,10 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.compare import compare_reports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.one_manager import needed_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import HOSTS_RESULT
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.selection import HOSTS, SELECTION, select
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.one_manager import needed_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import HOSTS, SELECTION, select
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.compare import compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import (
     FirstPlan,
     decide,

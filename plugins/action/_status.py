@@ -20,8 +20,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.exec_co
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.status import Status, log_line, status_lines
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.interpreter import execute_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.selection import named_objects
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import named_objects
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 AS_ROOT = "__status_as_root"

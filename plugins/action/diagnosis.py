@@ -19,16 +19,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.formats 
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import Cluster, read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import Answer, read_answers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import collect_checks
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import TASKS, Case
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_access import check_access
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import checks_to_repeat
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_firewall import check_firewall, firewall_notes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_floating import check_floating
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_standalone import check_standalone
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.counts import plan_counts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import (
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.cases import TASKS, Case
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import (
     ADDRESS,
     HINT,
     NAME,
@@ -37,14 +30,21 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model impor
     Note,
     same_problem,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_firewall import check_firewall, firewall_notes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_floating import check_floating
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.checks_access import check_access
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.networks.counts import plan_counts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import checks_to_repeat
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.evidence import all_evidence
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.files import replace_file, write_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import VARIABLES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run
 
 

@@ -4,7 +4,7 @@
 
 """Runs the module `services`, shows its progress, and ends a release that has failed. The result is that of the module.
 
-In a deploy, the modules for secrets and configs run with it: see plugin_utils/_site/shared_run.py.
+In a deploy, the modules for secrets and configs run with it: see plugin_utils/_site/deploy/shared_run.py.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.shared_run import SHARED
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import (
     end_failed_release,
     end_failed_restart,

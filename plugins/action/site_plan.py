@@ -13,17 +13,17 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, readable, show_result
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import review as reviews
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.answers import with_comparison
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.diffs import diff_lines, object_diffs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.masking import ansible_mask, masking_warning
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.read_dns import dns_warnings
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.shared_run import SHARED, shared_files
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site_plans import host_results
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.table import render, shown_changes, summary
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.untested import untested
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED, shared_files
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.masking import ansible_mask, masking_warning
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.answers import with_comparison
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.read_dns import dns_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.across_hosts import host_results
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.untested import untested
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import gates as reviews
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.diffs import diff_lines, object_diffs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import render, shown_changes, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, planning_run, refusal
 
 RECORD = {"role": "live_manager", "tasks": "applied"}

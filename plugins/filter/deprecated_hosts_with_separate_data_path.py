@@ -33,7 +33,7 @@ _value:
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.peers import with_separate_data_path
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.peers import with_separate_data_path
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 

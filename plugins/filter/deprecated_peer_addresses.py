@@ -38,7 +38,7 @@ _value:
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.peers import peers
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.peers import peers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 

@@ -36,7 +36,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.peers import members
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.peers import members
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.filters import filter_module, plumbing
 
 

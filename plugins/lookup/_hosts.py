@@ -57,10 +57,10 @@ from ansible_collections.meshwork.swarm.plugins.filter.swarm_group import WITHOU
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import warn
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import lock_marker
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import groups as names
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.facts import hosts_without_facts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.scope import warnings_without_areas
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model import groups as names
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.facts import hosts_without_facts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.scope import warnings_without_areas
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line import (
     check_extra_variables,
     check_node_in_inventory,

@@ -79,7 +79,7 @@ findings:
   elements: dict
   contains:
     id:
-      description: The row in docs/findings.md.
+      description: The row in docs/diagnosis/findings.md.
       type: str
       sample: F28
     host:

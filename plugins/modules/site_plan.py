@@ -14,7 +14,7 @@ version_added: 1.0.0
 description:
   - Combines the results of M(meshwork.swarm.host_plan) of all hosts in the play, and shows one table with all changes and their impact.
   - If there is a problem on any host, it lists the problems of all hosts and fails.
-  - It reads the variables C(site_plan_markdown_path), C(site_fail_on_changes) and C(site_approved_plan), which docs/ci.md describes.
+  - It reads the variables C(site_plan_markdown_path), C(site_fail_on_changes) and C(site_approved_plan), which docs/deploy/ci.md describes.
   - It runs on the controller. Use C(run_once=true).
 author:
   - The meshwork.swarm contributors (@meshwork)

@@ -95,8 +95,12 @@ AREAS = {
     ),
     "firewall": Area(("module_utils/_firewall/apply.py",), ("firewall", "action/test_firewall.py")),
     "guard": Area(
-        ("module_utils/_firewall/apply_guard.py", "module_utils/_firewall/apply_guard_encryption.py"),
-        ("firewall/test_guard.py", "firewall/test_guard_kernel.py", "firewall/test_encryption_order.py"),
+        ("module_utils/_firewall/apply_guard.py", "module_utils/_firewall/guard_service/apply_guard_encryption.py"),
+        (
+            "firewall/guard_service/test_guard.py",
+            "firewall/guard_service/test_guard_kernel.py",
+            "firewall/encryption/test_encryption_order.py",
+        ),
     ),
     "exec": Area(("action/_exec.py",), ("operations/test_exec.py", "playbooks/test_exec.py"), markers="not slow"),
 }

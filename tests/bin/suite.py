@@ -110,7 +110,7 @@ def everything() -> list[Phase]:
         make("firewall-matrix"),
         *(stories(name, f"tests/integration/{name}.py") for name in files if name not in own_labs),
         stories("contract", "tests/integration/contract", "-m", "lab"),
-        stories("firewall-nftables", "tests/integration/firewall/test_nftables.py"),
+        stories("firewall-nftables", "tests/integration/firewall/backends/test_nftables.py"),
         make("molecule"),
         *(make(target) for target in WITHOUT_LAB),
     ]

@@ -28,10 +28,10 @@ if __name__ == "__main__":
 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import SPECS, playbook_variables  # noqa: E402
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES  # noqa: E402
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import OF_INVENTORY  # noqa: E402
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import OF_INVENTORY  # noqa: E402
 
 Specs = Mapping[str, Mapping[str, Any]]
-INVENTORY = CHECKOUT / "docs" / "inventory.md"
+INVENTORY = CHECKOUT / "docs" / "reference" / "inventory.md"
 ROWS = r"(?:\|.*\n)"
 IN_README = re.compile(rf"(^## Variables\n(?:[^|#\n].*\n|\n)*){ROWS}+", re.MULTILINE)
 IN_PAGE = re.compile(rf"(^<!-- variables: (.+) -->\n\n){ROWS}*\n?", re.MULTILINE)

@@ -41,7 +41,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.loca
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import data
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.switch_steps import Operation
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.switches import next_step
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
 
 from .module import Runner
 from .scheduling import SchedulingEngine

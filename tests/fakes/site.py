@@ -11,10 +11,10 @@ from typing import Any
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, show_membership
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import compare
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import HOSTS_RESULT, Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site import Site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT, Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.site import Site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import compare
 
 HOST = {"clock": 1.0, "clock_offset": 0.0, "address_here": True, "address_interface": "eth0", "manager_addr": "", "manager_addr_here": None}
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/get-started.md, word for word: on three bare nodes, as a user with sudo, with the collection from its tarball.
+"""docs/start/get-started.md, word for word: on three bare nodes, as a user with sudo, with the collection from its tarball.
 
 STORY_ANSIBLE_PLAYBOOK is another ansible-playbook than that of the tests. BARE_LAB_OPTIONS has more options for `lab up`, such as
 `--suite unstable`. The page is the only source of the inventory and of the commands.

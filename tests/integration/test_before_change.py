@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A swarm that the playbook of docs/roles.md has built refuses changes that would cut SSH or its own traffic."""
+"""A swarm that the playbook of docs/start/roles.md has built refuses changes that would cut SSH or its own traffic."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def deploy(folder: Path, name: str, **service: Any) -> tuple[str, ...]:
 def own(tmp_path_factory: pytest.TempPathFactory) -> str:
     """The playbook of the manual."""
     path = tmp_path_factory.mktemp("roles") / "own.yml"
-    path.write_text((CHECKOUT / "docs/roles.md").read_text().split("```yaml\n")[1].partition("```")[0])
+    path.write_text((CHECKOUT / "docs/start/roles.md").read_text().split("```yaml\n")[1].partition("```")[0])
     return os.path.relpath(path, CHECKOUT / "playbooks")
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps of docs/data.md with PostgreSQL: a misplaced volume, a major upgrade and a renamed stack. psql judges.
+"""The steps of docs/data/databases.md with PostgreSQL: a misplaced volume, a major upgrade and a renamed stack. psql judges.
 
 The tests run in their order.
 """

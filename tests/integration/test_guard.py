@@ -243,7 +243,7 @@ def await_journal(machines: Machines, node: str, text: str) -> str:
 
 def emergency_commands(heading: str, backend: str, address: str = "") -> str:
     """Return the commands for a backend from a section of the manual."""
-    section = (CHECKOUT / "docs/emergencies.md").read_text().partition(f"### {heading}\n")[2].partition("\n### ")[0]
+    section = (CHECKOUT / "docs/diagnosis/emergencies.md").read_text().partition(f"### {heading}\n")[2].partition("\n### ")[0]
     commands = []
     for line in re.findall(r"(?m)^# (.*)", section):
         command, _sign, backends = line.partition(" # ")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The network models of docs/stacks.md: a web front end finds its database, and clients reach the front end."""
+"""The network models of docs/deploy/stacks.md: a web front end finds its database, and clients reach the front end."""
 
 from __future__ import annotations
 

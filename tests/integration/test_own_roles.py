@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/test-your-roles.md, word for word: outside of the checkout, and with the collection from its archive.
+"""docs/start/test-your-roles.md, word for word: outside of the checkout, and with the collection from its archive.
 
 The page is the only source of the files and of the commands. It starts a lab of its own.
 """
@@ -20,7 +20,7 @@ import pytest
 from stories.machines import CHECKOUT, LAB, LAB_NAME, run
 from stories.playing import LOGS
 
-PAGE = (CHECKOUT / "docs" / "test-your-roles.md").read_text()
+PAGE = (CHECKOUT / "docs" / "start" / "test-your-roles.md").read_text()
 OWN_LAB = f"{LAB_NAME}-roles"
 NOT_UP = 3
 
@@ -56,7 +56,7 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 
 def test_the_archive_has_the_page_and_no_tools_of_the_checkout(home: Path) -> None:
     installed = home / ".ansible/collections/ansible_collections/meshwork/swarm"
-    assert (installed / "docs/test-your-roles.md").read_text() == PAGE
+    assert (installed / "docs/start/test-your-roles.md").read_text() == PAGE
     tools = ("Makefile", "ansible.cfg", "requirements", ".config", "inventories/lab/nodes.py")
     assert [name for name in tools if (installed / name).exists()] == []
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the source code for the rules of docs/architecture.md. Each check is tested with code that breaks its rule."""
+"""Checks the source code for the rules of docs/contributing/architecture.md. Each check is tested with code that breaks its rule."""
 
 from __future__ import annotations
 
@@ -255,7 +255,7 @@ def test_only_one_file_uses_the_internals_of_ansible() -> None:
 
 
 def test_the_documentation_lists_every_folder() -> None:
-    text = (CHECKOUT / "docs" / "architecture.md").read_text(encoding="utf-8")
+    text = (CHECKOUT / "docs" / "contributing" / "architecture.md").read_text(encoding="utf-8")
     rows = re.findall(r"^\| `(_\w+)/` \|.*\|(.*)\|$", text, re.MULTILINE)
     listed = [(top, tuple(re.findall(r"`(\w+)/`", inside))) for top, inside in rows]
     folders = {str(path.parent.relative_to(MODULE_UTILS)) for path in MODULE_UTILS.glob("_*/**/__init__.py")}

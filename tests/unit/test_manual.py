@@ -16,7 +16,7 @@ import yaml
 CHECKOUT = Path(__file__).resolve().parents[2]
 MODULE_UTILS = CHECKOUT / "plugins" / "module_utils"
 PLUGIN_UTILS = CHECKOUT / "plugins" / "plugin_utils"
-ARCHITECTURE = CHECKOUT / "docs" / "architecture.md"
+ARCHITECTURE = CHECKOUT / "docs" / "contributing" / "architecture.md"
 MANUAL = [CHECKOUT / "README.md", *CHECKOUT.glob("inventories/*/*.md"), *CHECKOUT.glob("docs/**/*.md")]
 PAGES = [
     *MANUAL,
@@ -68,7 +68,9 @@ def test_each_playbook_has_its_page():
 
 def test_each_promise_of_the_readme_has_its_tests():
     promises = section(CHECKOUT / "README.md", "What you can rely on")
-    tested = re.findall(r"^\| ([^|]+) \| .*tests/unit/.* \| .*tests/integration/", prose(CHECKOUT / "docs" / "testing.md"), re.MULTILINE)
+    tested = re.findall(
+        r"^\| ([^|]+) \| .*tests/unit/.* \| .*tests/integration/", prose(CHECKOUT / "docs" / "contributing" / "testing.md"), re.MULTILINE
+    )
     assert re.findall(r"\*\*(.+?)\*\*", promises) == tested != []
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The texts that users read: docs/troubleshooting.md quotes messages that exist, and the words of UNCLEAR are not used."""
+"""The texts that users read: docs/diagnosis/troubleshooting.md quotes messages that exist, and the words of UNCLEAR are not used."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_troubleshooting_quotes_messages_that_exist() -> None:
     known = "\n".join(texts())
     rows = [
         line.split("|")
-        for line in (CHECKOUT / "docs" / "troubleshooting.md").read_text(encoding="utf-8").splitlines()
+        for line in (CHECKOUT / "docs" / "diagnosis" / "troubleshooting.md").read_text(encoding="utf-8").splitlines()
         if line.startswith("|")
     ]
     quoted = [quote for row in rows for quote in re.findall(r"`([^`]+)`", row[1])]

@@ -16,15 +16,19 @@ from .._base.core.errors import SwarmError
 from .._base.core.plan import Plan, Step
 from .._base.core.work import Reconciliation
 from .._base.system.host import Host
-from . import apply_rollback, guard
-from .apply_firewalld import RELOAD, Firewalld, reload_firewalld
+from . import apply_rollback
 from .apply_guard_setup import pause_guard, read_guard
-from .apply_iptables import Iptables
-from .apply_iptables_boot import restore_command
-from .apply_nftables import Nftables
+from .backends.apply_firewalld import RELOAD, Firewalld, reload_firewalld
+from .backends.apply_iptables import Iptables
+from .backends.apply_iptables_boot import restore_command
+from .backends.apply_nftables import Nftables
+from .guard_service.read_overlays import read_options_in_use
 from .limits import without
-from .model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
-from .plan import (
+from .read_backend import choose, nftables_file_warnings, previous_backends, read_active
+from .read_published_ports import DockerRules, open_to_all, read_docker_rules
+from .rules import guard
+from .rules.model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
+from .rules.plan import (
     ABSENT,
     OUTPUT_TEXTS,
     PUBLISHED_TEXTS,
@@ -37,10 +41,7 @@ from .plan import (
     replace_previous,
     with_current,
 )
-from .read_backend import choose, nftables_file_warnings, previous_backends, read_active
-from .read_overlays import read_options_in_use
-from .read_published_ports import DockerRules, open_to_all, read_docker_rules
-from .ssh_guard import read_connection, ssh_problems
+from .rules.ssh_guard import read_connection, ssh_problems
 
 
 class HostBackend(Backend, Protocol):

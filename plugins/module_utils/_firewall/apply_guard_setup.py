@@ -17,8 +17,9 @@ from .._base.core.waiting import look_until
 from .._base.system.host import Host
 from .._base.system.interpreter import lasting_python
 from .._base.system.program_copy import old_copies, sources_of
-from . import apply_guard, guard
-from .apply_iptables_boot import NOTE
+from . import apply_guard
+from .backends.apply_iptables_boot import NOTE
+from .rules import guard
 
 
 @functools.cache

@@ -14,14 +14,14 @@ from typing import Any
 from .._base.core.plan import Plan, Problem
 from .._base.system.host import Host
 from .apply import FirewallWork
-from .apply_firewalld import RELOAD
 from .apply_guard_setup import pause_guard
+from .backends.apply_firewalld import RELOAD
+from .guard_service.read_limits import read_limits
+from .guard_service.read_lost_rules import read_backends, stored_limits
 from .limits import is_enforced, without
-from .model import parse_firewall, parse_published
-from .plan import Observed, current_published, last_options, plan
-from .read_limits import read_limits
-from .read_lost_rules import read_backends, stored_limits
 from .read_published_ports import GWBRIDGE
+from .rules.model import parse_firewall, parse_published
+from .rules.plan import Observed, current_published, last_options, plan
 
 NEEDS_ROOT = "only root can change the firewall"
 

@@ -19,10 +19,10 @@ from .._base.core.commands import Command, Commands
 from .._base.core.plan import Plan, Problem, Step
 from .._base.core.work import Reconciliation
 from .._base.system.host import Host
-from .firewalld_policy import read_listing
-from .open_ports import OpenPorts
-from .plan import join_words
+from .backends.firewalld_policy import read_listing
 from .read_backend import read_active
+from .rules.open_ports import OpenPorts
+from .rules.plan import join_words
 
 PRIORITY = -1414
 COMMENT = "meshwork.swarm open_ports"

@@ -23,9 +23,9 @@ from .._base.core.plan import Plan, Problem, Step
 from .._base.core.renames import stored_names
 from .._base.core.work import Reconciliation
 from .._base.system.host import Host
-from .guard import LOCK
-from .model import Desired
-from .plan import Backend, Observed
+from .rules.guard import LOCK
+from .rules.model import Desired
+from .rules.plan import Backend, Observed
 
 FOLDER = "/run/meshwork-swarm"
 SCRIPT = f"{FOLDER}/firewall-rollback.sh"

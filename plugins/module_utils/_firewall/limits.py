@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from .model import FAMILIES, Published
-from .nftables_parse import format_addresses, subnet_ranges
+from .backends.nftables_parse import format_addresses, subnet_ranges
+from .rules.model import FAMILIES, Published
 
 
 def limit_of(limits: Iterable[Published], port: int, protocol: str) -> Published | None:

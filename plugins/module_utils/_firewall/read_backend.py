@@ -14,9 +14,9 @@ from .._base.core.commands import Command, failed
 from .._base.core.errors import CommandFailed
 from .._base.core.plan import Problem
 from .._base.system.host import Host
-from . import apply_iptables_boot, apply_nftables_boot, firewalld_policy
-from .nftables_parse import read_ruleset
-from .nftables_table import KEY
+from .backends import apply_iptables_boot, apply_nftables_boot, firewalld_policy
+from .backends.nftables_parse import read_ruleset
+from .backends.nftables_table import KEY
 from .read_published_ports import DOCKER_TABLE
 
 OWN_FILES: Mapping[str, tuple[str, ...]] = {

@@ -17,13 +17,13 @@ from .._base.core.waiting import look_until
 from .._base.kernel import netlink
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
-from . import guard
-from .docker_encryption import MARKING, RuleKey, encryption_rules
-from .encryption_order import Correction, plan_corrections
-from .model import Desired
-from .nftables_parse import Rule, read_ruleset
-from .read_overlays import read_encrypted_vnis, read_lost_tunnels, read_overlays, read_tunnels
-from .user_chain import user_rules
+from .backends.nftables_parse import Rule, read_ruleset
+from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
+from .encryption.encryption_order import Correction, plan_corrections
+from .guard_service.read_overlays import read_encrypted_vnis, read_lost_tunnels, read_overlays, read_tunnels
+from .rules import guard
+from .rules.model import Desired
+from .rules.user_chain import user_rules
 
 SANDBOX = "/run/docker/netns/ingress_sbox"
 """The network namespace of the routing mesh. The firewall of the host does not apply in it."""

@@ -45,7 +45,7 @@ def running_entries(selection: Mapping[str, Any], services: Sequence[Document], 
             entry.update(options.get(f"stack {service['stack']}", {}), stack=service["stack"])
         entry.update(options.get(f"service {name}", {}))
         if service["is_job"] and kind == "service":
-            entries.problems.append(f"service {name}: it is a job, and {action} runs no job. To run it again, see docs/jobs.md.")
+            entries.problems.append(f"service {name}: it is a job, and {action} runs no job. To run it again, see docs/deploy/jobs.md.")
         elif action == ROLLBACK:
             # the labels have the checks, which a rollback also sends if an interrupted one has made all changes
             if not service["is_job"] or SCHEDULE_LABEL in service["labels"]:

@@ -16,7 +16,7 @@ from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.nodes.model import DATA_LABELS
 from ...module_utils._cluster.nodes.windows import WINDOWS
 from ...module_utils._networks.definitions.model import SHORT_ID
-from .._site.groups import MANAGERS, SWARM, WORKERS
+from .._site.model.groups import MANAGERS, SWARM, WORKERS
 from .model import Host, filled
 
 Node = Mapping[str, Any]

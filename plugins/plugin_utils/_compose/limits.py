@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The limits for the files of a stack. docs/stacks.md lists them.
+"""The limits for the files of a stack. docs/deploy/stacks.md lists them.
 
 Aliases, variables, `include`, `extends` and port ranges all repeat something, so a short file can stand for billions of values. Whatever
 repeats something counts it. Time and memory are then linear in what is counted.

@@ -10,36 +10,27 @@ from collections.abc import Callable, Iterator, Sequence
 
 from ...module_utils._diagnosis.evidence.cluster import Cluster
 from ...module_utils._services.http_checks.answers import Answer
-from . import (
-    checks_backups,
+from .data import checks_backups, checks_data, checks_restores
+from .findings.cases import Case, fold
+from .findings.observations import Group, faults, grouped, with_observations
+from .hosts import checks_engines, checks_gwbridge, checks_hosts, checks_nameservers, checks_nodes, checks_routes, checks_user_rules
+from .networks import (
     checks_balancers,
     checks_containers,
-    checks_data,
     checks_destinations,
     checks_encryption,
-    checks_engines,
-    checks_gwbridge,
-    checks_hosts,
-    checks_jobs,
     checks_modes,
-    checks_nameservers,
     checks_networks,
-    checks_nodes,
     checks_overlay,
     checks_paths,
     checks_port_changes,
     checks_published,
-    checks_restores,
-    checks_routes,
-    checks_tasks,
-    checks_user_rules,
 )
-from .cases import Case, fold
-from .checks_applications import check_answers, check_certificates, working_services
-from .losses import losses
-from .observations import Group, faults, grouped, with_observations
-from .task_reach import observe_reach
-from .task_waits import observe_waits
+from .networks.losses import losses
+from .services import checks_jobs, checks_tasks
+from .services.checks_applications import check_answers, check_certificates, working_services
+from .services.task_reach import observe_reach
+from .services.task_waits import observe_waits
 
 Check = Callable[[Cluster], Iterator[Case]]
 CAUSES: tuple[Check, ...] = (

@@ -12,9 +12,9 @@ from dataclasses import replace
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ...module_utils._diagnosis.evidence.errors import pattern_of
-from .cases import CHECK, NODE, TASKS, Case
-from .differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of
-from .model import ADDRESS, IMAGE, LIMIT, NAME, Finding, duration
+from .findings.cases import CHECK, NODE, TASKS, Case
+from .findings.differences import OF_NETWORK, OF_ORIGIN, OF_RUNTIME, differences, ranked, state_of
+from .findings.model import ADDRESS, IMAGE, LIMIT, NAME, Finding, duration
 
 FIRST_LINES, ALL_LINES = 10, 40
 """How many lines the report shows, and how many with -v."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from .repairs import REMOVE
+from .findings.repairs import REMOVE
 
 Finding = Mapping[str, Any]
 Result = Mapping[str, Any]

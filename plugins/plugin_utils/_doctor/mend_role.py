@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ...module_utils._base.core.table import Json
-from .._site.run import Run
+from .._site.model.run import Run
 from .mend import mend_state
 
 

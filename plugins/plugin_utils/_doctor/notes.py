@@ -13,19 +13,19 @@ from ...module_utils._cluster.nodes.windows import untested_nodes
 from ...module_utils._diagnosis.evidence.cluster import Cluster
 from ...module_utils._services.http_checks.answers import Answer
 from ...module_utils._services.spec.names import shared_names
-from .cases import Case
 from .checks import observe_tasks
-from .checks_applications import untested_checks
-from .checks_backups import backup_notes
-from .checks_jobs import job_notes
-from .checks_nameservers import nameserver_hints
-from .checks_networks import ipv6_hints
-from .checks_published import untested_ports
-from .checks_tasks import accepts, is_paused, runs_as_defined
-from .checks_user_rules import user_rule_hints
-from .model import HINT, NOT_CHECKED, Note, listed
-from .observations import hints
-from .task_reach import lookup_hints
+from .data.checks_backups import backup_notes
+from .findings.cases import Case
+from .findings.model import HINT, NOT_CHECKED, Note, listed
+from .findings.observations import hints
+from .hosts.checks_nameservers import nameserver_hints
+from .hosts.checks_user_rules import user_rule_hints
+from .networks.checks_networks import ipv6_hints
+from .networks.checks_published import untested_ports
+from .services.checks_applications import untested_checks
+from .services.checks_jobs import job_notes
+from .services.checks_tasks import accepts, is_paused, runs_as_defined
+from .services.task_reach import lookup_hints
 
 
 def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[Answer] = ()) -> tuple[Note, ...]:

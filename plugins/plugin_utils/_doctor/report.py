@@ -13,9 +13,9 @@ from ...module_utils._diagnosis.evidence.cluster import Cluster, read_cluster
 from ...module_utils._services.http_checks.answers import Answer
 from .._preflight.model import Result
 from .._runtime.text_table import Line, text_table, wrapped
-from .checks_applications import sent_checks
+from .findings.model import NOT_CHECKED, Finding, Note
 from .investigation import FIRST_LINES
-from .model import NOT_CHECKED, Finding, Note
+from .services.checks_applications import sent_checks
 
 WIDTH = 120
 ANY_HOST = ("swarm", "")

@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 from ...module_utils._base.core.table import Json
-from .._site.node_names import node_names
-from .._site.run import Run
+from .._site.model.node_names import node_names
+from .._site.model.run import Run
 from .role import plan_host, refusal, service_state
 
 

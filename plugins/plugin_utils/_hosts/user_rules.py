@@ -13,9 +13,9 @@ from dataclasses import dataclass, replace
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import GWBRIDGE
-from ...module_utils._firewall.model import Published
-from ...module_utils._firewall.packet_path import BaseChain, Packet, Ruleset, inside, parse
-from ...module_utils._firewall.user_chain import USER_CHAIN
+from ...module_utils._firewall.encryption.packet_path import BaseChain, Packet, Ruleset, inside, parse
+from ...module_utils._firewall.rules.model import Published
+from ...module_utils._firewall.rules.user_chain import USER_CHAIN
 
 ANY_CLIENT = "192.0.2.1/32"
 """An address that no rule should name (RFC 5737)."""

@@ -129,7 +129,9 @@ def meant_option(name: str, options: Mapping[str, Any]) -> tuple[str, str]:
     public = sorted(option for option in options if not option.startswith("_"))
     for similar in difflib.get_close_matches(name, public, 1):
         return similar, f"Did you mean {similar}?"
-    return "", f"Use one of {', '.join(public)}." if len(public) <= MAX_LISTED else "Remove it, or see docs/inventory.md for the options."
+    return "", f"Use one of {', '.join(public)}." if len(
+        public
+    ) <= MAX_LISTED else "Remove it, or see docs/reference/inventory.md for the options."
 
 
 def meant_variable(name: str, value: Any, known: frozenset[str]) -> str:

@@ -12,7 +12,7 @@ from pathlib import PurePath
 
 from ...module_utils._base.core.table import Json
 from .._runtime.vault import is_vault_file
-from .._site.run import Run
+from .._site.model.run import Run
 
 DEFAULT_FOLDER = "swarm-backups"
 

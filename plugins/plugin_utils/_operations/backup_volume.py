@@ -10,8 +10,8 @@ from ...module_utils._backups.restic.records import read_record
 from ...module_utils._backups.schedules.report import Attempt
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._site.networks import present
-from .._site.run import Run
+from .._site.model.run import Run
+from .._site.options.networks.networks import present
 
 CHOSEN_BACKUP = "backup_volume_backup"
 

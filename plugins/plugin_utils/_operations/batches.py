@@ -12,8 +12,8 @@ from collections.abc import Iterable, Mapping
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._hosts.daemon.upgrade import RECORD
-from .._site.engine import incompatible_versions
-from .._site.run import Run
+from .._site.model.run import Run
+from .._site.options.hosts.engine import incompatible_versions
 from .turns import Operation, listed_nodes, plan_turns
 
 REASONS = {"reboot": "the reboot", "upgrade": "the upgrade"}

@@ -13,8 +13,8 @@ from ansible.module_utils.common.validation import check_type_dict, check_type_l
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._site.run import Run
-from .._site.service_backups import backups_option
+from .._site.model.run import Run
+from .._site.options.data.service_backups import backups_option
 
 RESET = "remove the swarm"
 

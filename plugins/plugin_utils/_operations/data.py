@@ -16,8 +16,8 @@ from ...module_utils._backups.restore_and_move.model import MOVE, UNDO, Location
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._runtime.ansible_internals import extra_variables
-from .._site.networks import present
-from .._site.run import Run
+from .._site.model.run import Run
+from .._site.options.networks.networks import present
 from .switch_baseline import passed_checks
 from .switch_steps import Operation, Step
 from .switches import next_step

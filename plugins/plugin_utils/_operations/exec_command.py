@@ -13,8 +13,8 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._site.run import Run
-from .._site.variables import Variables
+from .._site.model.run import Run
+from .._site.model.variables import Variables
 
 EXAMPLE = """-e "exec_command='ls -l /data'\""""
 _QUOTED = re.compile(r"""\\.|'[^']*'|"(?:\\.|[^"\\])*\"""", re.DOTALL)

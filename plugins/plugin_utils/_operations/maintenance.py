@@ -14,7 +14,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ...module_utils._base.core import renames
 from ...module_utils._base.core.table import Json
 from .._hosts.rolling_restart import why_not_now
-from .._site.run import Run
+from .._site.model.run import Run
 
 Node = Mapping[str, Any]
 NODES = "__maintenance_nodes"

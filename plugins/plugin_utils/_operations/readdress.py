@@ -14,9 +14,9 @@ from ...module_utils._cluster.membership.addresses import (
 )
 from ...module_utils._cluster.membership.model import Addresses
 from ...module_utils._operations.swarm.node_addresses import key_problem
-from .._site.cluster import addresses as addresses_of_site
-from .._site.node_names import named_nodes
-from .._site.run import Run
+from .._site.model.node_names import named_nodes
+from .._site.model.run import Run
+from .._site.options.hosts.cluster import addresses as addresses_of_site
 from .data_paths import DataPath, interruptions, lasting_problems, source_routes
 from .readdress_plan import Move, Moves, plan_readdress, read_members, show_moves
 from .restarts_in_place import Member, Restart

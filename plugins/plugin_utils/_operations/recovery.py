@@ -12,8 +12,8 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.membership.quorum import majority
-from .._site.node_names import node_names
-from .._site.run import Run
+from .._site.model.node_names import node_names
+from .._site.model.run import Run
 from .readdress import requested_addresses
 
 CONFIRMATION = "force a new cluster"

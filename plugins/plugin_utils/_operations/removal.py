@@ -13,8 +13,8 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.membership.leftovers import leftovers
 from ...module_utils._operations.maintenance.data import REMOVAL
-from .._site.node_names import node_names
-from .._site.run import Run
+from .._site.model.node_names import node_names
+from .._site.model.run import Run
 from .turns import detached
 
 UNCHANGED = "Nothing was changed."

@@ -12,8 +12,8 @@ from collections.abc import Mapping
 from ...module_utils._base.core.table import Json
 from .._hosts.rolling_restart import DRAINED
 from .._runtime.ansible_internals import extra_variables
-from .._site.engine import engine_hosts, incompatible_versions
-from .._site.run import Run
+from .._site.model.run import Run
+from .._site.options.hosts.engine import engine_hosts, incompatible_versions
 from .turns import Operation, plan_turns
 
 

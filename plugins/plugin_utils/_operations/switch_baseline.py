@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from ...module_utils._services.http_checks.answers import FAILED, PASSED
 from ...module_utils._services.http_checks.check_results import CheckResults
-from .._site.run import Run
+from .._site.model.run import Run
 
 
 def passed_checks(run: Run) -> tuple[str, ...]:

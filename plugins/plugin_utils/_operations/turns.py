@@ -17,7 +17,7 @@ from typing import Any
 from ...module_utils._base.core.table import Json
 from ...module_utils._operations.maintenance.standalone import container_notice
 from .._hosts.rolling_restart import DRAINED, EngineHost, Node, Restart, has_room, not_back, plan_restarts, read_hosts, show_restarts
-from .._site.run import Run
+from .._site.model.run import Run
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ...module_utils._backups.schedules.report import backup_states
 from ...module_utils._diagnosis.evidence.cluster import Cluster
 from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer
-from .._doctor.model import NOT_CHECKED, Finding, Note
+from .._doctor.findings.model import NOT_CHECKED, Finding, Note
 from .health import root_validity
 
 PREFIX = "meshwork_swarm_"

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils._base.core.table import Document
 from .._runtime.evidence import VARIABLE as EVIDENCE
-from .._site.run import Run
+from .._site.model.run import Run
 
 GOOD, WARNING, BAD, UNKNOWN = "good", "warning", "bad", "unknown"
 """The states of what the page shows. Each is a class of its style sheet."""

@@ -27,7 +27,7 @@ from .._inventory.template_names import referenced_names
 from .._inventory.variables import VARIABLES
 from .._runtime.ansible_internals import extra_variables
 from .._runtime.output import warn
-from .._site.variables import role_variables, variables_by_role
+from .._site.model.variables import role_variables, variables_by_role
 
 COLLECTION = "meshwork.swarm."
 QUOTE_TWICE = """Quote a command with arguments twice: -e "exec_command='PROGRAM ARGUMENT'"."""

@@ -25,8 +25,12 @@ from .._operations import (
     restarts,
     turns,
 )
-from .._site import cluster, compare, engine, floating, hosts, limits, network_test, networks, one_manager, role_timers, services
-from .._site.run import Run
+from .._site.deploy import one_manager
+from .._site.model.run import Run
+from .._site.options.hosts import cluster, engine, floating, hosts
+from .._site.options.networks import limits, network_test, networks
+from .._site.options.services import role_timers, services
+from .._site.plan import compare
 from .._verify import role as verify
 from . import own_play
 

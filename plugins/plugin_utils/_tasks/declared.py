@@ -11,12 +11,12 @@ from typing import Any
 
 from .._runtime.output import recall, remember
 from .._runtime.role_calls import role_calls
-from .._site.call_variables import with_own_entries
-from .._site.exclusive import ROLES
-from .._site.networks import names, present
-from .._site.partial_entries import partial_entries
-from .._site.run import Declared, Run
-from .._site.variables import Variables
+from .._site.model.call_variables import with_own_entries
+from .._site.model.partial_entries import partial_entries
+from .._site.model.run import Declared, Run
+from .._site.model.variables import Variables
+from .._site.options.exclusive import ROLES
+from .._site.options.networks.networks import names, present
 
 
 def record_entries(module: str, options: Mapping[str, Any]) -> None:

@@ -16,7 +16,7 @@ from ansible.vars.clean import clean_facts, namespace_facts
 from ...module_utils._base.core.table import Json
 from .._inventory.facts import FACTS, has_facts
 from .._runtime.output import ActionRun
-from .._site.facts import fact_use
+from .._site.model.facts import fact_use
 from .task import COLLECTION, PHASE, current_run
 
 SETUP = "ansible.legacy.setup"

@@ -25,7 +25,7 @@ from .._runtime.messages import without_causes
 from .._runtime.output import UNREAD_HEALTH, is_ours, remember
 from .._runtime.results import merge_results
 from .._runtime.this_run import COLLECTION, forget_locks, this_run
-from .._site.early_checks import RELEASE_FILES, Ending, ending_of, keep_comparison
+from .._site.plan.early_checks import RELEASE_FILES, Ending, ending_of, keep_comparison
 from .._stacks.request import ModuleRun
 from .check_waits import FIRST_SECONDS
 from .task import current_run

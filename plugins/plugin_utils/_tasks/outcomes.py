@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from .._site.run import Run
+from .._site.model.run import Run
 
 
 @dataclass(frozen=True)

@@ -12,10 +12,10 @@ from typing import Any
 from ...module_utils._base.core.table import Json
 from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
 from .._runtime.output import in_our_playbook
-from .._site import exclusive
-from .._site.call_variables import hidden_entries
-from .._site.run import SWARM_ROLES, OwnPlay, Run
-from .._site.site_plans import no_manager_warning
+from .._site.model.call_variables import hidden_entries
+from .._site.model.run import SWARM_ROLES, OwnPlay, Run
+from .._site.options import exclusive
+from .._site.plan.across_hosts import no_manager_warning
 
 CALL_RESULT = "__live_manager_call"
 REMOVALS = ("remove", "disconnect")

@@ -21,14 +21,14 @@ from ...module_utils._base.core.table import Json
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
-from .._site.compare import read_options
-from .._site.early_checks import baseline_option, keep_baseline
-from .._site.first_plan import assumed_results, blanks_of
-from .._site.host_plans import HostPlans, explained, requested_plans
-from .._site.node_names import identities
-from .._site.review import compared_kinds
-from .._site.run import HOSTS_RESULT, Run
-from .._site.selection import SELECTION
+from .._site.deploy.assumed_report import assumed_results, blanks_of
+from .._site.deploy.selection import SELECTION
+from .._site.model.node_names import identities
+from .._site.model.run import HOSTS_RESULT, Run
+from .._site.plan.compare import read_options
+from .._site.plan.early_checks import baseline_option, keep_baseline
+from .._site.plan.on_each_host import HostPlans, explained, requested_plans
+from .._site.review.gates import compared_kinds
 from .module_runs import DEPLOY
 from .task import current_run, refusal
 

@@ -21,16 +21,16 @@ from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, wi
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import UNCHECKED, ActionRun, readable, remember
-from .._site.call_variables import with_own_entries, with_those_of_play
-from .._site.engine import planned_drains
-from .._site.last_deploy import with_last_deploy
-from .._site.phases import TASKS, Task
-from .._site.role_timers import missing_timers
-from .._site.run import SWARM_ROLES, Run
-from .._site.scope import with_play_tags
-from .._site.selection import limited
-from .._site.site import Site
-from .._site.variables import Variables, role_variables
+from .._site.deploy.selection import limited
+from .._site.model.call_variables import with_own_entries, with_those_of_play
+from .._site.model.run import SWARM_ROLES, Run
+from .._site.model.site import Site
+from .._site.model.variables import Variables, role_variables
+from .._site.options.hosts.engine import planned_drains
+from .._site.options.services.last_deploy import with_last_deploy
+from .._site.options.services.role_timers import missing_timers
+from .._site.plan.phases import TASKS, Task
+from .._site.plan.scope import with_play_tags
 from .before_install import run_or_plan
 from .declared import find_declared, record_entries
 from .own_play import our_roles, play_warnings, read_own_play, skipping_hosts, step_lines

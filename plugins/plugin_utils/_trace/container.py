@@ -10,9 +10,9 @@ from collections.abc import Mapping
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import HostState, addresses_of
-from .._doctor.cases import INTERFACE
-from .._doctor.checks_overlay import BRIDGE
-from .._doctor.repairs import RESTART_FIX
+from .._doctor.findings.cases import INTERFACE
+from .._doctor.findings.repairs import RESTART_FIX
+from .._doctor.networks.checks_overlay import BRIDGE
 from .model import Hop, Steps, ends
 from .names import Container
 

@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.membership.addresses import overlap
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
-from .._doctor.cases import BALANCER, INTERFACE, TASKS
-from .._doctor.repairs import RESTART_FIX
+from .._doctor.findings.cases import BALANCER, INTERFACE, TASKS
+from .._doctor.findings.repairs import RESTART_FIX
 from .container import arrive, attached
 from .model import Hop, Path, Request, Steps, ends, follow
 from .names import Container, Destination, containers

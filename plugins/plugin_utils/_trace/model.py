@@ -10,8 +10,8 @@ from collections.abc import Generator, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, TypeVar
 
-from .._doctor.cases import Case
-from .._doctor.model import Finding
+from .._doctor.findings.cases import Case
+from .._doctor.findings.model import Finding
 
 Value = TypeVar("Value")
 DEFAULT_FIX = "Run the playbook doctor"

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
-from .._doctor.checks_overlay import short_name
+from .._doctor.networks.checks_overlay import short_name
 
 CLIENT = "client"
 SHOWN = 8

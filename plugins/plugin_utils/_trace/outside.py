@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
-from .._doctor.cases import TASKS
+from .._doctor.findings.cases import TASKS
 from .container import arrive
 from .inside import task_at, to_task
 from .model import Hop, Path, Request, Steps, ends, follow

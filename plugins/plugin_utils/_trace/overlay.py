@@ -10,10 +10,10 @@ from collections.abc import Iterable, Iterator
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, HostState
-from .._doctor.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TUNNEL
-from .._doctor.checks_hosts import arrives
-from .._doctor.checks_overlay import BRIDGE
-from .._doctor.repairs import RESTART_FIX
+from .._doctor.findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TUNNEL
+from .._doctor.findings.repairs import RESTART_FIX
+from .._doctor.hosts.checks_hosts import arrives
+from .._doctor.networks.checks_overlay import BRIDGE
 from .model import Hop, Steps, ends, follow
 
 SHOWN = 4

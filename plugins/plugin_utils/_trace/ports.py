@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, HostState
-from .._doctor.cases import BALANCER, INTERFACE, NODE, PATH, PORT, TASKS
-from .._doctor.repairs import RESTART_FIX
+from .._doctor.findings.cases import BALANCER, INTERFACE, NODE, PATH, PORT, TASKS
+from .._doctor.findings.repairs import RESTART_FIX
 from .model import Hop, Steps, ends
 from .names import Container
 from .overlay import balance

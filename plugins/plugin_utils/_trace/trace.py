@@ -11,8 +11,8 @@ from typing import Any
 
 from ...module_utils._base.core.table import Document
 from ...module_utils._diagnosis.evidence.cluster import Cluster, read_cluster
-from .._doctor.cases import TASKS
 from .._doctor.checks import find_causes
+from .._doctor.findings.cases import TASKS
 from .inside import paths_inside
 from .model import Hop, Path, ends
 from .names import Destination, Source, find_destination, find_sources

@@ -12,10 +12,10 @@ from typing import Any
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.model import Membership, show_membership
-from .._site.compare import compare_reports
-from .._site.run import HOSTS_RESULT, Hosts, Run
-from .._site.site import Site
-from .._site.variables import Variables
+from .._site.model.run import HOSTS_RESULT, Hosts, Run
+from .._site.model.site import Site
+from .._site.model.variables import Variables
+from .._site.plan.compare import compare_reports
 from .report import Report
 from .unknown import tolerant_template
 

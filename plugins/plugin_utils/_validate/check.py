@@ -20,16 +20,16 @@ from ...module_utils._site.read import site_module
 from .._hosts.local_networks import overlapping_ranges, parse_host
 from .._inventory.source import located, where
 from .._runtime.messages import with_variables
-from .._site.answers import plan_warnings
-from .._site.backup_warnings import backup_warnings
-from .._site.groups import no_hosts
-from .._site.host_plans import LISTS
-from .._site.networks import requested_local
-from .._site.phases import PHASES, TASKS, Phase
-from .._site.ports import listeners_option
-from .._site.run import Run
-from .._site.site import OF_MANAGER, Site
-from .._site.variables import variables_by_role
+from .._site.model.groups import no_hosts
+from .._site.model.run import Run
+from .._site.model.site import OF_MANAGER, Site
+from .._site.model.variables import variables_by_role
+from .._site.options.data.backup_warnings import backup_warnings
+from .._site.options.networks.networks import requested_local
+from .._site.options.networks.ports import listeners_option
+from .._site.options.services.answers import plan_warnings
+from .._site.plan.on_each_host import LISTS
+from .._site.plan.phases import PHASES, TASKS, Phase
 from .assumed import assumed_run
 from .entries import Entry, entries_of, find_problems, names_placeholder
 from .existing import assume_existing, undefined_objects

@@ -15,7 +15,7 @@ from typing import Any
 from ...module_utils._base.core.table import Json
 from .._inventory.source import where
 from .._inventory.templates import UNKNOWN
-from .._site.variables import Variables
+from .._site.model.variables import Variables
 from .places import mentions, typed_value
 
 _SUBJECT = re.compile(r"(?P<list>\w+)\[(?P<index>\d+)\](?: \([^)]+\))?(?P<path>(?:\.\w+)*)")

@@ -20,7 +20,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._compose.read_files import read_text
 from .._inventory.source import located, where
-from .._site.variables import Variables
+from .._site.model.variables import Variables
 
 _OF_COMPOSE = re.compile(r"(?:(?P<file>/.+?): )?(?P<text>(?:stack \S+: )?(?P<path>\S*?):? .*)")
 

@@ -21,7 +21,7 @@ from ...module_utils._base.core.renames import renamed_options
 from ...module_utils._base.core.table import Json, parse
 from ...module_utils._base.engine.client import OPEN_ENGINE
 from ...module_utils._cluster.membership.apply_manager import ASSUMED
-from ...module_utils._firewall.model import parse_firewall
+from ...module_utils._firewall.rules.model import parse_firewall
 from ...module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
 from ...module_utils._hosts.settings.model import parse_host
 from ...module_utils._networks.attachments.model import parse_attachments

@@ -15,7 +15,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._inventory.source import located
 from .._inventory.templates import UNKNOWN
-from .._site.variables import Variables
+from .._site.model.variables import Variables
 from .._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 from .._stacks.request import load_stacks
 from .entries import Entry, entries_of

@@ -13,13 +13,13 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from ...module_utils._firewall.model import is_address, parse_published
+from ...module_utils._firewall.rules.model import is_address, parse_published
 from ...module_utils._networks.connectivity.model import CLOSED_PORTS, parse, skip
 from ...module_utils._services.http_checks.answers import read_answers
-from .._site.answers import limited_ports
-from .._site.hosts import firewall
-from .._site.node_names import named_nodes
-from .._site.run import Run
+from .._site.model.node_names import named_nodes
+from .._site.model.run import Run
+from .._site.options.hosts.hosts import firewall
+from .._site.options.services.answers import limited_ports
 from .across_the_border import SWARM, Border
 from .between_containers import container_names, isolation
 from .checks import check_results

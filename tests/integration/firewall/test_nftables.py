@@ -17,7 +17,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import SEARCH_PATH
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_nftables_boot, apply_rollback
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_rollback
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import apply_nftables_boot
 from test_hosts.base import OTHER, PEERS
 from test_hosts.namespaces import sh
 from test_hosts.nftables import Nftables, NftablesDefaultDrop

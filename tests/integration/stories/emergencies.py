@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The commands of docs/emergencies.md, so that the stories run what the page says."""
+"""The commands of docs/diagnosis/emergencies.md, so that the stories run what the page says."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ PROMPT = re.compile(rf"{re.escape(PLAYBOOK)}|(manager|worker)1# ")
 
 def commands(heading: str, **names: str) -> list[list[str]]:
     """The words of each command of a section, with `names` in place of the examples. Those of a playbook begin with its name."""
-    page = (CHECKOUT / "docs" / "emergencies.md").read_text()
+    page = (CHECKOUT / "docs" / "diagnosis" / "emergencies.md").read_text()
     section = page.split(f"\n## {heading}\n")[1].partition("\n## ")[0]
     listed = []
     for line in section.splitlines():

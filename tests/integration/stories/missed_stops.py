@@ -4,7 +4,7 @@
 """Finds the requests that an Engine before 29.0 has lost through its own fault (Moby commit c68671d908).
 
 A node that learns of a stop from the periodic bulk sync, before the gossip arrives, sends requests to the task until it has ended. This
-happens in any rolling update, and no client of the Engine can prevent it. docs/deploy.md describes it.
+happens in any rolling update, and no client of the Engine can prevent it. docs/deploy/updates.md describes it.
 """
 
 from __future__ import annotations

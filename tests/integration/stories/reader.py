@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A user who follows docs/get-started.md. STORY_ANSIBLE_PLAYBOOK is another ansible-playbook than that of the tests."""
+"""A user who follows docs/start/get-started.md. STORY_ANSIBLE_PLAYBOOK is another ansible-playbook than that of the tests."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ import yaml
 from .machines import CHECKOUT, LAB, Machines, run
 from .playing import LOGS
 
-PAGE = (CHECKOUT / "docs" / "get-started.md").read_text()
+PAGE = (CHECKOUT / "docs" / "start" / "get-started.md").read_text()
 PLAYBOOK = "ansible-playbook -i inventory.yml meshwork.swarm."
 # The lab has no registry. So each node gets the web server of the lab under the name of the image on the page, when Docker starts.
 STAND_IN = """\

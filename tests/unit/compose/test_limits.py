@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Below the limits of docs/stacks.md, the work is linear. Above them, a stack gets one clear message, with 2 GB of memory."""
+"""Below the limits of docs/deploy/stacks.md, the work is linear. Above them, a stack gets one clear message, with 2 GB of memory."""
 
 from __future__ import annotations
 

@@ -22,8 +22,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_ro
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import plan_contents
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.model import CONFIG, SECRET, Family
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime import ansible_internals as _ansible_internals
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import SitePlan
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review import read_review
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import SitePlan
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.gates import read_review
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import Request, load_stacks
 from fakes.site import run_of
 from fakes.stack_folder import load_folder, write_files

@@ -14,9 +14,9 @@ import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import guard
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import program_files
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules import guard
 
 HERE = Path(__file__).parent
 SAMPLES = {path.stem: yaml.safe_load(path.read_text())["firewall"] for path in sorted(HERE.parent.glob("released/stored/*.yml"))}

@@ -10,16 +10,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_overlays
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import NEEDS_ROOT, LimitsWork, check_limits
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import read_overlays
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_limits import LIMITS_FILE, read_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import is_enforced
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.model import OPTIONS, parse_published
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_limits import LIMITS_FILE, read_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import GWBRIDGE
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import OPTIONS, parse_published
 
-from .test_guard import BACK, PUBLISHED, apply, planned, repaired
-from .test_guard_kernel import node
-from .test_guard_kernel import pytestmark as in_kernel
+from .guard_service.test_guard import BACK, PUBLISHED, apply, planned, repaired
+from .guard_service.test_guard_kernel import node
+from .guard_service.test_guard_kernel import pytestmark as in_kernel
 
 __all__ = ["node"]
 

@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_open_ports import OpenPortsWork
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.open_ports import parse_open_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.open_ports import parse_open_ports
 
 
 def run(host: Any, *ports: int, checking: bool = False, **options: Any) -> Outcome:

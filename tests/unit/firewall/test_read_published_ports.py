@@ -14,7 +14,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import netlink
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_published_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.model import Desired, Published
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import (
     SANDBOX,
     open_to_all,
@@ -22,6 +21,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_publ
     parse_rules,
     read_docker_rules,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import Desired, Published
 
 SAVED = """*nat
 :PREROUTING ACCEPT [0:0]

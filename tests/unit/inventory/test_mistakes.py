@@ -38,7 +38,7 @@ def mistakes(variable: str, value: Any) -> list[str]:
         ("swarm_networks", "front", "swarm_networks: must be a list, not a single value."),
         ("swarm_networks", [{"name": "a", "encrypted": "sure"}], "swarm_networks[0].encrypted: 'sure' is not valid. Use true or false."),
         ("swarm_availability", "off", "swarm_availability: 'off' is not valid. Use one of active, pause, drain."),
-        ("swarm_settings", {"colour": 1}, "swarm_settings.colour: unknown option. Remove it, or see docs/inventory.md"),
+        ("swarm_settings", {"colour": 1}, "swarm_settings.colour: unknown option. Remove it, or see docs/reference/inventory.md"),
         ("swarm_settings", "default", "swarm_settings: must be a mapping of options, not a single value."),
         ("swarm_settings", None, "swarm_settings: this variable is empty. Remove it, or set it to {}."),
     ],
@@ -116,7 +116,7 @@ def test_a_typo_in_a_secret_or_in_env_does_not_show_the_value(variable: str, ent
         ("publish: [{target: 80}]", "publish[0].target: unknown option. Use target_port."),
         ("Image: nginx", "Image: unknown option. Did you mean image?"),
         ("logging: {xyz: 1}", "logging.xyz: unknown option. Use one of driver, options."),
-        ("xyz: 1", "xyz: unknown option. Remove it, or see docs/inventory.md for the options."),
+        ("xyz: 1", "xyz: unknown option. Remove it, or see docs/reference/inventory.md for the options."),
     ],
 )
 def test_the_name_of_another_tool_gets_one_message_with_ours(options: str, message: str) -> None:
@@ -268,7 +268,11 @@ def test_the_message_of_a_module_gets_the_place_of_its_entry(problem: str, place
 
 
 def test_every_variable_of_the_roles_is_checked() -> None:
-    files = [*CHECKOUT.glob("roles/*/defaults/*.yml"), *CHECKOUT.glob("roles/*/tasks/*.yml"), CHECKOUT / "docs" / "inventory.md"]
+    files = [
+        *CHECKOUT.glob("roles/*/defaults/*.yml"),
+        *CHECKOUT.glob("roles/*/tasks/*.yml"),
+        CHECKOUT / "docs" / "reference" / "inventory.md",
+    ]
     used = {name for file in files for name in re.findall(r"(?<![\w./])swarm_[a-z_]+", file.read_text(encoding="utf-8"))}
     groups, plumbing = {"swarm_managers", "swarm_workers"}, {"swarm_view"}
     assert used - groups - plumbing == set(VARIABLES)

@@ -18,7 +18,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan 
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import plan_role
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.gwbridge.plan import GatewayBridge, parse_bridge, plan_bridge
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import bridges, networks, site_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import bridges
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import across_hosts as site_plans
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 

@@ -15,8 +15,9 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import read_network, subnets_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import networks, services
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from fakes.engine import FakeEngine
 from fakes.module import INTERFACES, Runner, simulate_host

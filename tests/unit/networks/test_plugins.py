@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import changes_of, read_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import networks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import networks
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import expected, read_peers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._preflight.hosts import check_hosts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import hosts
 from fakes.site import report, run_of
 
 

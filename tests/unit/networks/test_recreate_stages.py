@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The order of the steps over a parallel network: no service leaves a network on which a client would still resolve its name.
 
-These tests only model how containers resolve names (docs/engine-facts/networks.md), without the rules of the planner.
+These tests only model how containers resolve names (docs/contributing/engine-facts/networks.md), without the rules of the planner.
 """
 
 from __future__ import annotations

@@ -9,8 +9,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import readdress, recovery
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import cluster, site_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import across_hosts as site_plans
 from fakes.site import report, run_of
 
 PENDING, NO_LEADER = {"state": "pending"}, {"error": "The swarm does not have a leader", "live_manager": False}

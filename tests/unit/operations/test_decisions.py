@@ -13,9 +13,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, show_membership
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations import commands, readdress, recovery, removal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.batches import plan_batches
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site import Site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.site import Site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
 
 ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.12", "w1": "10.0.0.13"}
 GROUPS = {"all": list(ADDRESSES), "swarm_managers": ["m1", "m2"], "swarm_workers": ["w1"]}

@@ -160,6 +160,6 @@ def test_no_request_is_sent(play: Play, options: dict) -> None:
 
 
 def test_the_manual_says_what_each_playbook_compares() -> None:
-    table = (CHECKOUT / "docs" / "checks.md").read_text().partition("| Playbook |")[2].partition("\n\n")[0]
+    table = (CHECKOUT / "docs" / "deploy" / "checks.md").read_text().partition("| Playbook |")[2].partition("\n\n")[0]
     playbooks = {path.stem for path in CHECKOUT.glob("playbooks/*.yml")}
     assert playbooks - ONLY_READ - set(re.findall(r"`(\w+)`", table)) == set()

@@ -54,23 +54,23 @@ guard:
     - _core/wording.py
     - _engine/client.py
     - _engine/plain.py
-    - _firewall/apply_firewalld.py
+    - _firewall/backends/apply_firewalld.py
     - _firewall/apply_guard.py
-    - _firewall/apply_guard_encryption.py
-    - _firewall/apply_iptables.py
-    - _firewall/apply_iptables_boot.py
-    - _firewall/apply_nftables_boot.py
-    - _firewall/docker_encryption.py
-    - _firewall/firewalld_direct.py
-    - _firewall/firewalld_policy.py
-    - _firewall/guard.py
-    - _firewall/iptables_chain.py
-    - _firewall/model.py
-    - _firewall/nftables_parse.py
-    - _firewall/nftables_table.py
-    - _firewall/plan.py
-    - _firewall/read_lost_rules.py
-    - _firewall/read_overlays.py
+    - _firewall/guard_service/apply_guard_encryption.py
+    - _firewall/backends/apply_iptables.py
+    - _firewall/backends/apply_iptables_boot.py
+    - _firewall/backends/apply_nftables_boot.py
+    - _firewall/encryption/docker_encryption.py
+    - _firewall/backends/firewalld_direct.py
+    - _firewall/backends/firewalld_policy.py
+    - _firewall/rules/guard.py
+    - _firewall/backends/iptables_chain.py
+    - _firewall/rules/model.py
+    - _firewall/backends/nftables_parse.py
+    - _firewall/backends/nftables_table.py
+    - _firewall/rules/plan.py
+    - _firewall/guard_service/read_lost_rules.py
+    - _firewall/guard_service/read_overlays.py
     - _kernel/namespaces.py
     - _kernel/netfilter.py
     - _kernel/netlink.py

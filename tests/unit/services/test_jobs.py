@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.read
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import read_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.jobs.reservations import leftovers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL, is_paused
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_jobs import check_jobs
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_jobs import check_jobs
 
 from .test_auto_pins import service
 from .test_data_rule import DB, NEW_ENV, Swarm, on

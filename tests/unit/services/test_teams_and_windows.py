@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
 from fakes.engine import FakeEngine
 from fakes.module import Runner

@@ -16,9 +16,9 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.phases import PHASES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.site import Site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.site import Site
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.check import validate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.planners import MODULES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.report import Report

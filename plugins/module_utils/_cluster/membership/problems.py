@@ -45,7 +45,7 @@ DEMOTE_FIRST = (
 
 @dataclass(frozen=True)
 class HostProblem:
-    """A problem of a host, or of its swarm. `state` is its name in docs/troubleshooting.md. A `warning` does not stop the run."""
+    """A problem of a host, or of its swarm. `state` is its name in docs/diagnosis/troubleshooting.md. A `warning` does not stop the run."""
 
     state: str
     host: str

@@ -14,9 +14,9 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..._firewall import nftables_parse as nft
-from ..._firewall.guard import ENCRYPTION_TABLE
-from ..._firewall.packet_path import BaseChain, Rule, Ruleset
+from ..._firewall.backends import nftables_parse as nft
+from ..._firewall.encryption.packet_path import BaseChain, Rule, Ruleset
+from ..._firewall.rules.guard import ENCRYPTION_TABLE
 
 TARGETS = {"accept": "ACCEPT", "drop": "DROP", "reject": "REJECT", "return": "RETURN"}
 FOLLOWED = ("ip", "inet")

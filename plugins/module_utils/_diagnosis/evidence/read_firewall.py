@@ -15,9 +15,9 @@ from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import IPSEC_MARK
-from ..._firewall.encryption_order import Tunnel, better_position, sent_packets, worst_marking
-from ..._firewall.packet_path import FORWARDED, INCOMING, OUTGOING, Packet, Ruleset, Verdict, inside, parse
-from ..._firewall.user_chain import user_rules
+from ..._firewall.encryption.encryption_order import Tunnel, better_position, sent_packets, worst_marking
+from ..._firewall.encryption.packet_path import FORWARDED, INCOMING, OUTGOING, Packet, Ruleset, Verdict, inside, parse
+from ..._firewall.rules.user_chain import user_rules
 from .cluster import GWBRIDGE
 from .read_nftables import read_nftables
 

@@ -19,7 +19,7 @@ from ..._base.kernel.namespaces import DOCKER_NAMESPACES, has_namespace, in_name
 from ..._base.kernel.ports import listening
 from ..._base.system.host import Host
 from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
-from ..._firewall.packet_path import INCOMING, OUTGOING, Packet, Ruleset, parse
+from ..._firewall.encryption.packet_path import INCOMING, OUTGOING, Packet, Ruleset, parse
 from ..._hosts.settings.read import read_parameter
 
 Shown = dict[str, Any]

@@ -13,9 +13,9 @@ from typing import Any
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
-from ..._firewall.guard import ENCRYPTION_TABLE
-from ..._firewall.nftables_parse import Chain, read_ruleset
-from ..._firewall.packet_path import Ruleset
+from ..._firewall.backends.nftables_parse import Chain, read_ruleset
+from ..._firewall.encryption.packet_path import Ruleset
+from ..._firewall.rules.guard import ENCRYPTION_TABLE
 from .nftables import FOLLOWED, parse
 
 SUBJECT = "rules of nftables"

@@ -10,10 +10,10 @@ from typing import Any, TypedDict
 
 from ..._base.core.errors import SwarmError
 from ..._base.system.host import Host
-from ..._firewall import guard
-from ..._firewall.read_guard_tables import drops_cleartext
-from ..._firewall.read_lost_rules import FALLBACK, StoredRules, stored_limits
-from ..._firewall.read_overlays import read_overlays
+from ..._firewall.guard_service.read_guard_tables import drops_cleartext
+from ..._firewall.guard_service.read_lost_rules import FALLBACK, StoredRules, stored_limits
+from ..._firewall.guard_service.read_overlays import read_overlays
+from ..._firewall.rules import guard
 
 
 class OwnRules(TypedDict, total=False):

@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ..._firewall.peers import peers
+from ..._firewall.rules.peers import peers
 
 DENIED = "the firewall of the sender denies it"
 MANAGEMENT, GOSSIP_TCP, GOSSIP_UDP, ESP = "2377/tcp", "7946/tcp", "7946/udp", "esp"

@@ -31,7 +31,7 @@ POSITIVE = (
 """Options for which the Engine ignores 0 (moby daemon/cluster/convert/swarm.go)."""
 
 # Two fields of the spec (API 1.41 to 1.51) have no option: Name has a single valid value, and the Engine drops TaskDefaults
-# (docs/engine-facts/swarm.md).
+# (docs/contributing/engine-facts/swarm.md).
 SWARM: Table = (
     Row("data_path_port", "DataPathPort", INTEGER, absent=4789, mutable=False),
     Row("default_addr_pool", "DefaultAddrPool", SUBNETS, absent=("10.0.0.0/8",), mutable=False),

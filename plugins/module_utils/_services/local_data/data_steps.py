@@ -221,7 +221,7 @@ def _unmounted_volumes(spec: Document, backups: Sequence[Backup]) -> Iterator[st
                 )
 
 
-def safe_previous_spec(service: Document) -> Document | None:
+def correction_of_rollback(service: Document) -> Document | None:
     """Return the spec for an update that takes the place of a rollback. None if the rollback does no harm to data.
 
     A rollback follows the orders and the placement of the previous spec. So it would undo a correction

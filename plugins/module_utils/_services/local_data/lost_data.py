@@ -69,7 +69,7 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
 def _renamed(before: Document, data: LocalData, database: bool) -> Risk:
     keep = f"Keep the mount at {data.target}"
     if data.kind == "volume" and STACK_LABEL in (before.get("Labels") or {}):
-        keep = f'Keep the volume with `name: {data.source}` in the Compose file: see "Rename a stack" in docs/data.md'
+        keep = f'Keep the volume with `name: {data.source}` in the Compose file: see "Rename a stack" in docs/data/databases.md'
     return Risk(
         f"it takes the place of service {before['Name']}, but starts without its {'database' if database else 'files'} in {DATA}",
         f"{keep}. To leave the data behind, add the service label {ABANDON_LABEL}={SOURCE}",
@@ -89,7 +89,7 @@ def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
     if major:
         yield Risk(
             f"its database in {DATA} is of PostgreSQL {old.layout.major}. PostgreSQL {major} fails on it, or starts without these files",
-            f'Keep version {old.layout.major}, or load a dump into a new volume: see "Upgrade PostgreSQL" in docs/data.md. '
+            f'Keep version {old.layout.major}, or load a dump into a new volume: see "Upgrade PostgreSQL" in docs/data/databases.md. '
             f"With the new volume, add the service label {ABANDON_LABEL}={SOURCE}",
             [data],
             certain=in_use,

@@ -17,7 +17,7 @@ from ..._base.engine.releases import subject_of
 from ..endpoints.stopped import WAS_STOPPED
 from ..http_checks.answers import Answer, Baseline, read_answers
 from ..http_checks.model import check_labels
-from ..local_data.data_steps import safe_previous_spec
+from ..local_data.data_steps import correction_of_rollback
 from ..spec.model import is_job
 from ..spec.tasks import is_global
 from .fingerprints import Earlier, patch_to
@@ -184,7 +184,7 @@ class Verification:
         service = self._services.get(name, {})
         if not service.get("PreviousSpec") or WAS_STOPPED in service or self.ways_back([name]):
             return False
-        correction_for_data = safe_previous_spec(service)
+        correction_for_data = correction_of_rollback(service)
         return correction_for_data is None
 
     def unverified(self, progress: Callable[[Sequence[str]], Sequence[Progress]]) -> dict[str, Unverified]:

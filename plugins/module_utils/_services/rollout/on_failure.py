@@ -14,7 +14,7 @@ from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Step
 from ..._base.core.table import Document, dig
-from ..local_data.data_steps import safe_previous_spec
+from ..local_data.data_steps import correction_of_rollback
 from ..registries.pulls import with_earlier_build
 from ..spec.image_names import image_of
 from ..spec.model import JOBS, forced_updates, with_forced
@@ -141,7 +141,7 @@ def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
     if recorded:
         service = replace(service, document={**service.document, "PreviousSpec": recorded})
         description = f"roll back service {service.name} to its last working version, {image_of(recorded)}"
-    corrected = safe_previous_spec(service.document) or recorded
+    corrected = correction_of_rollback(service.document) or recorded
     previous = corrected or service.document.get("PreviousSpec") or service.document["Spec"]
     earlier_build = with_earlier_build(previous, service.document["Spec"])
     if earlier_build:

@@ -16,8 +16,8 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_iptables_boot import UNIT as BOOT
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import STARTED, UNIT
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import UNIT as BOOT
 from stories.firewalld import START, STOP
 from stories.machines import LAB, Machines, eventually, run
 from stories.playing import LOGS, Ansible

@@ -25,7 +25,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcil
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import SEARCH_PATH, Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.model import OPTIONS
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import OPTIONS
 
 from .base import ITSELF, OTHER, PEERS, Done, FirewallHost
 from .traffic import TIMEOUT, Listeners, arrives, connect

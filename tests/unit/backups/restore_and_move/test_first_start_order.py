@@ -9,8 +9,8 @@ from __future__ import annotations
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import volume_backups
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.data import volume_backups
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine

@@ -9,7 +9,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import why_not_now
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._operations.removal import plan_removal
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import cluster, site_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import across_hosts as site_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import outcomes
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of

@@ -20,7 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import Swarm, read_firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import run_requests
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_requests import NameserverQuery, request_ports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
 from fakes.evidence import RECORDED, Hosts, container, recorded

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.leftovers import held
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import read_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import next_peers
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from fakes.evidence import Hosts, balancer, container, network, recorded, simulate
 from fakes.growth import QUADRATIC, assert_growth
 
@@ -551,7 +551,7 @@ def test_a_repair_has_no_values_that_could_be_options(hosts: Hosts) -> None:
 
 def test_every_finding_is_documented() -> None:
     code = "".join(path.read_text() for path in (CHECKOUT / "plugins/plugin_utils/_doctor").glob("*.py"))
-    rows = re.findall(r"^\| (F[\d, F]+) \|", (CHECKOUT / "docs/findings.md").read_text(), re.MULTILINE)
+    rows = re.findall(r"^\| (F[\d, F]+) \|", (CHECKOUT / "docs/diagnosis/findings.md").read_text(), re.MULTILINE)
     assert {each for row in rows for each in row.split(", ")} == set(re.findall(r'"(F\d+)"', code))
 
 

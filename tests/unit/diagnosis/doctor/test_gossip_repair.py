@@ -13,9 +13,9 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair import apply_gossip
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.repair.apply import RepairWork, parse_repairs
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.cases import CONNECT, PATH, Case, fold
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.repairs import gossip_join, link_up
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.cases import CONNECT, PATH, Case, fold
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import gossip_join, link_up
 
 
 class ReloadingHost(Host):

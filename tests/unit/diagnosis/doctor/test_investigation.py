@@ -12,8 +12,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.journal import PATTERNS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import FIRST_LINES, investigate
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import Hosts, recorded
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.ports import IPSEC_MARK
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.packet_path import (
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.encryption.packet_path import (
     FORWARDED,
     INCOMING,
     OUTGOING,

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import HINT, NOT_CHECKED, Finding, Note
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import HINT, NOT_CHECKED, Finding, Note
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import PREFIX, doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.files import replace_file
 from cryptography import x509

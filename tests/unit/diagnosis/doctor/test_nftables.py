@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.nftables import parse
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.packet_path import FORWARDED, INCOMING, OUTGOING, Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.encryption.packet_path import FORWARDED, INCOMING, OUTGOING, Packet
 
 FOLDER = Path(__file__).parent / "nftables"
 RULES = parse((FOLDER / "ruleset.json").read_text(), (FOLDER / "ruleset.txt").read_text())

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.repairs import link_up, parameter
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.repairs import link_up, parameter
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render
 from fakes.evidence import simulate
 

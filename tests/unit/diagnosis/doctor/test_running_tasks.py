@@ -12,11 +12,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import BLOCKED, FAILED, PASSED, Answer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.model import collect_checks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_applications import checks_to_repeat
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.investigation import investigate
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import checks_to_repeat
 from fakes.evidence import Hosts, recorded
 
 from .findings import diagnose

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_tasks import ending
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.model import Finding, same_problem
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding, same_problem
 from fakes.evidence import Hosts, recorded
 
 from .findings import diagnose

@@ -8,9 +8,9 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.user_chain import user_rules
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_user_rules import check_user_rules, user_rule_hints
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import hosts
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.user_chain import user_rules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_user_rules import check_user_rules, user_rule_hints
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import hosts
 from fakes.site import report, run_of
 
 DROP = "-A DOCKER-USER -d 172.16.0.0/12 -m conntrack --ctstate NEW -j DROP"

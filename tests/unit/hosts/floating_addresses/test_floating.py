@@ -13,8 +13,8 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses import files, model
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.floating_addresses.plan import Observed, plan_floating, unapplied
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks_floating import check_floating
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import floating, hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.hosts.checks_floating import check_floating
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import floating, hosts
 from fakes.site import report, run_of
 
 ADDRESS = "10.0.0.100"

@@ -26,7 +26,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectiv
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.model import parse
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.plan import plan_probes
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.send_attempts import send_attempts
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify import between_containers, role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._verify.report import message
 from fakes.site import report, run_of, site

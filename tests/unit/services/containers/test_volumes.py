@@ -18,9 +18,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.model import read_volume
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.plan import Holder, RequestedVolumes, Volumes, plan_volumes
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.volumes.read import read_holders
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import containers as site_containers
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site import volumes
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.host_plans import requested_plans
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.data import volumes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import containers as site_containers
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import requested_plans
 from fakes import containers
 from fakes.engine import FakeEngine
 from fakes.module import Runner

@@ -1,0 +1,375 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The rules as a table of nftables: rendered, and read from the ruleset or from the file of this module. Pure.
+
+In nftables, a packet must pass every base chain. An accept ends only one chain, a drop ends the packet. So the rules of this table that
+block other hosts always apply. Docker's rule in the INPUT chain of iptables against cleartext VXLAN of encrypted networks also applies.
+
+But an accept in this table does not help if another chain blocks the packet. So each table whose `input` chains can block peers gets a
+chain with the rules that allow them, and the sets for these rules, since chains and sets belong to one table. The first rule of each of
+these `input` chains then jumps to the new chain.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Optional
+
+from ..._base.core.commands import Command
+from ..rules.model import PEERS, Desired, Entry, Layer, Published, Rule, in_order, port_range, range_text
+from ..rules.plan import join_words
+from .iptables_chain import MARK
+from .nftables_parse import ADDRESS, NamedSet, Ruleset, Table, can_block, format_addresses, in_braces, subnet_ranges, to_subnets
+from .nftables_parse import Rule as Found
+
+NAME = "meshwork_swarm"
+KEY = ("inet", NAME)
+TABLE = f"inet {NAME}"
+SETS = {4: "peers4", 6: "peers6"}
+OTHER_SETS = {family: f"{NAME}_{name}" for family, name in SETS.items()}
+"""The names of the sets in the tables of others."""
+KIND = {4: "ipv4_addr", 6: "ipv6_addr"}
+SOURCE = {4: "ip saddr", 6: "ip6 saddr"}
+FAMILY = {4: "meta nfproto ipv4", 6: "meta nfproto ipv6"}
+REJECT = "reject with icmpx type admin-prohibited"
+INPUT, PUBLISHED, OUTPUT = "input", "published", "output"
+# INPUT comes just before the chains of others. PUBLISHED comes after conntrack (-200) and before Docker's DNAT (-100), so packets still
+# have the published port.
+BASE = {
+    INPUT: ("filter", "input", -10, "accept"),
+    PUBLISHED: ("filter", "prerouting", -150, "accept"),
+    OUTPUT: ("filter", "output", 0, "accept"),
+}
+PARTS = {INPUT: "entries", PUBLISHED: "published", OUTPUT: "output"}
+"""The attribute of a Layer with the rules of each chain."""
+JUMP = f'jump {NAME} comment "{MARK}ports of the swarm"'
+FROM_OUTSIDE = 'iifname != "lo" fib daddr type local ct direction original'
+"""Matches packets from other hosts to an address of this host, but not replies."""
+NO_USER = 2**32 - 1
+"""The user ID that no user has (setuid(2): -1)."""
+
+TableKey = tuple[str, str]
+"""The address family and the name of a table."""
+Sets = tuple[Optional[tuple[str, ...]], Optional[tuple[str, ...]]]
+
+
+@dataclass(frozen=True)
+class OtherTable:
+    """The rules of this module in the table of another program or user.
+
+    `peers` are the members of both sets, `texts` the rules of the chain, and `chains` the chains whose first rule jumps to it. `misplaced`
+    counts other jumps to it. `valid` is true if the sets have the type that this module creates.
+    """
+
+    peers: Sets
+    texts: tuple[str, ...] | None
+    chains: tuple[str, ...]
+    misplaced: int = 0
+    valid: bool = True
+
+
+def render_input(desired: Desired, family: int) -> tuple[Entry, ...]:
+    """Return the rules for the ports of the swarm, for one address family.
+
+    Other hosts get the error "administratively prohibited", to distinguish a blocked port from a port without a listener. ESP of other
+    hosts is not blocked, since another VPN can use it.
+    """
+    ports: dict[str, list[int]] = {}
+    for protocol, port in desired.restricted:
+        ports.setdefault(protocol, []).append(port)
+    start = FAMILY[family]
+    loopback = []
+    block = []
+    for protocol, numbers in ports.items():
+        texts = [str(port) for port in sorted(numbers)]
+        match = f"{protocol} dport {in_braces(texts)}"
+        subject = f"{','.join(texts)}/{protocol}"
+        loopback.append(_entry(f'{start} iifname "lo" {match} accept', "this host", "loopback", subject))
+        block.append(_entry(f"{start} {match} {REJECT}", "other hosts", "block", subject))
+    allow = [_allow(rule, family) for rule in desired.rules]
+    return (*loopback, *allow, *block)
+
+
+def _allow(rule: Rule, family: int) -> Entry:
+    match = f"meta l4proto {rule.protocol}" if rule.port is None else f"{rule.protocol} dport {rule.port}"
+    if rule.ipsec:
+        match = f"meta secpath exists {match}"
+    return _entry(f"{SOURCE[family]} @{SETS[family]} {match} accept", rule.purpose, "allow", rule.subject)
+
+
+def render_published(desired: Desired, family: int) -> tuple[Entry, ...] | None:
+    """Return the rules for published ports, for one address family. None if there are none."""
+    if not desired.published:
+        return None
+    return tuple(entry for published in desired.published for entry in _publish(published, family))
+
+
+def render_output(desired: Desired, family: int) -> tuple[Entry, ...] | None:
+    """Return the rule for packets that this host sends. The kernel's own VXLAN packets do not belong to a user."""
+    if not desired.kernel_only_port:
+        return None
+    text = f"{FAMILY[family]} udp dport {desired.kernel_only_port} meta skuid != {NO_USER} drop"
+    return (_entry(text, "programs", "block", f"{desired.kernel_only_port}/udp"),)
+
+
+def _publish(published: Published, family: int) -> list[Entry]:
+    match, entries = f"{FROM_OUTSIDE} {published.protocol} dport {range_text(published.ports)}", []
+    port = (published.ports, published.protocol)
+    if published.peers:
+        text = f"{match} {SOURCE[family]} @{SETS[family]} accept"
+        entries.append(_entry(text, "published", "allow", f"{published.subject} from peers", port, (PEERS,)))
+    sources = format_addresses(subnet_ranges(published.sources[family]))
+    if sources:
+        text = f"{match} {SOURCE[family]} {in_braces(sources)} accept"
+        subject = f"{published.subject} from {join_words(sources)}"
+        entries.append(_entry(text, "published", "allow", subject, port, tuple(to_subnets(sources))))
+    return [*entries, _entry(f"{FAMILY[family]} {match} drop", "published", "block", published.subject, port)]
+
+
+def _entry(text: str, purpose: str, verb: str, subject: str, port: tuple[range, str] | None = None, sources: tuple[str, ...] = ()) -> Entry:
+    return Entry(f'{text} comment "{MARK}{purpose}"', verb, subject, port, sources)
+
+
+_PORTS = re.compile(r"(\w+) dport (?:\{ )?([\d, -]*\d)")
+_SOURCES = re.compile(r"ip6? saddr (?:\{ )?([^@{} ,]+(?:, [^ ,]+)*)")
+
+
+def read_entry(text: str) -> Entry:
+    """Parse a rule from its text. Without the mark of this collection, it has no verb."""
+    if f'comment "{MARK}' not in text:
+        return Entry(text)
+    ports = _PORTS.search(text)
+    if ports:
+        subject = f"{ports.group(2).replace(', ', ',')}/{ports.group(1)}"
+    elif " l4proto vrrp " in text:
+        subject = "VRRP"
+    else:
+        subject = "ESP"
+    if " reject " in text or " drop " in text:
+        verb = "block"
+    elif 'iifname "lo"' in text:
+        verb = "loopback"
+    else:
+        verb = "allow"
+    if FROM_OUTSIDE not in text or not ports:
+        return Entry(text, verb, f"{subject} inside IPsec" if "meta secpath exists" in text else subject)
+    port = (port_range(ports.group(2)), ports.group(1))
+    if verb == "block":
+        return Entry(text, verb, subject, port)
+    found = _SOURCES.search(text)
+    sources = found.group(1).split(", ") if found else [PEERS]
+    return Entry(text, verb, f"{subject} from {join_words(sources)}", port, tuple(to_subnets(sources) if found else sources))
+
+
+def _family_of(text: str) -> int:
+    return 6 if "ip6 " in text or FAMILY[6] in text else 4
+
+
+def read_table(ruleset: Ruleset, families: Sequence[int]) -> tuple[dict[int, Layer], bool]:
+    """Return the rules of the table of this module, by address family, and whether its input chain has the correct hook."""
+    table = ruleset.get(KEY, Table(*KEY))
+    attached = not table.flags and _based(table, INPUT)
+    layers = {}
+    for family in families:
+        chain = table.chains.get(INPUT)
+        entries = None if chain is None else _entries(chain.rules, family)
+        if family == families[0]:
+            unknown = tuple(Entry(name) for name in _unknown(table))
+            if unknown:
+                entries = unknown + (entries or ())
+        published = _entries(table.chains[PUBLISHED].rules, family) if _based(table, PUBLISHED) else None
+        output = _entries(table.chains[OUTPUT].rules, family) if _based(table, OUTPUT) else None
+        layers[family] = Layer(read_members(table.sets.get(SETS[family]), family), entries, attached, published, output)
+    return layers, attached
+
+
+def _based(table: Table, name: str) -> bool:
+    return name in table.chains and table.chains[name].base == BASE[name]
+
+
+def _entries(rules: Sequence[Found], family: int) -> tuple[Entry, ...]:
+    texts = (rule.text for rule in rules)
+    return tuple(read_entry(text) for text in texts if _family_of(text) == family)
+
+
+def _unknown(table: Table) -> list[str]:
+    """Return the objects in the table that this module did not create."""
+    chains = [f"chain {name}" for name in table.chains if name not in BASE]
+    sets = [f"set {name}" for name in table.sets if name not in SETS.values()]
+    return [*chains, *sets, *table.others]
+
+
+def read_members(found: NamedSet | None, family: int) -> tuple[str, ...] | None:
+    """Return the addresses in a set of this module. None if it does not exist, or has another type."""
+    if found is None or found.kind != KIND[family]:
+        return None
+    return in_order([str(element) for element in found.elements])
+
+
+def blocking_chains(ruleset: Ruleset, families: Sequence[int]) -> dict[TableKey, tuple[str, ...]]:
+    """Return the chains of others, by table, that can block packets of peers, at any priority.
+
+    Excludes tables of iptables, which cannot read a table with other rules, and tables of programs.
+    """
+    found = {}
+    for key, table in ruleset.items():
+        if key == KEY or table.dormant or table.of_program or not covered(table.family, families):
+            continue
+        chains = [chain for chain in table.chains.values() if chain.on_input() and not chain.of_iptables]
+        names = tuple(sorted(chain.name for chain in chains if can_block(table, chain)))
+        if names:
+            found[key] = names
+    return found
+
+
+def covered(family: str, families: Sequence[int]) -> tuple[int, ...]:
+    """Return the address families of this host whose packets pass a table of nftables."""
+    found = {"inet": (4, 6), "ip": (4,), "ip6": (6,)}.get(family, ())
+    return tuple(version for version in found if version in families)
+
+
+def read_other_tables(ruleset: Ruleset) -> tuple[dict[TableKey, OtherTable], dict[TableKey, tuple[tuple[str, int], ...]]]:
+    """Return the rules of this module in the tables of others, and their jumps by chain and handle."""
+    found, jumps = {}, {}
+    for key, table in ruleset.items():
+        own = table.chains.get(NAME)
+        sets = {family: table.sets.get(name) for family, name in OTHER_SETS.items()}
+        jumping = [(chain, rule) for chain in table.chains.values() for rule in chain.rules if _is_jump(rule)]
+        if key == KEY or not (own or jumping or any(sets.values())):
+            continue
+        chains = tuple(sorted(chain.name for chain, rule in jumping if chain.rules[0] is rule and rule.text == JUMP))
+        members = {family: read_members(named_set, family) for family, named_set in sets.items()}
+        valid = all(members[family] is not None or named_set is None for family, named_set in sets.items())
+        ipv4_peers = members[4] or (None if sets[4] is None else ())
+        ipv6_peers = members[6] or (None if sets[6] is None else ())
+        peers = (ipv4_peers, ipv6_peers)
+        texts = None if own is None else tuple(rule.text for rule in own.rules)
+        found[key] = OtherTable(peers, texts, chains, len(jumping) - len(chains), valid)
+        jumps[key] = tuple((chain.name, rule.handle) for chain, rule in jumping)
+    return found, jumps
+
+
+def _is_jump(rule: Found) -> bool:
+    expressions = [expression for expression in rule.expr if isinstance(expression, dict)]
+    return any(expression.get(word, {}).get("target") == NAME for expression in expressions for word in ("jump", "goto"))
+
+
+def rules_for_others(layers: Mapping[int, Layer], blocking: Mapping[TableKey, tuple[str, ...]]) -> dict[TableKey, OtherTable]:
+    """Return the rules that the tables of others need, so that their `blocking` chains do not block peers."""
+    found = {}
+    for key, chains in blocking.items():
+        families = [family for family in covered(key[0], list(layers)) if layers[family].peers is not None]
+        peers = {family: layers[family].peers for family in families}
+        entries = [entry for family in families for entry in layers[family].entries or () if entry.verb in ("allow", "loopback")]
+        texts = tuple(_other_table_text(key[0], entry.text) for entry in entries)
+        found[key] = OtherTable((peers.get(4), peers.get(6)), texts, chains)
+    return found
+
+
+def _other_table_text(family: str, text: str) -> str:
+    """Return a rule of this module for another table, with the names of the sets there.
+
+    A table for one address family needs no match for it.
+    """
+    _start, _blank, rest = text.partition(' iifname "lo" ')
+    text = f'iifname "lo" {rest}' if rest and family in ADDRESS else text
+    return text.replace(" saddr @", f" saddr @{NAME}_")
+
+
+def table_lines(layers: Mapping[int, Layer]) -> tuple[str, ...]:
+    """Return the lines that create or replace the table of this module in one transaction."""
+    lines = [f"add table {TABLE}", f"delete table {TABLE}", f"add table {TABLE}"]
+    for family, layer in layers.items():
+        lines.append(f"add set {TABLE} {SETS[family]} {{ type {KIND[family]}; }}")
+        if layer.peers:
+            lines.append(f"add element {TABLE} {SETS[family]} {{ {', '.join(layer.peers)} }}")
+        if layer.removed:
+            lines.append(f"# removed from {SETS[family]}: {' '.join(layer.removed)}")
+    for name, part in PARTS.items():
+        parts = [getattr(layer, part) for layer in layers.values()]
+        if any(entries is not None for entries in parts):
+            lines.append(chain_line(name))
+            lines += [f"add rule {TABLE} {name} {entry.text}" for entries in parts for entry in entries or ()]
+    return tuple(lines)
+
+
+def chain_line(name: str) -> str:
+    """Return the line that creates a chain of this module, unless it exists."""
+    kind, hook, priority, policy = BASE[name]
+    return f"add chain {TABLE} {name} {{ type {kind} hook {hook} priority {priority}; policy {policy}; }}"
+
+
+_REMOVED = re.compile(r"^# removed from (\w+): (.*)", re.MULTILINE)
+_LINE = re.compile(rf"add (set|element|chain|rule) {TABLE} (\w+) ?(.*)")
+
+
+def read_lines(text: str, families: Sequence[int]) -> dict[int, Layer]:
+    """Return the rules in the file of this module, by address family."""
+    peers: dict[str, tuple[str, ...]] = {}
+    rules: dict[str, list[str]] = {}
+    for line in text.splitlines():
+        match = _LINE.fullmatch(line)
+        if match is None:
+            continue
+        kind, name, rest = match.groups()
+        if kind == "set":
+            peers[name] = ()
+        elif kind == "element":
+            peers[name] = tuple(rest.strip("{} ").split(", "))
+        else:
+            rules.setdefault(name, []).extend([rest] if kind == "rule" else [])
+    removed = dict(_REMOVED.findall(text))
+    layers = {}
+    for family in families:
+        former = tuple(removed.get(SETS[family], "").split())
+        parts = {name: tuple(read_entry(rule) for rule in found if _family_of(rule) == family) for name, found in rules.items()}
+        layers[family] = Layer(peers.get(SETS[family]), parts.get(INPUT), True, parts.get(PUBLISHED), parts.get(OUTPUT), former)
+    return layers
+
+
+def other_table_lines(key: TableKey, other: OtherTable) -> tuple[str, ...]:
+    """Return the lines that create or replace the chain and the sets in the table of another. They fail if that table does not exist."""
+    table = " ".join(key)
+    lines = [f"add chain {table} {NAME}", f"flush chain {table} {NAME}"]
+    for family, peers in zip(OTHER_SETS, other.peers):
+        if peers is not None:
+            name = f"{table} {OTHER_SETS[family]}"
+            lines += [f"add set {name} {{ type {KIND[family]}; }}", f"flush set {name}"]
+            if peers:
+                lines.append(f"add element {name} {{ {', '.join(peers)} }}")
+    lines += [f"add rule {table} {NAME} {text}" for text in other.texts or ()]
+    return tuple(lines)
+
+
+def jump_lines(key: TableKey, other: OtherTable) -> tuple[str, ...]:
+    """Return the lines that add the jumps to the chain in the table of another."""
+    return tuple(jump_line(key, chain) for chain in other.chains)
+
+
+def jump_line(key: TableKey, chain: str) -> str:
+    """Return the line that adds the jump to one chain."""
+    return f"insert rule {' '.join(key)} {chain} {JUMP}"
+
+
+def remove_jumps(key: TableKey, chain: str) -> Command:
+    """Return the command that removes the jumps from a chain in the table of another. It reads their handles first."""
+    target = shlex.join((*key, chain))
+    handles = f"nft -a list chain {target} | sed -n 's/.*jump {NAME} .*# handle //p'"
+    return Command(("/bin/sh", "-c", f"for handle in $({handles}); do nft delete rule {target} handle $handle; done"))
+
+
+def removal_lines(key: TableKey, other: OtherTable, jumps: Sequence[tuple[str, int]]) -> tuple[str, ...]:
+    """Return the lines that remove the rules of this module from the table of another. `jumps` are their jumps by chain and handle."""
+    table = " ".join(key)
+    lines = [f"delete rule {table} {name} handle {handle}" for name, handle in jumps]
+    if other.texts is not None:
+        lines += [f"flush chain {table} {NAME}", f"delete chain {table} {NAME}"]
+    for family, peers in zip(OTHER_SETS, other.peers):
+        if peers is not None:
+            lines.append(f"delete set {table} {OTHER_SETS[family]}")
+    return tuple(lines)

@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The two tables with which the guard drops each packet of an encrypted network that would leave in cleartext.
+
+Inside of its namespace, an encrypted network gives its frames the mark for IPsec, and a tag. VXLAN looks up
+its route with the mark, which applies Docker's policy (Linux, udp_tunnel_dst_lookup). The kernel then clears
+the mark, but keeps the priority of the packet (skb_scrub_packet). So the priority is the tag.
+
+The table of the host knows only this tag, and no VNI. It cannot become stale, or match a plain network.
+"""
+
+from __future__ import annotations
+
+from ..._base.kernel import nf_tables as nft
+from ..._cluster.membership.ports import IPSEC_MARK
+from ..rules.guard import ENCRYPTION_TABLE
+
+TAG = IPSEC_MARK << 8
+"""Queues choose a band by the lowest four bits, so these stay 0."""
+FIRST, LAST = -1000, 1000
+
+_TO_VXLAN = nft.leaves_through("vxlan")
+_MARK = nft.set_meta(nft.META_MARK, IPSEC_MARK)
+_SET_TAG = nft.set_meta(nft.META_PRIORITY, TAG)
+_TAGGED = nft.has_meta(nft.META_PRIORITY, TAG)
+_DROP_CLEARTEXT = _TAGGED + nft.lacks_ipsec() + nft.drop()
+_CLEAR_TAG = _TAGGED + nft.set_meta(nft.META_PRIORITY, 0)
+
+OF_NETWORK = nft.Table(
+    nft.BRIDGE,
+    ENCRYPTION_TABLE,
+    # Up to version 1.6.0, the table had only the first rule.
+    [nft.Chain("postrouting", nft.POSTROUTING, 0, [_TO_VXLAN + _MARK, _TO_VXLAN + _SET_TAG])],
+)
+OF_HOST = nft.Table(
+    nft.INET,
+    ENCRYPTION_TABLE,
+    [
+        # before a rule for traffic shaping can replace the tag
+        nft.Chain("output", nft.OUTPUT, FIRST, [_DROP_CLEARTEXT]),
+        # The last mark wins, and an ACCEPT in another chain does not skip this one.
+        nft.Chain("last_mark", nft.OUTPUT, LAST, [_TAGGED + _MARK], kind="route"),
+        # After NAT. The ESP packet passes all chains again, and must not have the tag then.
+        nft.Chain("postrouting", nft.POSTROUTING, LAST, [_DROP_CLEARTEXT, _CLEAR_TAG]),
+    ],
+)
+
+
+def drops_cleartext() -> bool:
+    """Return whether the host has its table."""
+    return nft.is_complete(OF_HOST)

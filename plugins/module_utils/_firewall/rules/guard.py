@@ -1,0 +1,135 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The installation of the guard, the service that keeps the encryption and the firewall rules between two runs. Pure.
+
+The guard has no settings. It reads the networks from Docker, and the rules from the files that load at boot. So it follows each change
+of these files: a run, a rollback, and also a run of an older version.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from ..._base.core.commands import Action, Command, Commands, RemoveFile, RemoveFolder, WriteFile
+from ..._base.core.plan import Step
+
+OPTIONS = {"keep_rules": {"type": "bool"}}
+NAME = "meshwork-swarm-guard"
+UNIT = f"{NAME}.service"
+UNIT_FILE = f"/etc/systemd/system/{UNIT}"
+WANTED_LINK = f"/etc/systemd/system/multi-user.target.wants/{UNIT}"
+ENABLE = ("systemctl", "enable")
+FOLDER = "/usr/local/lib/meshwork-swarm"
+PACKAGE = f"{FOLDER}/meshwork_guard"
+ENCRYPTION_TABLE = "meshwork_encryption"
+RUNNING = f"/run/{NAME}/running"
+"""The guard creates this file when it has started. systemd removes its folder when the guard ends."""
+NO_MARKS = f"/run/{NAME}/no-nf-tables"
+"""This file exists if the kernel refuses the table of the guard."""
+SEEN_RULES = {4: f"/run/{NAME}.rules.v4", 6: f"/run/{NAME}.rules.v6"}
+"""The rules of Docker that the guard has seen, by address family. They outlast a pause and an update, but not a boot."""
+LOCK = "/run/meshwork-swarm-firewall.lock"
+"""The module and its rollback share this lock while they change rules. The guard repairs nothing meanwhile."""
+NO_MARKS_WARNING = (
+    "The kernel has no nf_tables for bridges. After a reload or flush of the firewall, encrypted networks send cleartext for up to 5 s, "
+    f"until {NAME} has restored the rules of Docker. Use a kernel with CONFIG_NF_TABLES_BRIDGE."
+)
+NO_DROP_WARNING = (
+    "The kernel refuses the table that drops cleartext. Encrypted networks send cleartext for up to 2 s after `ip xfrm policy flush`, "
+    "and while a rule overrules the mark of Docker. Use Linux 5.2 or newer, with CONFIG_NF_TABLES_INET."
+)
+DOCKER_NFTABLES_WARNING = (
+    f"Docker uses nftables on this host, and {NAME} restores only its rules in iptables. After `nft flush ruleset`, encrypted networks "
+    "accept cleartext until Docker restarts. Let your tools replace only their own tables."
+)
+NO_SYSTEMD_WARNING = (
+    f"This host does not run systemd, so it cannot run {NAME}. After a reload or flush of the firewall, run the role firewall. "
+    "To hide this warning, set firewall_keep_rules: false."
+)
+
+
+@dataclass(frozen=True)
+class Guard:
+    """The guard on a host. `outdated` has the new text of each file that differs."""
+
+    installed: bool = False
+    enabled: bool = False
+    running: bool = False
+    can_mark: bool = True
+    outdated: Mapping[str, str] = field(default_factory=dict)
+    old_copies: Sequence[Action] = ()
+
+
+def unit_text(python: str) -> str:
+    """Return the unit. It has no mount namespace of its own, because it must see the network namespaces that Docker mounts."""
+    return f"""[Unit]
+Description=Guard of the encryption and the firewall rules of Docker Swarm (meshwork.swarm)
+After=meshwork-swarm-firewall.service meshwork-swarm-nftables.service firewalld.service firewall.service
+StartLimitIntervalSec=0
+
+[Service]
+Type=notify
+WorkingDirectory={FOLDER}
+ExecStart="{python}" -BES -m meshwork_guard._firewall.apply_guard
+SyslogIdentifier={NAME}
+RuntimeDirectory={NAME}
+Restart=always
+RestartSec=2
+KillMode=mixed
+TimeoutStopSec=20
+Nice=-15
+OOMScoreAdjust=-500
+
+[Install]
+WantedBy=multi-user.target
+"""
+
+
+def guard_steps(requested: bool, found: Guard, later: Sequence[Step]) -> tuple[Step, ...]:
+    """Plan the installation, the update or the removal. The module applies the `later` steps after them."""
+    actions: list[Action]
+    if not requested:
+        if not found.installed:
+            return ()
+        actions = [
+            Command(("systemctl", "disable", "--now", UNIT)),
+            Command(("rm", "-rf", PACKAGE)),
+            RemoveFolder(FOLDER),
+            RemoveFile(UNIT_FILE),
+            Command(("systemctl", "daemon-reload")),
+        ]
+        return (Step("guard", UNIT, f"stop and remove {NAME}", Commands(tuple(actions))),)
+    if found.enabled and found.running and not found.outdated:
+        return ()
+    # Without this file, the next run restarts a guard whose update was interrupted.
+    actions = [RemoveFile(RUNNING)]
+    actions += [WriteFile(path, text) for path, text in found.outdated.items()]
+    actions.append(_enable(found, later))
+    if found.running:
+        # A guard that stops removes its rules. After SIGKILL, they protect the host until the new one takes them over.
+        actions.append(Command(("systemctl", "kill", "--kill-who=main", "--signal=SIGKILL", UNIT)))
+    actions.append(Command(("systemctl", "restart", UNIT)))
+    actions += found.old_copies
+    verb = "install"
+    if found.installed:
+        verb = "update" if found.outdated else "start"
+    description = f"{verb} {NAME}, which keeps networks encrypted and ports closed after a reload or flush of the firewall"
+    return (Step("guard", UNIT, description, Commands(tuple(actions))),)
+
+
+def _enable(found: Guard, later: Sequence[Step]) -> Command:
+    """Return the command that enables the guard.
+
+    `systemctl enable` reloads all units, which can take seconds. systemd starts a new unit without that, so one reload in a run is enough.
+    """
+    is_new = not (found.installed or found.enabled or found.running)
+    if is_new and any(map(_enables_unit, later)):
+        return Command((*ENABLE, "--no-reload", UNIT))
+    return Command((*ENABLE, UNIT))
+
+
+def _enables_unit(step: Step) -> bool:
+    return any(isinstance(action, Command) and action.argv[:2] == ENABLE for action in step.call.actions)

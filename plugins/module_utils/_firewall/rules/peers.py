@@ -1,0 +1,129 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The addresses from which the hosts of an inventory connect to each other, for their firewalls."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from ..._base.core.errors import SwarmError
+from ..._cluster.membership.addresses import host_part, is_address, resolved
+
+
+def peers(hosts: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return each address of all hosts once: for management (swarm_address, else ansible_host, else the name) and for the data path.
+
+    Also includes the addresses with which a node has joined, even if the inventory has others. Otherwise the firewalls would isolate the
+    node before it can move. `hosts` are the variables of each host. The role live_manager has read the addresses of its interfaces.
+    Raises SwarmError if the address of an interface or of a DNS name is not known.
+    """
+    found: list[str] = []
+    for host in hosts:
+        joined = [str(_membership(host)[name]) for name in ("node_addr", "data_path_addr") if _membership(host).get(name)]
+        # Firewalls do not resolve names. A node has joined with an address, and a host that does not answer cannot join.
+        names = {host.get("ansible_host"), host["inventory_hostname"]} if joined or not host.get("live_manager_info") else ()
+        found += [_address(host, value) for value in _inventory_addresses(host) if value not in names or is_address(value)] + joined
+    return list(dict.fromkeys(found))
+
+
+def _inventory_addresses(host: Mapping[str, Any]) -> list[str]:
+    address = host.get("swarm_address") or host.get("ansible_host") or host["inventory_hostname"]
+    addresses = [address] if isinstance(address, str) else list(address)
+    addresses.append(host.get("swarm_data_path_addr"))
+    return [str(value) for value in addresses if value]
+
+
+@dataclass(frozen=True)
+class Members:
+    """The nodes of a swarm, as the Engines of the inventory's hosts report them.
+
+    `addresses` are those of all nodes. `unlisted` describes the nodes that are not in the inventory. `encrypted` are the names of the
+    encrypted networks. `complete` is true if no node can be missing: a live manager has listed them, or no host is in a swarm.
+    """
+
+    addresses: tuple[str, ...] = ()
+    unlisted: tuple[str, ...] = ()
+    encrypted: tuple[str, ...] = ()
+    complete: bool = True
+
+
+def members(hosts: Sequence[Mapping[str, Any]]) -> Members:
+    """Return the nodes of the swarm. `hosts` are the variables of each host after the role live_manager."""
+    reports = [host["live_manager_info"] for host in hosts if host.get("live_manager_info")]
+    nodes = {node["id"]: node for report in reports for node in report.get("nodes") or ()}
+    overlays = [report.get("overlays") or {} for report in reports]
+    addresses = [node["address"] for node in nodes.values()]
+    addresses += [host_part(address) for host in hosts for address in _membership(host).get("managers") or ()]
+    addresses += [address for overlay in overlays for address in overlay.get("peers") or ()]
+    inventory_nodes = {_membership(host).get("node_id") for host in hosts}
+    inventory_addresses = {host_part(value) for host in hosts for value in _inventory_addresses(host)}
+    unlisted = [node for node in nodes.values() if node["id"] not in inventory_nodes and node["address"] not in inventory_addresses]
+    encrypted = {name for overlay in overlays for name in overlay.get("encrypted") or ()}
+    complete = bool(nodes) or all(_membership(host).get("state", "inactive") == "inactive" for host in hosts)
+    return Members(
+        addresses=tuple(sorted(filter(_is_source, set(addresses)))),
+        unlisted=tuple(sorted(f"{node['hostname']} ({node['role']}, {node['address']})" for node in unlisted)),
+        encrypted=tuple(sorted(encrypted)),
+        complete=complete,
+    )
+
+
+def _is_source(address: str) -> bool:
+    """Return whether packets of another host can have this source address. A leader can report 0.0.0.0 for itself."""
+    try:
+        found = ipaddress.ip_address(address)
+    except ValueError:
+        return False
+    return not (found.is_unspecified or found.is_loopback)
+
+
+def with_separate_data_path(hosts: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return the hosts whose data-path address differs from their advertise address, in the swarm or in the inventory.
+
+    Docker configures IPsec for the advertise address, but sends the traffic from the data-path address. So encrypted networks send in
+    cleartext, and the receiver drops the packets (moby/moby#41421; seen with Engine 20.10).
+    """
+    return [str(host["inventory_hostname"]) for host in hosts if _has_separate_data_path(host)]
+
+
+def _has_separate_data_path(host: Mapping[str, Any]) -> bool:
+    membership = _membership(host)
+    if membership.get("data_path_addr"):
+        return bool(membership["data_path_addr"] != membership.get("node_addr"))
+    data_path, address = host.get("swarm_data_path_addr"), host.get("swarm_address") or host.get("ansible_host")
+    if not data_path or not isinstance(address, str) or membership.get("state") == "active":
+        return False
+    return _address(host, str(data_path)) != _address(host, address)
+
+
+def _membership(host: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the membership of a host, from the role live_manager; {} if it was not read."""
+    found: Mapping[str, Any] = (host.get("live_manager_info") or {}).get("membership") or {}
+    return found
+
+
+def _address(host: Mapping[str, Any], value: str) -> str:
+    if is_address(value):
+        return str(ipaddress.ip_address(host_part(value)))
+    if value == host.get("ansible_host") or value == host["inventory_hostname"]:
+        raise SwarmError(
+            f"{host['inventory_hostname']}: {value} is a name, and firewalls need an address. Set swarm_address for this host."
+        )
+    interfaces = (host.get("live_manager_info") or {}).get("interfaces") or {}
+    address = resolved(value, interfaces)
+    if address == host_part(value):
+        known = f"Its interfaces are {_shown(interfaces)}." if interfaces else "The host did not answer in this run."
+        raise SwarmError(
+            f"{host['inventory_hostname']}: {value} is not an address, and no interface with this name and an address is known. {known} "
+            "Set the address in the inventory. It is then also known while the host is down."
+        )
+    return address
+
+
+def _shown(interfaces: Mapping[str, Sequence[str]]) -> str:
+    return ", ".join(f"{name} {' '.join(found)}" for name, found in sorted(interfaces.items()) if name != "lo" and found)

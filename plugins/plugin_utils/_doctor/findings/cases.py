@@ -1,0 +1,125 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which findings have the same cause."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+
+from ....module_utils._diagnosis.repair.model import JOIN_GOSSIP
+from .model import FAILED_CHECK, Finding, Repair, listed
+from .repairs import text
+
+NODE, CONNECT, GOSSIP, PATH, SIZE, ESP = "node", "connect", "gossip", "path", "size", "esp"
+FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK = (
+    "forwarding",
+    "balancer",
+    "interface",
+    "rules",
+    "tunnel",
+    "port",
+    "tasks",
+    "network",
+)
+NAMES, REQUEST = "names", "request"
+"""Nameservers, and connections to published ports. What causes a PORT or a PATH to fail also explains a REQUEST."""
+CHECK = "check"
+"""A failed check of an application."""
+SYMPTOMS = ("F110", "F118", FAILED_CHECK)
+"""The findings that only say that a service does not work."""
+EVERYTHING = frozenset(
+    (NODE, CONNECT, GOSSIP, PATH, SIZE, ESP, FORWARDING, BALANCER, INTERFACE, RULES, TUNNEL, PORT, TASKS, NETWORK, NAMES)
+)
+UNDERLAY = frozenset((NODE, CONNECT, GOSSIP, PATH, SIZE, ESP, FORWARDING, TUNNEL, TASKS))
+"""What a node without a connection to the others shows."""
+
+
+@dataclass(frozen=True)
+class Case:
+    """A finding with its place among the others.
+
+    `kind` is what it is, and `causes` are the kinds of findings that it can explain. `hosts` are the hosts with the problem: two for a
+    connection. `scopes` are the sets of hosts for which it explains others; by default `hosts`. An empty set means all hosts or all
+    `networks`. A `minor` case is reported only if it explains another one. No other case explains one whose cause is `proven`.
+
+    A case about `services` explains only the `symptoms` of these.
+
+    For the evidence: `suspects` are the hosts of a case without `hosts`, `peers` those that lose packets to or from its host, and `age`
+    the seconds since it began.
+    """
+
+    finding: Finding
+    kind: str
+    hosts: frozenset[str] = frozenset()
+    networks: frozenset[str] = frozenset()
+    causes: frozenset[str] = frozenset()
+    scopes: tuple[frozenset[str], ...] = ()
+    minor: bool = False
+    proven: bool = False
+    suspects: frozenset[str] = frozenset()
+    peers: tuple[str, ...] = ()
+    age: float | None = None
+    services: frozenset[str] = frozenset()
+    symptoms: tuple[Finding, ...] = ()
+    running_for: float = math.inf
+    """The seconds since its tasks have started. An error that had ended before is no evidence."""
+
+    def explains(self, other: Case) -> bool:
+        """Return whether this case is the cause of another one."""
+        if self.services:
+            about_same = bool(other.services) and other.services <= self.services
+            return about_same and other.kind in self.causes and other.finding.id in SYMPTOMS and not other.proven
+        kinds = (PORT, PATH) if other.kind == REQUEST else (other.kind,)
+        if other.proven or self.causes.isdisjoint(kinds) or (self.networks and other.networks and not self.networks & other.networks):
+            return False
+        return not other.hosts or any(scope <= other.hosts for scope in self.scopes or (self.hosts,))
+
+    @property
+    def summary(self) -> str:
+        return f"{self.finding.host}: {self.finding.subject}: {self.finding.seen}"
+
+
+def fold(cases: Iterable[Case]) -> list[Case]:
+    """Return the cases without those that an earlier one explains. Each case lists what it explains."""
+    kept: list[Case] = []
+    explained: dict[int, list[Case]] = {}
+    for case in cases:
+        # failed requests alone are too little evidence for a minor case
+        possible = (
+            (index, earlier) for index, earlier in enumerate(kept) if case.kind != REQUEST or not earlier.minor or index in explained
+        )
+        cause = next((index for index, earlier in possible if earlier.explains(case)), None)
+        if cause is None:
+            kept.append(case)
+        else:
+            explained.setdefault(cause, []).append(case)
+    return [_with(case, explained.get(index, ())) for index, case in enumerate(kept) if index in explained or not case.minor]
+
+
+def _with(case: Case, explained: Sequence[Case]) -> Case:
+    """Return the case with the others that it explains. Their repairs follow its own one."""
+    lines = (line for other in explained for line in (other.summary, *other.finding.explains))
+    texts = dict.fromkeys([*case.finding.explains, *lines])
+    repair = case.finding.repair
+    # the other repairs follow from what the Engine knows, and a join of the gossip changes that
+    if repair and not repair.restarts_docker and repair.commands[0][0] != JOIN_GOSSIP:
+        others = [other.finding.repair for other in explained if other.finding.repair and other.finding.host == case.finding.host]
+        repairs = [other_repair for other_repair in others if not other_repair.restarts_docker]
+        commands = [command for step in (repair, *repairs) for command in step.commands]
+        undo = [command for step in (*reversed(repairs), repair) for command in step.undo]
+        repair = Repair(tuple(dict.fromkeys(commands)), tuple(dict.fromkeys(undo)))
+    fix = text(repair, case.finding.fix) if case.finding.fix == text(case.finding.repair, "") else case.finding.fix
+    # a service that lacks tasks is always named
+    services = listed(list(dict.fromkeys(other.finding.subject for other in explained if other.kind == TASKS)))
+    impact = f"{case.finding.impact}. It also affects {services}" if services else case.finding.impact
+    finding = replace(case.finding, explains=tuple(texts), repair=repair, fix=fix, impact=impact)
+    if not case.services:
+        return replace(case, finding=finding, minor=False)
+    symptoms = tuple(other.finding for other in explained)
+    seen = [symptom.seen for symptom in symptoms]
+    evidence = (*seen, *finding.evidence)
+    return replace(case, finding=replace(finding, impact=case.finding.impact, evidence=evidence), symptoms=symptoms)

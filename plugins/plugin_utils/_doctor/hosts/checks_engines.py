@@ -1,0 +1,228 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks of the Engine of each host, of its disks, and of the number of managers that run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from ....module_utils._cluster.nodes.windows import WINDOWS
+from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
+from ..findings.cases import EVERYTHING, NODE, TASKS, Case
+from ..findings.model import UNKNOWN, Finding, Repair, observed
+from ..findings.repairs import RESTART, RESTART_FIX, repair, text
+
+FULL_PERCENT = 2.0
+MANY_RESTARTS, STABLE_SECONDS = 3, 600.0
+TASKS_ONLY = frozenset((TASKS,))
+START_SECONDS = 60.0
+"""How long before its last message dockerd can show why it does not start."""
+START_FAILURES: Mapping[str, tuple[str, str, str]] = {
+    "live_restore": (
+        "F38",
+        "live-restore is true, which Docker does not allow in swarm mode",
+        "Set `live-restore: false` in engine_daemon",
+    ),
+    "configuration": ("F102", "/etc/docker/daemon.json is not valid", "Correct the file. `dockerd --validate` shows the error"),
+    "no_space": ("F104", "the disk is full", "Free space in /var/lib/docker and /var/lib/containerd, then start Docker"),
+    "no_route": (
+        "F12",
+        "the host has no route to its manager, so dockerd finds no address for its node",
+        "Start the interface with {address}, then start Docker",
+    ),
+}
+"""Why dockerd does not start, by the kind of its last message: the ID, the cause and the fix."""
+LOST = "the swarm cannot use this host, and its tasks are started on other nodes"
+NO_LEADER = "services, networks and nodes cannot be changed, and failed tasks are not replaced"
+
+
+def check_engines(cluster: Cluster) -> Iterator[Case]:
+    """Report hosts that do not answer, and Engines that do not work."""
+    for host in cluster.hosts:
+        if host.evidence.get("error"):
+            yield from _lost_host(cluster, host)
+        elif host.engine.get("error"):
+            yield _engine(cluster, host)
+        else:
+            yield from _containerd(host)
+            yield from _unit(host)
+            yield from _settings(host)
+            yield from _restart_needed(host)
+        for disk in host.evidence.get("disks") or ():
+            yield from _disk(host, disk)
+
+
+def _everything(host: HostState, finding: Finding) -> Case:
+    return Case(finding, NODE, frozenset((host.name,)), causes=EVERYTHING)
+
+
+def _lost_host(cluster: Cluster, host: HostState) -> Iterator[Case]:
+    node = cluster.node_of(host) or {"state": "", "os": ""}
+    ready = node["state"] == "ready"
+    if ready and node.get("os") == WINDOWS:
+        return
+    cause, fix = f"{UNKNOWN}. The host can be down, or only SSH fails", "Start the host, and check its network and its ansible_host"
+    if ready:
+        cause, fix = "SSH does not reach it, although its Engine reports to the managers", "Check sshd, the firewall and its ansible_host"
+    if not host.evidence.get("unreachable", True):
+        cause, fix = "SSH works, but the module fails there", "Correct what the error names, and run again"
+    impact = "the managers list its node as ready, but the doctor has not checked it" if ready else LOST
+    seen = f"Ansible cannot read it: {host.evidence['error']}"
+    yield _everything(host, Finding("F101", host.name, "host", seen, "the host answers", cause, impact, fix))
+
+
+def _engine(cluster: Cluster, host: HostState) -> Case:
+    """Report an Engine that does not answer. Its journal often shows why it does not start."""
+    unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
+    identity, seen, cause = "F102", "the Engine does not answer", f"{UNKNOWN}. {host.engine['error']}"
+    fix = "Read `journalctl -u docker`, and correct the cause. If the Engine hangs, drain the node, and run `systemctl restart docker`"
+    own_repair: Repair | None = None
+    if unit.get("stopped"):
+        seen, cause = "the process dockerd is stopped", "it received the signal SIGSTOP"
+        fix = "Run `systemctl kill --signal=SIGCONT docker`"
+    elif unit and unit["active"] != "active":
+        seen, cause = f"docker.service is {unit['active']} ({unit['state']})", observed("systemd does not run Docker")
+        own_repair = repair(("systemctl", "start", "docker"))
+        fix = "Run `systemctl start docker`"
+        if unit["active"] != "inactive":
+            cause, fix = f"{UNKNOWN}. dockerd does not start", "Correct what its errors in the evidence name, and start Docker"
+        failure = _start_failure(host) if unit["active"] != "inactive" else None
+        if failure:
+            identity, cause, fix = failure
+            fix = fix.format(address=(cluster.node_of(host) or {}).get("address") or "the address of the node")
+            own_repair = None
+    return _everything(host, Finding(identity, host.name, "Docker Engine", seen, "the Engine runs", cause, LOST, fix, own_repair))
+
+
+def _start_failure(host: HostState) -> tuple[str, str, str] | None:
+    journal: Mapping[str, Any] = host.evidence.get("journal") or {}
+    # an older message belongs to an earlier start
+    began = float((journal.get("start_failed") or {"last": 0.0})["last"]) - START_SECONDS
+    known = {name: journal[name]["last"] for name in START_FAILURES if name in journal and float(journal[name]["last"]) > began}
+    latest = max(known, key=lambda name: float(known[name]), default=None)
+    return START_FAILURES[latest] if latest else None
+
+
+def _containerd(host: HostState) -> Iterator[Case]:
+    unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("containerd") or {}
+    if not unit or (unit["active"] == "active" and not unit["stopped"]):
+        return
+    seen = "the process containerd is stopped (SIGSTOP)" if unit["stopped"] else f"containerd.service is {unit['active']} ({unit['state']})"
+    found = None if unit["stopped"] else repair(("systemctl", "start", "containerd"))
+    fix = text(found, "Run `systemctl kill --signal=SIGCONT containerd`")
+    impact = "no container can start on this host"
+    cause = observed("containerd is stopped") if unit["stopped"] or unit["active"] == "inactive" else f"{UNKNOWN}. It does not start"
+    finding = Finding("F103", host.name, "containerd", seen, "containerd runs", cause, impact, fix, found)
+    # the containers of the host can stop, too
+    yield Case(finding, NODE, frozenset((host.name,)), causes=EVERYTHING)
+
+
+def _unit(host: HostState) -> Iterator[Case]:
+    """Report an Engine that works now, but ends again and again, or does not start at boot."""
+    unit: Mapping[str, Any] = (host.evidence.get("units") or {}).get("docker") or {}
+    if unit and unit["restarts"] >= MANY_RESTARTS and (unit["uptime"] or 0.0) < STABLE_SECONDS:
+        seen, expected = f"systemd has restarted it {unit['restarts']} times, the last time {unit['uptime']:.0f} s ago", "it keeps running"
+        cause, fix = f"{UNKNOWN}. dockerd ends again and again", "Correct what the errors in the evidence name"
+        impact, causes = "the containers of this host are restarted, and its node is down now and then", TASKS_ONLY
+    elif unit and not unit["enabled"]:
+        seen, expected = "docker.service does not start at boot", "it starts at boot"
+        cause, fix = "the unit is not enabled", "Run `systemctl enable docker`"
+        impact, causes = "after a reboot, the node stays down", frozenset()
+    else:
+        return
+    yield Case(
+        Finding("F102", host.name, "Docker Engine", seen, expected, cause, impact, fix), NODE, frozenset((host.name,)), causes=causes
+    )
+
+
+def _settings(host: HostState) -> Iterator[Case]:
+    """Report settings with which dockerd does not start again."""
+    settings: Mapping[str, Any] = host.evidence.get("settings") or {}
+    if not settings or not host.active:
+        return
+    if settings["error"]:
+        identity, seen, fix = "F102", f"it is not valid: {settings['error']}", "Correct the file"
+    elif settings["live_restore"]:
+        identity, seen, fix = "F38", "live-restore is true", "Set `live-restore: false` in engine_daemon, or remove it from the file"
+    else:
+        return
+    expected, impact = "settings that Docker accepts in swarm mode", "Docker does not start again after its next stop"
+    finding = Finding(
+        identity, host.name, "/etc/docker/daemon.json", seen, expected, "dockerd reads the file at its next start", impact, fix
+    )
+    yield Case(finding, NODE, frozenset((host.name,)))
+
+
+def _restart_needed(host: HostState) -> Iterator[Case]:
+    """Report a worker on which Docker cannot create networks of the swarm."""
+    if not host.membership.get("restart_needed"):
+        return
+    finding = Finding(
+        id="F116",
+        host=host.name,
+        subject="Docker Engine",
+        seen="its state in the swarm is error, without a reason",
+        expected="the state is active",
+        cause="Docker has restarted its connection to the swarm after an error",
+        impact="tasks on networks that are new on this node are rejected",
+        fix=RESTART_FIX,
+        repair=RESTART,
+    )
+    yield Case(finding, NODE, frozenset((host.name,)), causes=frozenset((TASKS,)))
+
+
+def has_full_disk(host: HostState) -> bool:
+    """Return whether a disk of Docker has a finding."""
+    return any(any(_disk(host, disk)) for disk in host.evidence.get("disks") or ())
+
+
+def _disk(host: HostState, disk: Mapping[str, Any]) -> Iterator[Case]:
+    space, files = disk["free_space"], disk["free_files"]
+    if not disk["read_only"] and min(space, files) >= FULL_PERCENT:
+        return
+    lacks, option = ("space", "-xh") if space <= files else ("inodes", "-x --inodes")
+    fix = f"`du {option} $(stat -c %m {disk['path']}) | sort -h | tail` shows what uses it, and `docker system df` the part of Docker"
+    seen = "the file system is read-only" if disk["read_only"] else f"{space} % of the space and {files} % of the files are free"
+    finding = Finding(
+        id="F104",
+        host=host.name,
+        subject=f"disk of {disk['path']}",
+        seen=seen,
+        expected=f"at least {FULL_PERCENT:g} % are free",
+        cause=f"{UNKNOWN}. `dmesg` shows errors of the disk" if disk["read_only"] else f"the file system has almost no free {lacks}",
+        impact="containers fail, and a manager cannot save the state of the swarm",
+        fix="Run `dmesg`, and repair the disk" if disk["read_only"] else f"Delete what you do not need. {fix}",
+    )
+    yield Case(finding, NODE, frozenset((host.name,)), causes=frozenset((TASKS, NODE)))
+
+
+def check_quorum(cluster: Cluster) -> Iterator[Case]:
+    """Report managers that are stopped while the others have no majority, and swarms that lose it with the next manager."""
+    stopped = [host for host in cluster.hosts if host.engine.get("error") and _was_manager(host)]
+    leaderless = [host for host in cluster.active if host.membership.get("error") and host.membership.get("role") == "manager"]
+    if stopped and leaderless:
+        own = _engine(cluster, stopped[0]).finding
+        names = ", ".join(host.name for host in stopped)
+        seen = f"{', '.join(host.name for host in leaderless)} reach no leader, since the Engines of other managers do not answer ({names})"
+        finding = replace(own, id="F40", subject="managers", seen=seen, expected="a majority of the managers runs", impact=NO_LEADER)
+        everyone = tuple(frozenset((host.name,)) for host in stopped + leaderless)
+        yield Case(finding, NODE, frozenset((stopped[0].name,)), causes=EVERYTHING, scopes=everyone)
+    # a promoted node counts when it has joined the other managers
+    managers = [node for node in cluster.nodes if node["role"] == "manager" and node["reachability"]]
+    if len(managers) == 2:
+        names = ", ".join(sorted(cluster.host_name(node["id"]) for node in managers))
+        expected, cause = "1, 3 or 5 managers", "a majority of 2 managers is 2"
+        impact = "if one of them fails, the swarm cannot be changed"
+        fix = "Add a host to the group swarm_managers, or remove one, and run the playbook site"
+        finding = Finding("F40", "swarm", "managers", f"the swarm has 2 managers: {names}", expected, cause, impact, fix)
+        yield Case(finding, NODE)
+
+
+def _was_manager(host: HostState) -> bool:
+    """Return whether a host whose Engine is stopped is a manager, from the certificate of its node."""
+    certificate = (host.evidence.get("host") or {}).get("certificate") or {}
+    return certificate.get("role") == "manager"

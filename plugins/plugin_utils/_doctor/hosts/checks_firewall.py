@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks that closed ports are closed: the kernel has the rules that the last run has stored, and these are those of the inventory."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
+from ....module_utils._diagnosis.evidence.read_own_rules import OwnRules
+from ....module_utils._firewall.limits import is_enforced
+from ....module_utils._firewall.rules import guard
+from ....module_utils._firewall.rules.model import parse_published
+from ..._site.model.run import Run
+from ..findings.cases import RULES, Case
+from ..findings.model import HINT, NOT_CHECKED, Finding, Note, observed
+
+RUN_THE_ROLE = "the playbook `site` with `--tags firewall`, or the role firewall"
+
+
+def own_rules(host: HostState) -> OwnRules:
+    """Return this part of the evidence. It is empty in the evidence of older releases."""
+    found: OwnRules = host.evidence.get("own_rules") or {}
+    return found
+
+
+def check_firewall(cluster: Cluster, run: Run) -> Iterator[Case]:
+    """Compare each host with its variables. Raises SwarmError if the inventory is not valid."""
+    for host in cluster.active:
+        found = own_rules(host)
+        if "backends" not in found:
+            continue
+        options = run.site[host.name].options("firewall", "state", "persistent", "published", "block_others")
+        if options.get("state") == "absent" or options.get("persistent") is False:
+            continue
+        if found["lost"] or found["fallback"]:
+            yield Case(_lost(host.name, found), RULES, proven=True)
+        stored = parse_published(found["published"])
+        opened = [limit.subject for limit in parse_published(options.get("published") or ()) if not is_enforced(limit, stored)]
+        if found["backends"] and options.get("block_others", True) and not found["blocks_others"]:
+            opened.append("the ports of the swarm")
+        if opened:
+            yield Case(_open(host.name, opened), RULES, proven=True)
+
+
+def firewall_notes(cluster: Cluster) -> Iterator[Note]:
+    """Name the hosts whose rules were not read, and those whose guard does not run."""
+    for host in cluster.active:
+        found = own_rules(host)
+        if "error" in found:
+            yield Note(NOT_CHECKED, host.name, "firewall rules of the swarm", found["error"])
+        elif found.get("guard_stopped"):
+            text = f"it does not run, so a reload of the firewall can end the encryption. Run `systemctl enable --now {guard.NAME}`"
+            yield Note(HINT, host.name, guard.NAME, text)
+
+
+def _lost(host: str, found: OwnRules) -> Finding:
+    limited = [limit.subject for limit in parse_published(found["published"])]
+    impact = f"any client can reach {', '.join(['the ports of the swarm', *limited])}, unless another rule blocks it"
+    fix = f"Run {RUN_THE_ROLE}"
+    if found["fallback"]:
+        impact = f"{guard.NAME} keeps the ports of the swarm and the limited ports closed, but the zones of firewalld may not apply"
+    if "firewalld" in found["backends"]:
+        fix = f"Run `systemctl reload-or-restart firewalld` on this host. Then run {RUN_THE_ROLE}"
+    return Finding(
+        id="F190",
+        host=host,
+        subject="firewall rules of the swarm",
+        seen=f"the kernel lacks rules that the last run has created in {' and '.join(found['backends'])}",
+        expected="the rules in force are those that load at boot",
+        cause=observed("another program has removed them, or they did not load at boot"),
+        impact=impact,
+        fix=fix,
+    )
+
+
+def _open(host: str, ports: Sequence[str]) -> Finding:
+    return Finding(
+        id="F191",
+        host=host,
+        subject="limits of ports",
+        seen=f"the firewall admits clients that the inventory does not list: {', '.join(ports)}",
+        expected="the limits of swarm_published and firewall_block_others",
+        cause="the role firewall has not run on this host with the current inventory",
+        impact="these clients can connect",
+        fix=f"Run {RUN_THE_ROLE}",
+    )

@@ -1,0 +1,98 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks of docker_gwbridge, through which containers reach other networks, and of the number of ports that a bridge has."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
+from ..._hosts.uplink import DEFAULT_ROUTES, gwbridge_mtu_fix, uplink
+from ..findings.cases import BALANCER, INTERFACE, PORT, SIZE, TASKS, Case
+from ..findings.model import Finding, Repair, observed
+from ..findings.repairs import RESTART, RESTART_FIX, link_up, repair, text
+
+MAX_PORTS = 1000
+"""A Linux bridge has 1024 ports (BR_PORT_BITS in net/bridge/br_private.h)."""
+BROKEN = observed("the host cannot forward packets through the bridge")
+RECREATE = "Set `swarm_gwbridge` with another subnet, and run the playbook site with `--tags host -e host_gwbridge_replace=drained`"
+
+
+def _case(host: HostState, identity: str, seen: str, expected: str, cause: str, impact: str, change: Repair | None, fix: str = "") -> Case:
+    finding = Finding(identity, host.name, GWBRIDGE, seen, expected, cause, impact, text(change, fix), change)
+    if identity == "F08":
+        return Case(finding, SIZE, frozenset((host.name,)))
+    return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS)))
+
+
+def check_gwbridge(cluster: Cluster) -> Iterator[Case]:
+    """Check the state, the address, the MTU and the subnet of docker_gwbridge."""
+    impact = "containers do not reach other networks, ports that services publish do not answer, and new tasks can fail"
+    for host in cluster.active:
+        link, settings = host.links.get(GWBRIDGE), host.networks.get(GWBRIDGE)
+        if link is None:
+            yield _case(host, "F21", "the bridge is missing", "each node has it", BROKEN, impact, RESTART, RESTART_FIX)
+            continue
+        if not link["up"]:
+            yield _case(host, "F21", "the bridge is down", "it is up", BROKEN, impact, link_up(GWBRIDGE))
+        elif settings and any(settings["gateways"][:1]) and settings["gateways"][0] not in addresses_of(link):
+            address = f"{settings['gateways'][0]}/{settings['subnets'][0].rpartition('/')[2]}"
+            change = repair(("ip", "address", "add", address, "dev", GWBRIDGE))
+            yield _case(host, "F21", f"it does not have the address {address}", address, BROKEN, impact, change)
+        elif settings:
+            yield from _routes(host, settings["subnets"], impact)
+        yield from _surroundings(host, link["mtu"], settings["subnets"] if settings else ())
+
+
+def _routes(host: HostState, subnets: Sequence[str], impact: str) -> Iterator[Case]:
+    """Check the route of the host to its containers."""
+    listed = host.kernel["routes"]
+    for subnet in subnets:
+        if ":" in subnet or subnet in listed:
+            continue
+        change = repair(("ip", "route", "add", subnet, "dev", GWBRIDGE))
+        yield _case(host, "F21", f"the host has no route to its subnet {subnet}", "a route", BROKEN, impact, change)
+
+
+def _surroundings(host: HostState, mtu: int, subnets: Sequence[str]) -> Iterator[Case]:
+    """Check the interface and the routes to other networks."""
+    routes = (host.evidence.get("addresses") or {}).get("routes") or ()
+    outward = uplink(routes)
+    smaller = host.links[outward]["mtu"] if outward in host.links else mtu
+    if smaller < mtu:
+        seen, expected = f"its MTU is {mtu}, but {outward} has only {smaller}", f"{smaller} or less"
+        cause, impact = "Docker creates the bridge with an MTU of 1500", "large packets from containers to other networks can be lost"
+        yield _case(host, "F08", seen, expected, cause, impact, None, gwbridge_mtu_fix(smaller))
+    for route in routes:
+        subnet, interface = route["subnet"], route["interface"]
+        if interface != GWBRIDGE and subnet not in DEFAULT_ROUTES and any(overlap(subnet, own) for own in subnets):
+            seen, cause = (
+                f"its subnet {', '.join(subnets)} overlaps the route to {subnet} on {interface}",
+                "Docker checks the routes only when it creates the bridge",
+            )
+            impact = "containers or this host do not reach these addresses"
+            yield _case(host, "F20", seen, "a subnet that no route uses", cause, impact, None, RECREATE)
+
+
+def check_bridge_ports(cluster: Cluster) -> Iterator[Case]:
+    """Report bridges without a free port for another container."""
+    for host in cluster.active:
+        for namespace, links in (("", host.links), *((name, state["links"]) for name, state in host.namespaces.items())):
+            names = {link["index"]: name for name, link in links.items() if link["kind"] == "bridge"}
+            for bridge, count in Counter(link["master"] for link in links.values() if link["master"] in names).items():
+                if count >= MAX_PORTS:
+                    finding = Finding(
+                        id="F22",
+                        host=host.name,
+                        subject=f"bridge {names[bridge]}" + (f" in {namespace}" if namespace else ""),
+                        seen=f"{count} interfaces are connected to it",
+                        expected=f"fewer than {MAX_PORTS}, since a Linux bridge has 1024 ports",
+                        cause=f"each container needs a port, and the host runs {len(host.evidence['containers'])}",
+                        impact="new containers on this host do not start, or have no network",
+                        fix="Run fewer containers on this host: add a node, or set `placement.replicas_max_per_node`",
+                    )
+                    yield Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((TASKS,)))

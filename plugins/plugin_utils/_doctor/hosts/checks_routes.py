@@ -1,0 +1,255 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks of the way from each host to the other ones: routes, source addresses and neighbors."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from ....module_utils._cluster.membership.addresses import overlap
+from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, GWBRIDGE, Cluster, HostState, addresses_of
+from ..findings.cases import BALANCER, NAMES, NETWORK, TUNNEL, UNDERLAY, Case
+from ..findings.model import Finding, Repair, observed
+from ..findings.repairs import link_up, parameter, repair, text
+
+CAUSES = UNDERLAY | {TUNNEL}
+IPV4 = re.compile(r"(\d+\.){3}\d+(/\d+)?")
+REJECTS = re.compile(r"from \S+(?: to \S+)? (?:blackhole|unreachable|prohibit)")
+"""A rule that selects packets by their addresses alone."""
+STRICT, LOOSE = "1", "2"
+"""Values of rp_filter. The strict one drops packets whose replies would leave through another interface."""
+
+
+def _case(
+    host: HostState, other: HostState, identity: str, seen: str, expected: str, cause: str, fix: str, change: Repair | None, minor: bool
+) -> Case:
+    finding = Finding(
+        id=identity,
+        host=host.name,
+        subject=f"way to {other.name}",
+        seen=seen,
+        expected=expected,
+        cause=cause,
+        impact=f"packets from this host do not reach {other.name}",
+        fix=text(change, fix),
+        repair=change,
+    )
+    hosts = frozenset((host.name, other.name))
+    return Case(finding, NETWORK, hosts, causes=CAUSES, minor=minor)
+
+
+def check_host_interfaces(cluster: Cluster) -> Iterator[Case]:
+    """Report hosts whose interface to the other nodes is down."""
+    for host in cluster.active:
+        if _interface_is_up(host):
+            continue
+        change, impact = link_up(host.interface), "this host and the other nodes do not reach each other"
+        subject, cause = f"interface {host.interface}", observed("the interface with the address of the node is down")
+        finding = Finding(
+            "F105", host.name, subject, "it is down", "it is up", cause, impact, text(change, "Set it up"), change, outside_docker=True
+        )
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {NETWORK})
+
+
+def _interface_is_up(host: HostState) -> bool:
+    return not host.interface or bool(host.links[host.interface]["up"])
+
+
+def check_duplicate_addresses(cluster: Cluster) -> Iterator[Case]:
+    """Report hosts that also have the address of another node."""
+    for host in cluster.active:
+        own = _subnet(host, host.vtep)
+        for name, link in host.links.items():
+            for index, address in enumerate(link["addresses"]):
+                plain = address.partition("/")[0]
+                other = cluster.by_address.get(plain)
+                # docker0 or a card for NAT can have the same address on all hosts
+                if other is None or other is host or plain in (host.vtep, host.address) or not own or not overlap(plain, own):
+                    continue
+                # the kernel can delete later addresses of the same subnet together with the first one
+                subnet = str(ipaddress.ip_interface(address).network)
+                single = not any(overlap(later.partition("/")[0], subnet) for later in link["addresses"][index + 1 :])
+                delete, add = (("ip", "address", action, address, "dev", name) for action in ("del", "add"))
+                change = repair(delete, undo=(add,)) if single else None
+                seen, cause = f"{name} also has the address {plain} of {other.name}", observed("two hosts answer for one address")
+                impact, fix = f"packets for {other.name} reach this host", text(change, f"Delete {address} from {name}")
+                finding = Finding("F115", host.name, f"interface {name}", seen, "each address is on one host", cause, impact, fix, change)
+                scopes = (frozenset((host.name,)), frozenset((other.name,)))
+                yield Case(finding, NETWORK, frozenset((host.name, other.name)), causes=CAUSES | {NETWORK}, scopes=scopes)
+
+
+def check_duplicate_macs(cluster: Cluster) -> Iterator[Case]:
+    """Report hosts of the same subnet with the same MAC address."""
+    known: dict[tuple[str, str], HostState] = {}
+    for host in cluster.active:
+        mac, subnet = str((host.links.get(host.interface) or {"mac": ""})["mac"]), _subnet(host, host.vtep)
+        other = known.setdefault((subnet, mac), host)
+        if not mac or not subnet or other is host:
+            continue
+        finding = Finding(
+            id="F115",
+            host=host.name,
+            subject=f"interface {host.interface}",
+            seen=f"its MAC address {mac} is also the one of {other.name}",
+            expected="each interface has its own MAC address",
+            cause=observed("a switch cannot tell the two hosts apart"),
+            impact=f"packets for this host and for {other.name} reach one of them at random",
+            fix="Give this machine its own MAC address, in its configuration or in that of its hypervisor",
+        )
+        scopes = (frozenset((host.name,)), frozenset((other.name,)))
+        yield Case(finding, NETWORK, frozenset((host.name, other.name)), causes=CAUSES | {NETWORK}, scopes=scopes)
+
+
+def check_rules(cluster: Cluster) -> Iterator[Case]:
+    """Report rules for routing that reject the packets of containers or nodes. The comparison of nodes shows all others."""
+    addresses = [f"{address}/32" for address in cluster.by_address if ":" not in address]
+    for host in cluster.active:
+        bridge_subnets = (host.networks.get(GWBRIDGE) or {"subnets": ()})["subnets"]
+        own = [subnet for subnet in bridge_subnets if ":" not in subnet] + addresses
+        for rule in filter(REJECTS.fullmatch, host.kernel.get("rules") or ()):
+            subnets = [word if "/" in word else f"{word}/32" for word in rule.split() if IPV4.fullmatch(word)]
+            if subnets and all(any(overlap(subnet, used) for used in own) for subnet in subnets):
+                seen, expected = f"the host has the rule `{rule}`", "no rule for the packets of the swarm"
+                impact, fix = "packets of this host or of its containers are lost", f"If this is not intended, run `ip rule del {rule}`"
+                finding = Finding("F13", host.name, "rules for routing", seen, expected, "the rule rejects these packets", impact, fix)
+                yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES)
+
+
+def check_default_routes(cluster: Cluster) -> Iterator[Case]:
+    """Report hosts without a default route, although most others have one."""
+    known = [host for host in cluster.active if host.evidence.get("addresses") and _interface_is_up(host)]
+    without = [host for host in known if all(route["subnet"] != "0.0.0.0/0" for route in host.evidence["addresses"]["routes"])]
+    subnets = {host.name: _subnet(host, host.vtep) for host in known}
+    yield from _silent_gateways(known)
+    hosts, missing = Counter(subnets.values()), Counter(subnets[host.name] for host in without)
+    for host in without:
+        # hosts of an internal subnet can have none on purpose
+        if 2 * missing[subnets[host.name]] >= hosts[subnets[host.name]]:
+            continue
+        seen, impact = "the host has none", "its containers and published ports do not reach other networks"
+        cause = observed("no route leads to other networks")
+        fix = "Run `ip route add default via GATEWAY`, and correct the network configuration of the host"
+        finding = Finding("F13", host.name, "default route", seen, "one, as on the other hosts", cause, impact, fix)
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
+
+
+def _silent_gateways(hosts: Sequence[HostState]) -> Iterator[Case]:
+    """Report default routes to a gateway that is not there. If no host has one that answers, the network is isolated on purpose."""
+    if not any(host.evidence.get("gateway_answers") for host in hosts):
+        return
+    for host in hosts:
+        if host.evidence.get("gateway_answers") is not False:
+            continue
+        seen, cause = f"it leads to {host.kernel['routes'].get(DEFAULT_ROUTE)}", "this gateway does not answer ARP requests"
+        impact = "its containers and published ports do not reach other networks"
+        fix = "Start the gateway, or correct the default route in the network configuration of the host"
+        finding = Finding("F13", host.name, "default route", seen, "a gateway that answers", cause, impact, fix)
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((NAMES,)))
+
+
+def check_routes(cluster: Cluster) -> Iterator[Case]:
+    """Check how each host sends packets to the other ones. Most differences can be correct, and count only if packets are lost."""
+    for host in cluster.active:
+        if not _interface_is_up(host):
+            continue
+        for address, found in (host.evidence.get("reach") or {}).items():
+            other = cluster.by_address.get(address)
+            if other is None or other is host:
+                continue
+            if found["error"]:
+                seen, cause = (
+                    f"the kernel has no route to {address}: {found['error']}",
+                    "the routes and rules of this host lead nowhere for this address",
+                )
+                fix = f"Run `ip route get {address}` and `ip route`, and correct the routes of this host"
+                yield _case(host, other, "F13", seen, "a route through the network between the hosts", cause, fix, None, minor=False)
+            # with a wrong MAC address, nothing passes
+            yield from _neighbor(host, other, address) if found.get("7946/tcp") else ()
+            if address == other.vtep and found["source"] not in ("", host.vtep):
+                seen, cause = f"packets to {address} leave with the source address {found['source']}", "the routes prefer another interface"
+                fix = f"Add a route to {address} with the source address {host.vtep}, and set `rp_filter` to 2 in host_rp_filter"
+                yield _case(host, other, "F13", seen, f"{host.vtep}, the data-path address of this node", cause, fix, None, minor=True)
+
+
+def _neighbor(host: HostState, other: HostState, address: str) -> Iterator[Case]:
+    """Check the MAC address that the host uses for another one. Behind a router, it is the one of the router."""
+    neighbors = host.kernel.get("neighbors") or {}
+    used = neighbors.get(address)
+    own = {link["mac"] for link in other.links.values()}
+    # in some clouds, one router answers for all addresses (proxy ARP)
+    if not used or used in own or list(neighbors.values()).count(used) == len(neighbors) > 1:
+        return
+    change = repair(("ip", "neighbor", "del", address, "dev", host.interface)) if host.interface else None
+    cause = observed("the packets go to a MAC address that the other host does not have")
+    expected = next(
+        (link["mac"] for link in other.links.values() if any(prefixed.startswith(f"{address}/") for prefixed in link["addresses"])), ""
+    )
+    yield _case(
+        host, other, "F115", f"{address} has the MAC address {used}", expected, cause, f"Delete the neighbor {address}", change, minor=True
+    )
+
+
+def check_advertised_addresses(cluster: Cluster) -> Iterator[Case]:
+    """Report nodes that advertise an address in another subnet than the other nodes, although they have one in the same subnet.
+
+    That can work, so it counts only if packets are lost.
+    """
+    subnets = {host.name: _subnet(host, host.vtep) for host in cluster.active}
+    usual, count = Counter(subnets.values()).most_common(1)[0] if subnets else ("", 0)
+    if not usual or 2 * count <= len(subnets):
+        return
+    for host in cluster.active:
+        own = next((address for link in host.links.values() for address in addresses_of(link) if _subnet(host, address) == usual), "")
+        if subnets[host.name] in ("", usual) or not own:
+            continue
+        variable = "swarm_address" if host.vtep == host.address else "swarm_data_path_addr"
+        finding = Finding(
+            id="F10",
+            host=host.name,
+            subject="address of the node",
+            seen=f"this node uses {host.vtep}, but the other nodes use addresses in {usual}",
+            expected=own,
+            cause="the node joined with the address of another interface",
+            impact="nodes drop container traffic that does not come from the data-path address of its sender",
+            fix=f"Set `{variable}: {own}` for this host, and run the playbook readdress",
+        )
+        # such a node can lack its ingress sandbox, also after a restart of Docker (seen with Engine 26.1)
+        yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES | {BALANCER}, minor=True)
+
+
+def _subnet(host: HostState, address: str) -> str:
+    """Return the subnet of an address on an interface of the host."""
+    found = (prefixed for link in host.links.values() for prefixed in link["addresses"] if prefixed.startswith(f"{address}/"))
+    return next((str(ipaddress.ip_interface(prefixed).network) for prefixed in found), "")
+
+
+def check_filters(cluster: Cluster) -> Iterator[Case]:
+    """Report hosts that drop packets which arrive on another interface than the replies would take.
+
+    This counts only if packets are lost.
+    """
+    for host in cluster.active:
+        found = host.kernel.get("parameters") or {}
+        strict = [key for key, value in found.items() if key.endswith("/rp_filter") and value == STRICT]
+        drops = host.kernel.get("reverse_path_drops")
+        cards = [link for link in host.links.values() if link["kind"] not in ("veth", "bridge") and link["addresses"]]
+        # lo is one of them
+        if strict and drops and len(cards) > 2:
+            change = parameter(strict[0], LOOSE, STRICT)
+            finding = Finding(
+                id="F13",
+                host=host.name,
+                subject=strict[0].replace("/", "."),
+                seen=f"{STRICT}, and it has dropped {drops} packets during the diagnosis",
+                expected=f"{LOOSE} on hosts with several interfaces",
+                cause="packets arrive on another interface than the replies would take, so the kernel drops them",
+                impact="other nodes do not reach this host",
+                fix=text(change, "") + ". Set `host_rp_filter: 2` to keep it",
+                repair=change,
+            )
+            yield Case(finding, NETWORK, frozenset((host.name,)), causes=CAUSES, minor=True)

@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The checks of `swarm_checks` and of labels. One that fails is a symptom, which other findings can explain."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+
+from ....module_utils._base.core.table import Document, Json
+from ....module_utils._diagnosis.evidence.cluster import Cluster
+from ....module_utils._services.http_checks.answers import BLOCKED, FAILED, PASSED, UNSENT, Answer, describe
+from ....module_utils._services.http_checks.certificates import expires_soon, first_to_expire, time_left
+from ..findings.cases import CHECK, Case
+from ..findings.model import CERTIFICATE, FAILED_CHECK, NOT_CHECKED, UNKNOWN, Finding, Note
+
+
+def check_answers(cluster: Cluster, answers: Sequence[Answer]) -> Iterator[Case]:
+    """Return one case for each service and each URL whose check fails."""
+    failures: dict[str, list[Answer]] = {}
+    for answer in answers:
+        if answer.state == FAILED:
+            subject = f"service {answer.service}" if answer.service else answer.name
+            failures.setdefault(subject, []).append(answer)
+    for subject, failed in failures.items():
+        service = failed[0].service
+        fix = "Check the name, the certificate and the proxy of this URL, and the logs of its service"
+        if service:
+            fix = f"Read `docker service logs {service}`"
+        fix += ". If there are other findings, repair them first"
+        impact = "clients do not get the answer that the check expects"
+        finding = Finding(FAILED_CHECK, "swarm", subject, "; ".join(describe(failed)), "", UNKNOWN, impact, fix)
+        tasks = cluster.running(service) if service in cluster.tasks_of else []
+        hosts = frozenset(cluster.host_name(task["node"]) for task in tasks)
+        running_for = max((task["age"] for task in tasks), default=math.inf)
+        yield Case(finding, CHECK, suspects=hosts, services=frozenset({service} - {""}), running_for=running_for)
+
+
+def check_certificates(answers: Sequence[Answer]) -> Iterator[Case]:
+    """Return one case for each check whose certificate should have been renewed."""
+    for name, answer in sorted(first_to_expire(answers).items()):
+        if expires_soon(answer):
+            impact = "clients refuse a certificate that has expired"
+            fix = "Renew the certificate. With Let's Encrypt, read the log of the proxy, and check the DNS record and port 80"
+            yield Case(Finding(CERTIFICATE, "swarm", name, f"its certificate {time_left(answer)}", "", UNKNOWN, impact, fix), CHECK)
+
+
+def checks_to_repeat(cluster: Cluster, of_inventory: Sequence[Document], answers: Sequence[Answer]) -> list[Json]:
+    """Return the checks of the services that have failed one, each with the port of the containers."""
+    failing = {answer.service for answer in answers if answer.state == FAILED}
+    checks = []
+    for service in cluster.services:
+        if service["name"] not in failing:
+            continue
+        targets = {port["published"]: port["target"] for port in service["ports"] if port["protocol"] == "tcp"}
+        for check in (*of_inventory, *service.get("checks", ())):
+            if check["service"] == service["name"]:
+                checks.append({**check, "port": targets.get(check["port"], check["port"])})
+    return checks
+
+
+def untested_checks(answers: Sequence[Answer]) -> Iterator[Note]:
+    """Name the checks that have not reached their application."""
+    for line in describe(answer for answer in answers if answer.state in (BLOCKED, UNSENT)):
+        yield Note(NOT_CHECKED, "swarm", "checks", line)
+
+
+def sent_checks(answers: Sequence[Answer]) -> int:
+    """Count the checks that have a result."""
+    return len({answer.name for answer in answers if answer.state in (PASSED, FAILED)})
+
+
+def working_services(answers: Sequence[Answer]) -> set[str]:
+    """Return the services that have passed a check, and failed none."""
+    passed = {answer.service for answer in answers if answer.state == PASSED}
+    return passed - {answer.service for answer in answers if answer.state == FAILED}

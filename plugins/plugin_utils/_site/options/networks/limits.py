@@ -1,0 +1,179 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A port of swarm_published gets its limit on each node before a service publishes it, also in a run without the role firewall.
+
+The run asks all nodes first, and changes none unless each one can get its limits.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, TypedDict
+
+from .....module_utils._base.core.errors import InvalidOption, sentence
+from .....module_utils._base.core.table import Json
+from .....module_utils._firewall.limits import is_enforced, limit_of
+from .....module_utils._firewall.rules.model import Published, parse_published
+from .....module_utils._networks.definitions.address_plan import list_names
+from .....module_utils._services.spec.ports import Port
+from ...._runtime.messages import with_variables
+from ...model.run import Run
+from ...model.variables import Variables
+from .ports import requested_ports
+
+CHECKED = "__firewall_limits"
+"""The result of the task that asks the nodes."""
+RUN_THE_ROLE = "the playbook site with `--tags firewall`, or the role firewall, as root on all nodes"
+WAY_AROUND = "To continue without the limit, add `--skip-tags firewall`."
+
+
+class Request(TypedDict):
+    """The `limits` that a `host` needs. The run `opens` those of them whose port the swarm does not publish yet."""
+
+    host: str
+    limits: list[Json]
+    opens: list[str]
+
+
+def _mistakes(own: Variables) -> list[str]:
+    try:
+        problems = own.problems_of("firewall_published")
+        if not problems:
+            parse_published(own.firewall_published or ())
+    except InvalidOption as error:
+        return [with_variables(str(error), own.source)]
+    return problems
+
+
+def requested_limits(own: Variables) -> Sequence[Published]:
+    """Return the limits that the inventory has for a host. A mistake in them stops only a run that opens a port."""
+    if not own.source("firewall_published") or own.firewall_state == "absent" or _mistakes(own):
+        return ()
+    return parse_published(own.firewall_published or ())
+
+
+def limits_for(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
+    """Return the limits that apply to any of these ports."""
+    return [limit for limit in limits if any(limit_of([limit], port.published, port.protocol) for port in ports)]
+
+
+def _is_role(run: Run) -> bool:
+    return not run.selection and ("services" in run.roles or "stacks" in run.roles)
+
+
+def _hosts_without_role(run: Run, manager: str) -> list[str]:
+    """Return the nodes on which the run publishes ports without running the role firewall first."""
+    if "firewall" in run.skipped_tags:
+        return []
+    if run.selection or _is_role(run):
+        return list(run.site.groups.hosts or run.targeted)
+    if manager not in run.targeted or not (run.selects("services") or run.selects("stacks")):
+        return []
+    covered = set(run.targeted) if run.selects("firewall") else set()
+    return [name for name in run.site.groups.hosts if name not in covered]
+
+
+def _is_outdated(run: Run, manager: str, ports: Sequence[Port]) -> bool:
+    """Return whether the manager can lack a limit of these ports."""
+    own = run.site[manager]
+    needed = limits_for(requested_limits(own), ports)
+    reported = run.info_of(manager).get("_limits")
+    # an earlier role of the play can have changed the rules since the report
+    if reported is None or own.result("firewall_result").get("changed"):
+        return bool(needed) and _is_role(run)
+    current = parse_published(reported)
+    return not all(is_enforced(limit, current) for limit in needed)
+
+
+def limit_requests(run: Run, manager: str) -> list[Request]:
+    """Return what to ask of each node. Empty if no limited port is new, and the live `manager` lacks no limit."""
+    published = run.info_of(manager).get("_published") if manager else None
+    hosts = _hosts_without_role(run, manager)
+    if published is None or not hosts:
+        return []
+    requested = requested_ports(run.site[manager])
+    ports = list(requested.values())
+    new = [port for name, port in requested.items() if name not in published]
+    is_outdated = bool(ports) and _is_outdated(run, manager, ports)
+    if not new and not is_outdated:
+        return []
+    requests = []
+    # The next run judges by the manager, so it comes last.
+    for host in sorted(hosts, key=lambda name: name == manager):
+        limits = limits_for(requested_limits(run.site[host]), ports)
+        opens = [limit.subject for limit in limits_for(limits, new)]
+        if opens or (limits and is_outdated) or (new and _mistakes(run.site[host])):
+            requests.append(Request(host=host, limits=[limit.shown() for limit in limits], opens=opens))
+    return requests
+
+
+def limit_options(run: Run) -> Json | None:
+    """Return the options of the module firewall. A host that has rules keeps its role and its peers."""
+    request: Request = run.variable("firewall_request")
+    is_planned = run.own.raw.get("ansible_check_mode") and run.own.result("firewall_result").get("changed")
+    if is_planned or not request["limits"]:
+        return None
+    peers = [*(run.own.firewall_peers or run.hosts.peers), *run.hosts.node_addresses]
+    given = run.own.options("firewall", "backend", "persistent", "confirm_within")
+    return {**given, "role": "edge", "peers": peers, "published": request["limits"], "_only_limits": True}
+
+
+def after_check(_run: Run, result: Json) -> Json:
+    """Keep the error of a node for the verdict, which names all nodes at once."""
+    if not result.get("failed"):
+        return {**result, "changed": False, "diff": []}
+    error = str(result.get("module_stderr") or result.get("msg")).strip()
+    return {"changed": False, "_lacks": result.get("_lacks"), "_error": error}
+
+
+def _obstacle(run: Run, answer: Mapping[str, Any]) -> str:
+    """Return why the run cannot set the limits on a node."""
+    if answer.get("unreachable"):
+        return "the host is unreachable"
+    if answer.get("failed"):
+        return str(answer.get("msg"))
+    host = answer["firewall_request"]["host"]
+    may_change = run.own_play.allows(host) if run.own_play else host in run.targeted
+    if answer.get("_lacks") and not may_change:
+        return "--limit excludes the host"
+    return str(answer.get("_error") or "")
+
+
+def verdict(run: Run) -> Json:
+    """Return the `requests` to apply, their `steps` for the plan, and the problems and warnings."""
+    answers = run.result(CHECKED).get("results", ()) if run.hosts.limits else ()
+    read = [answer for answer in answers if answer.get("_lacks") is not None]
+    lacked = {subject for answer in read for subject in answer["_lacks"]}
+    requests = []
+    steps: dict[str, list[str]] = {}
+    problems: dict[str, list[str]] = {}
+    warnings: dict[str, list[str]] = {}
+    for answer in answers:
+        request: Request = answer["firewall_request"]
+        limits = {limit.subject: limit for limit in parse_published(request["limits"])}
+        lacks = answer.get("_lacks")
+        obstacle = _obstacle(run, answer)
+        if obstacle:
+            # A node that does not answer probably has the limits that all others have.
+            missing = lacks or (lacked if read else limits)
+            messages = problems if set(request["opens"]).intersection(missing) else warnings
+            text = f"swarm_published limits {list_names(lacks or list(limits))}, but this run cannot set the limit: {obstacle}"
+            messages.setdefault(sentence(text, capital=False), []).append(request["host"])
+        elif lacks:
+            requests.append(request)
+            for subject in lacks:
+                clients = ", ".join(limits[subject].shown()["sources"]) or "the host itself"
+                steps.setdefault(f"limit {subject} to {clients}", []).append(request["host"])
+    mistakes = [text for request in run.hosts.limits for text in _mistakes(run.site[request["host"]])]
+    return {
+        "requests": requests,
+        "steps": [f"{text} on {list_names(sorted(hosts))}" for text, hosts in steps.items()],
+        "problems": mistakes + _messages(problems, f"First run {RUN_THE_ROLE}. {WAY_AROUND}"),
+        "warnings": _messages(warnings, f"Run {RUN_THE_ROLE}."),
+    }
+
+
+def _messages(hosts_by_text: Mapping[str, Sequence[str]], fix: str) -> list[str]:
+    return [f"{list_names(sorted(hosts))}: {text} {fix}" for text, hosts in hosts_by_text.items()]

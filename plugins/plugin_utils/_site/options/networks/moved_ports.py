@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What happens to the limit of a port when a service moves to another port."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from .....module_utils._base.core.plan import planned
+from .....module_utils._base.core.table import Document, Json
+from .....module_utils._firewall.limits import is_enforced, limit_of
+from .....module_utils._firewall.rules.model import parse_published
+from .....module_utils._services.spec.ports import Port, parse_ports
+from ...model.run import Run
+from ..hosts.hosts import firewall
+from .limits import RUN_THE_ROLE, WAY_AROUND, limits_for, requested_limits, verdict
+
+HOST_PLAN = "site_host_plan"
+REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
+
+
+class Move(NamedTuple):
+    """The ports that a plan takes from a service, and those that it adds."""
+
+    service: str
+    closed: list[Port]
+    opened: list[Port]
+
+
+def _ports(service: Document) -> dict[tuple[int, str], Port]:
+    return {(port.published, port.protocol): port for port in parse_ports(service.get("publish") or ())}
+
+
+def _moves(plans: Mapping[str, Json]) -> Iterator[Move]:
+    diffs = [diff for plan in plans.values() if plan.get("phase") in ("services", "stacks") for diff in plan.get("diff", ())]
+    for diff in diffs:
+        for name, service in diff.get("before", {}).items():
+            before = _ports(service)
+            after = _ports(diff["after"].get(name, {}))
+            closed = [port for key, port in before.items() if key not in after]
+            opened = [port for key, port in after.items() if key not in before]
+            yield Move(name, closed, opened)
+
+
+def _unlimited(run: Run, move: Move, is_rollback: bool) -> Iterator[str]:
+    """Yield a message for each new port that would lack its limit."""
+    requested = requested_limits(run.site[run.hosts.manager])
+    reported = run.info_of(run.hosts.manager).get("_limits")
+    current = requested if reported is None else parse_published(reported)
+    left = limits_for([*current, *requested], move.closed)
+    for port in move.opened:
+        name = f"{port.published}/{port.protocol}" if port.published else "a port that Docker chooses"
+        limit = limit_of(requested, port.published, port.protocol)
+        if limit and is_rollback and not is_enforced(limit, current):
+            yield f"service {move.service}: it returns to {name}, whose limit in swarm_published is not set. First run {RUN_THE_ROLE}."
+        elif left and not limit and not limit_of(current, port.published, port.protocol):
+            yield (
+                f"service {move.service}: it moves from the limited port {left[0].subject} to {name}, which any client can reach. "
+                f"Add this port to swarm_published, and run {RUN_THE_ROLE}."
+            )
+
+
+def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
+    """Add the missing limits to the plans of the manager. Return the problems and warnings."""
+    of_manager = plans.get(run.hosts.manager)
+    if of_manager is None or "firewall" in run.skipped_tags:
+        return {}
+    found = verdict(run)
+    if found["steps"]:
+        of_manager["limits"] = planned([("update", step) for step in found["steps"]])
+    is_rollback = "action" in run.selection
+    messages: list[str] = []
+    for move in _moves(of_manager):
+        if move.opened:
+            messages += _unlimited(run, move, is_rollback)
+    # The user has written the ports of a deploy, but not those of a rollback.
+    if is_rollback:
+        found["problems"] += [f"{message} {WAY_AROUND}" for message in messages]
+    else:
+        found["warnings"] += messages
+    return found
+
+
+def old_limits(run: Run, host: str) -> list[Json]:
+    """Return the limits that the plan of `site` removes from a host, and whose ports it closes."""
+    plan = run.site[host].result(HOST_PLAN).get("plans", {}).get("firewall", {})
+    removed = parse_published(plan.get("results", {}).get("_removed_limits", ()))
+    if not removed or not run.hosts.manager:
+        return []
+    moves = _moves(run.site[run.hosts.manager].result(HOST_PLAN).get("plans", {}))
+    closed = [port for move in moves for port in move.closed]
+    return [limit.shown() for limit in limits_for(removed, closed)]
+
+
+def firewall_with_old_limits(run: Run) -> Json:
+    """Return the options of the module firewall. In `site`, a port keeps its limit until its service has left it."""
+    options = firewall(run)
+    if run.in_site and "published" in options and run.variable("site_phase") != REMOVES_LATER:
+        options["published"] = [*options["published"], *old_limits(run, run.host)]
+    return options

@@ -1,0 +1,61 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The ports that the inventory publishes, compared with what the hosts have reported before the run."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import asdict
+from typing import Any
+
+from .....module_utils._base.core.table import Json, Unfit
+from .....module_utils._services.spec.listeners import Listeners
+from .....module_utils._services.spec.ports import Port, parse_ports
+from ...model.run import Run
+from ...model.variables import Variables
+from .networks import present
+
+
+def requested_ports(own: Variables) -> dict[str, Port]:
+    """Return the fixed ports of all services and stacks, by names such as "80/tcp"."""
+    ports: list[Port] = []
+    for service in present([*own.services_list, *own.stack_services]):
+        # the plan of the services reports a port that is not valid
+        with suppress(Unfit, KeyError):
+            ports += parse_ports(service.get("publish") or ())
+    return {f"{port.published}/{port.protocol}": port for port in ports if port.published}
+
+
+def new_ports(own: Variables, info: Mapping[str, Any]) -> list[Port]:
+    """Return the requested ports that the swarm does not publish yet. `info` is the report of its manager."""
+    published = info.get("_published", {})
+    return [port for name, port in requested_ports(own).items() if published.get(name) != port.mode]
+
+
+def listeners_option(run: Run) -> Json:
+    """Return the option of the modules services and stacks that has what listens on each host."""
+    if not any("_listeners" in run.info_of(name) for name in run.names):
+        return {}
+    return {"_listeners": [asdict(_listeners(run, name)) for name in run.names]}
+
+
+def _listeners(run: Run, name: str) -> Listeners:
+    info = run.info_of(name)
+    membership = info.get("membership", {})
+    found = info.get("_listeners") or {"ssh": [f"{run.site[name].text('ansible_port') or 22}/tcp"], "unread": True}
+    if run.own_play and run.live_manager:
+        # Docker listens on the ports of services, and an earlier role can have removed one since the hosts were read
+        published = run.info_of(run.live_manager).get("_published", {})
+        programs = {port: program for port, program in found.get("programs", {}).items() if port not in published}
+        found = {**found, "programs": programs}
+    manager = name in run.site.groups.managers or membership.get("role") == "manager"
+    # in the plan, a host that joins has its name in place of an ID
+    return Listeners(name, membership.get("node_id") or name, manager, run.hosts.data_path_port, **found)
+
+
+def udp_flows(run: Run) -> Json | None:
+    """Return the options of the module that clears stale conntrack entries for the new UDP ports of the routing mesh."""
+    return {"ports": run.hosts.new_udp_ports} if run.hosts.new_udp_ports and not run.check_mode else None

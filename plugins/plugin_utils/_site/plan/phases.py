@@ -1,0 +1,234 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The phases of `site` in their order. The plan walks this table, and the run walks the phases that have steps."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+
+from ....module_utils._base.core.table import Json
+from ..deploy import one_manager
+from ..deploy.shared_run import with_shared
+from ..model.run import Run
+from ..options import earlier_roles
+from ..options.data import volume_backups, volume_users, volumes, waiting_data
+from ..options.hosts import cluster, floating, hosts
+from ..options.networks import access, ingress, limits, moved_ports, network_test, networks, ports
+from ..options.services import containers, jobs, role_timers, services, waits
+from ..options.services.failed_checks import with_unchecked
+from . import compare
+
+
+@dataclass(frozen=True)
+class Task:
+    """What a task with the option `_phase` does.
+
+    `options` returns those of its module, or None if there is nothing to do. `problems` refuses it before the module runs. `after` adds to
+    the result what the next tasks need. A task for the whole `swarm` runs on one manager, with the `variables` of this manager.
+    """
+
+    options: Callable[[Run], Json | None]
+    problems: Callable[[Run], Sequence[str]] = lambda _run: ()
+    after: Callable[[Run, Json], Json] = lambda _run, result: result
+    swarm: bool = False
+    variables: tuple[str, ...] = ()
+    reads: bool = False
+    """A task that only reads continues with the valid variables. The plan reports the others later, all at once."""
+
+
+def _swarm(
+    options: Callable[[Run], Json | None],
+    *variables: str,
+    encrypted: Callable[..., list[Json]] = lambda _own: [],
+    refused: Callable[[Run], list[str]] = lambda _run: [],
+) -> Task:
+    def problems(run: Run) -> list[str]:
+        return [*networks.encryption_problems(run, encrypted(run.own)), *refused(run)]
+
+    return Task(options, problems, swarm=True, variables=variables)
+
+
+TASKS = {
+    "read": Task(compare.read_options, reads=True),
+    "preflight_host": Task(hosts.preflight_host, lambda run: run.hosts.address_problems, reads=True),
+    "preflight": Task(hosts.preflight),
+    "engine": Task(hosts.engine),
+    "host": Task(hosts.kernel, hosts.kernel_problems),
+    "gwbridge": Task(hosts.gwbridge, after=hosts.after_gwbridge),
+    "drained_gwbridge": Task(hosts.drained_gwbridge),
+    "firewall": Task(moved_ports.firewall_with_old_limits, hosts.firewall_problems, hosts.after_firewall),
+    "read_limits": Task(limits.limit_options, after=limits.after_check, reads=True),
+    "limits": Task(limits.limit_options),
+    "docker_rules": Task(hosts.docker_rules, after=hosts.after_docker_rules),
+    "image_references": Task(services.image_references, reads=True),
+    "images": Task(services.images),
+    "load_images": Task(services.load_images),
+    "waiting_data": Task(waiting_data.read_options, reads=True),
+    "unlock": Task(cluster.unlock),
+    "cluster": Task(cluster.swarm, after=cluster.after_swarm, swarm=True, variables=("cluster_settings", "cluster_signing_ca_key")),
+    "join_managers": Task(cluster.join("manager")),
+    "join_workers": Task(cluster.join("worker")),
+    "floating": Task(floating.addresses, floating.problems),
+    "floating_firewall": Task(floating.edge_firewall, floating.edge_problems),
+    "floating_state": Task(floating.state),
+    "nodes": Task(cluster.nodes),
+    "last_demotion": Task(cluster.last_demotion),
+    "ingress": _swarm(ingress.network, "ingress_network", encrypted=networks.requested_ingress),
+    "start_bypass": Task(ingress.start_bypass),
+    "remove_bypass": Task(ingress.remove_bypass),
+    "local_networks": Task(networks.local_networks),
+    "networks": replace(
+        _swarm(one_manager.swarm_networks, "networks_list", encrypted=lambda own: own.networks_list), after=networks.after_networks
+    ),
+    "network_test": Task(network_test.node_options),
+    "discard_network": Task(network_test.options),
+    "udp_flows": Task(ports.udp_flows),
+    "move_containers": Task(networks.move_containers),
+    "absent_local_networks": Task(networks.absent_local_networks),
+    "absent_networks": _swarm(networks.absent_networks),
+    **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
+    "services": _swarm(
+        with_shared(waits.without_waits("services", services.services)),
+        "services_list",
+        "services_registries",
+        refused=access.service_problems,
+    ),
+    "await_services": _swarm(waits.await_services),
+    "await_stacks": _swarm(waits.await_stacks),
+    **{f"old_{kind}": _swarm(services.old_contents(kind)) for kind in services.USERS},
+    **{f"absent_{kind}": _swarm(services.absent_contents(kind)) for kind in services.USERS},
+    "stacks": _swarm(
+        waits.without_waits("stacks", volume_backups.stacks),
+        "stacks_list",
+        encrypted=networks.stack_networks,
+        refused=access.stack_problems,
+    ),
+    "swarm_containers": Task(networks.swarm_containers, reads=True),
+    "volumes": Task(volumes.volumes),
+    "volume_users": Task(volume_users.swarm_services, reads=True),
+    "absent_volumes": Task(volumes.absent_volumes),
+    "job_timers": Task(jobs.timers),
+    "role_timers": Task(role_timers.timers),
+    "volume_backups": Task(volume_backups.timers),
+    "first_start": _swarm(volume_backups.first_start, refused=volume_backups.first_start_problems),
+    **{f"awaiting_{kind}": _swarm(volume_backups.stack_objects(kind)) for kind in ("networks", *services.USERS)},
+    "awaiting_services": _swarm(volume_backups.awaiting_services),
+    "restored_start": _swarm(volume_backups.restored_start),
+    "data_step": Task(volume_backups.data_step),
+    "containers": Task(containers.before_services, containers.problems),
+    "stack_containers": Task(containers.after_stacks),
+    "attachments": Task(networks.attachments, access.attachment_problems),
+}
+TASKS.update({name: replace(TASKS[name], after=with_unchecked) for name in ("services", "stacks")})
+
+
+def _in_check_mode(name: str, task: Task) -> Task:
+    """Return a task that records its planned changes for later roles, and that reads those of the earlier ones."""
+    return replace(
+        task,
+        options=lambda run: earlier_roles.with_planned(run, name, task.options(run)),
+        after=lambda run, result: earlier_roles.recorded(run, name, task.after(run, result)),
+    )
+
+
+TASKS.update({name: _in_check_mode(name, TASKS[name]) for name in earlier_roles.TASKS})
+
+
+@dataclass(frozen=True)
+class Phase:
+    """One row of the table. `module` plans it with the options of the task of the same name; without one, the controller does, or none.
+
+    The run includes the file `tasks` of the `role` if the phase has steps. It also does so if a phase that it `follows` has steps, unless
+    the plan has left it out. The changes of a phase on the `manager` belong to the whole swarm. A phase is also selected with the roles
+    that it is `needed_by`. A new swarm has nothing to replace, so the file `first_tasks` is enough for it.
+    """
+
+    name: str
+    role: str
+    tasks: str
+    module: str = ""
+    manager: bool = False
+    follows: tuple[str, ...] = ()
+    tags: tuple[str, ...] = ()
+    needed_by: tuple[str, ...] = ()
+    first_tasks: str = ""
+
+
+DEMOTE = "demote"
+"""In place of a phase, others can follow the steps with this action."""
+IMAGE_TAGS = ("images", "services", "stacks")
+PHASES = (
+    Phase("engine", "engine", "main", "daemon_config"),
+    Phase("host", "host", "kernel", "host"),
+    Phase("gwbridge", "host", "gwbridge", "gwbridge"),
+    Phase("read_again", "live_manager", "main", follows=("engine", "gwbridge")),
+    Phase("firewall", "firewall", "apply", "firewall"),
+    Phase("limits", "firewall", "limits", manager=True, tags=("services", "stacks")),
+    # the live manager can have failed in these phases
+    Phase("choose_again", "live_manager", "view", follows=("host", "firewall")),
+    Phase("images", "images", "apply", "images", tags=IMAGE_TAGS),
+    # without a live manager, the plan does not know the images
+    Phase("first_images", "images", "again", follows=("engine", "cluster", "membership"), tags=IMAGE_TAGS),
+    Phase("cluster", "cluster", "apply", "cluster", manager=True),
+    Phase("membership", "cluster", "apply"),
+    # an address leaves a node before its drain
+    Phase("floating", "floating", "apply", "_floating", needed_by=("nodes",)),
+    Phase("nodes", "nodes", "apply", "nodes", manager=True),
+    Phase("last_demotion", "nodes", "apply"),
+    Phase("demoted", "nodes", "demoted", follows=(DEMOTE,)),
+    Phase("demoted_firewall", "firewall", "demoted", follows=(DEMOTE,), tags=("nodes",)),
+    # new labels or roles can let a node run other services
+    Phase("moved_images", "images", "again", follows=("nodes", "last_demotion"), tags=IMAGE_TAGS),
+    Phase("ingress", "ingress", "ingress", "ingress_network", manager=True),
+    # the plan has compared only the hosts that have a variable for local networks
+    Phase("compare_local_networks", "networks", "compare", follows=("local_networks", "networks")),
+    Phase("local_networks", "networks", "local", "networks"),
+    Phase("networks", "networks", "networks", "networks", manager=True, first_tasks="swarm"),
+    Phase("absent_local_networks", "networks", "absent_local", follows=("local_networks",)),
+    # Docker would create a missing volume without its options
+    Phase("volumes", "volumes", "volumes", "volumes", needed_by=("containers", "services", "stacks")),
+    # services can need a container to become healthy, and their tasks could take its fixed address
+    Phase("containers", "containers", "containers", "containers"),
+    # a deploy that fails at another service leaves no job without its timer
+    Phase("job_timers", "services", "timers", "_job_timers", tags=("services", "stacks")),
+    Phase("secrets", "services", "contents", "secrets", manager=True, follows=("services",)),
+    Phase("configs", "services", "contents", "configs", manager=True, follows=("services",)),
+    Phase("first_start", "volume_backups", "first_start", "_data_manager", manager=True, needed_by=("services", "stacks")),
+    Phase("services", "services", "update", "services", manager=True, follows=("secrets", "configs")),
+    Phase("old_contents", "services", "old_contents", follows=("secrets", "configs", "services")),
+    Phase("absent_secrets", "services", "absent_contents", "secrets", manager=True),
+    Phase("absent_configs", "services", "absent_contents", "configs", manager=True),
+    Phase("stacks", "stacks", "stacks", "stacks", manager=True),
+    Phase("udp_flows", "ingress", "udp", follows=("services", "stacks"), tags=("services", "stacks")),
+    Phase("stack_containers", "containers", "after_stacks", "containers"),
+    Phase("absent_networks", "networks", "removed", "networks", manager=True),
+    Phase("attachments", "attachments", "attachments", "attachments"),
+    Phase("absent_volumes", "volumes", "absent", follows=("volumes",)),
+    Phase("volume_backups", "volume_backups", "main", "_volume_backups"),
+    Phase("await_services", "services", "await", manager=True),
+    Phase("await_stacks", "stacks", "await", manager=True),
+    Phase("old_limits", "firewall", "old_limits", follows=("firewall",)),
+    Phase("floating_holders", "floating", "check", follows=("floating", "firewall", "nodes", "ingress", "services", "stacks")),
+)
+BY_NAME = {phase.name: phase for phase in PHASES}
+
+
+def selected(run: Run, phase: Phase) -> bool:
+    """Return whether `--tags` and `--skip-tags` select a phase. The hosts are read again whatever the tags are."""
+    chosen = run.selects(*(phase.tags or (phase.role,))) or any(map(run.selects, phase.needed_by))
+    return phase.role == "live_manager" or (chosen and phase.role not in run.skipped_tags)
+
+
+def includes(planned: Collection[str], changing: Collection[str], new_swarm: bool = False) -> list[Json]:
+    """Return the files of tasks that the run includes, for the phases that are part of the plan, and those of them that have steps."""
+    files = []
+    for phase in PHASES:
+        follows_change = phase.name in planned and not set(phase.follows).isdisjoint(changing)
+        if phase.name in changing or follows_change:
+            tasks = phase.first_tasks if new_swarm and phase.first_tasks else phase.tasks
+            files.append((phase.role, tasks))
+    return [{"role": role, "tasks": tasks} for (role, tasks), _same in groupby(files)]

@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Each way to publish a port keeps its limit. tests/integration/test_guard.py has a client outside of the swarm."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limits, moved_ports
+from fakes.site import report, run_of
+
+NODES = [{"id": f"n{number}", "address": f"10.0.0.{number}", "hostname": "", "role": "worker", "state": "ready"} for number in (1, 2)]
+LIMIT = {"port": "9000", "protocol": "tcp", "sources": ["peers"]}
+OLD = {**LIMIT, "port": "9001"}
+INVENTORY = {"swarm_services": [{"name": "admin", "image": "admin:1", "publish": ["9000:80"]}], "swarm_published": [LIMIT]}
+DEPLOY = {"selection": {"service": ["admin"]}, "active": ["m1"]}
+ROLE = {"roles": ["live_manager", "services"], "targeted": ["m1"], "active": ["m1"]}
+OPEN = {"_published": {"9000/tcp": "ingress"}}
+HAS, LACKS, DOWN = {"_lacks": []}, {"_lacks": ["9000/tcp"]}, {"unreachable": True}
+NO_ROOT = {**LACKS, "_error": "only root can change the firewall"}
+
+
+def run_with(swarm: Any, variables: Any, **options: Any) -> Any:
+    manager = {**report(1, "manager", live_manager=True), "nodes": NODES, "_published": {}, **swarm}
+    hosts = {"m1": {"live_manager_info": manager}, "w1": {"live_manager_info": report(2, "worker")}}
+    return run_of(hosts, common={**INVENTORY, **variables}, **options)
+
+
+@pytest.mark.parametrize(
+    ("swarm", "options", "asked"),
+    [
+        ({}, DEPLOY, ["w1", "m1"]),
+        ({}, ROLE, ["w1", "m1"]),
+        ({}, {"tags": ["services"]}, ["w1", "m1"]),
+        ({}, {"targeted": ["m1"], "active": ["m1"]}, ["w1"]),
+        ({}, {}, []),
+        ({}, {**DEPLOY, "skipped_tags": ["firewall"]}, []),
+        ({**OPEN, "_limits": [LIMIT]}, DEPLOY, []),
+        ({**OPEN, "_limits": []}, DEPLOY, ["w1", "m1"]),
+    ],
+)
+def test_which_nodes_a_run_asks(swarm: Any, options: Any, asked: list[str]) -> None:
+    assert [request["host"] for request in run_with(swarm, {}, **options).hosts.limits] == asked
+
+
+def verdict(swarm: Any, answers: Any, allowed: Any = None, **variables: Any) -> Any:
+    requests = run_with(swarm, variables, **ROLE).hosts.limits
+    results = [{**answer, "firewall_request": request} for answer, request in zip(answers, requests, strict=True)]
+    return limits.verdict(
+        run_with(swarm, {**variables, limits.CHECKED: {"results": results}}, own_play=OwnPlay("services", limit=allowed), **ROLE)
+    )
+
+
+@pytest.mark.parametrize(
+    ("swarm", "answers", "kinds"),
+    [
+        ({}, [HAS, HAS], []),
+        ({}, [LACKS, HAS], ["steps"]),
+        ({}, [NO_ROOT, NO_ROOT], ["problems"]),
+        ({}, [DOWN, LACKS], ["steps", "problems"]),
+        ({}, [DOWN, HAS], ["warnings"]),
+        (OPEN, [NO_ROOT, NO_ROOT], ["warnings"]),
+    ],
+)
+def test_a_run_stops_only_if_it_would_open_the_port(swarm: Any, answers: Any, kinds: list[str]) -> None:
+    found = verdict(swarm, answers)
+    assert [kind for kind in ("steps", "problems", "warnings") if found[kind]] == kinds
+    assert all("--tags firewall" in text for text in found["problems"] + found["warnings"])
+
+
+def test_a_host_outside_of_the_limit_does_not_change() -> None:
+    (problem,) = verdict({}, [LACKS, LACKS], allowed=["m1"])["problems"]
+    assert problem.startswith("w1: swarm_published limits 9000/tcp, but this run cannot set the limit: --limit excludes")
+
+
+@pytest.mark.parametrize("entry", [{**LIMIT, "sources": ["office"]}, {"port": 9000, "source": ["peers"]}])
+def test_a_mistake_in_a_limit_does_not_open_its_port(entry: Any) -> None:
+    assert "swarm_published[0]" in verdict({}, [{}, {}], swarm_published=[entry])["problems"][0]
+
+
+def plans_of_a_move() -> dict[str, Any]:
+    sides = {"before": 9001, "after": 9000}
+    diff = {side: {"admin": {"publish": [{"target_port": 80, "published_port": port}]}} for side, port in sides.items()}
+    return {"services": {"phase": "services", "diff": [diff]}, "firewall": {"results": {"_removed_limits": [OLD]}}}
+
+
+@pytest.mark.parametrize(
+    ("inventory", "in_force", "expected"),
+    [
+        ([OLD], [OLD], "from the limited port 9001/tcp to 9000/tcp"),
+        ([OLD], None, "from the limited port 9001/tcp to 9000/tcp"),
+        ([OLD, LIMIT], [OLD], "whose limit in swarm_published is not set"),
+        ([OLD], [OLD, LIMIT], ""),
+        ([], [], ""),
+    ],
+)
+def test_a_rollback_does_not_open_a_limited_service(inventory: Any, in_force: Any, expected: str) -> None:
+    run = run_with({"_limits": in_force}, {"swarm_services": [], "swarm_published": inventory}, selection={"action": "rollback"})
+    problems = moved_ports.plan_limits(run, {"m1": plans_of_a_move()})["problems"]
+    assert bool(problems) == bool(expected)
+    assert expected in str(problems)
+
+
+@pytest.mark.parametrize(("tasks", "ports"), [("apply", ["9000", "9001"]), ("old_limits", ["9000"])])
+def test_site_keeps_a_limit_until_the_service_has_left_its_port(tasks: str, ports: list[str]) -> None:
+    run = run_with({}, {"site_host_plan": {"plans": plans_of_a_move()}, "site_phase": {"role": "firewall", "tasks": tasks}})
+    assert [limit["port"] for limit in moved_ports.firewall_with_old_limits(run)["published"]] == ports
+
+
+def test_a_play_on_one_manager_asks_its_rules_about_the_esp_of_the_others() -> None:
+    options = {**ROLE, "roles": ["live_manager", "networks"]}
+    run = run_with({"overlays": {"encrypted": []}}, {"swarm_networks": [{"name": "back", "encrypted": True}]}, **options)
+    assert encryption.member_options(run)["_untested"] == ["10.0.0.2"]

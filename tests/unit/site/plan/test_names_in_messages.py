@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plan names objects and the variables that the user has set, and not the options of modules."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services import services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan import on_each_host as host_plans
+from fakes.engine import FakeEngine
+from fakes.site import report, run_of
+
+MANAGER = {"live_manager_info": report(1, "manager")}
+SLOW = {"name": "web", "image": "web:1", "update_config": {"monitor": "10m"}}
+
+
+@pytest.mark.parametrize(
+    ("message", "variables", "expected"),
+    [
+        ("services[3] (web): no.", {}, "service web: no."),
+        ("networks[0] (one): it overlaps networks[1] (two).", {}, "network one: it overlaps network two."),
+        ("containers[0] (db).networks[1]: no.", {}, "container db.networks[1]: no."),
+        ("volumes[0] (/srv/db): no.", {}, "volume /srv/db: no."),
+        ("backups[1] (db).schedule: no.", {}, "backup db.schedule: no."),
+        ("attachments[0] (db on front): no.", {"swarm_attachments": []}, "attachment db on front: no."),
+        ("published[0].sources[1]: no.", {"swarm_published": []}, "swarm_published[0].sources[1]: no."),
+        ("published[0].port: no.", {"swarm_published": [], "firewall_published": []}, "firewall_published[0].port: no."),
+        ("peers[0]: no.", {"firewall_peers": ["x"]}, "firewall_peers[0]: no."),
+        ("sysctls[vm.x]: no.", {"host_sysctls": {}}, "host_sysctls[vm.x]: no."),
+        ("swarm_services[0].sysctls[a]: no.", {"host_sysctls": {}}, "swarm_services[0].sysctls[a]: no."),
+    ],
+)
+def test_a_message_of_a_module_gets_the_names_of_the_inventory(message, variables, expected):
+    requested = host_plans.HostPlans(phases={"any": "nodes"})
+    plans = host_plans.explained(
+        run_of({"m1": {**MANAGER, **variables}}), requested, {"any": {"problems": [message], "warnings": [message]}}
+    )
+    assert plans["any"]["problems"] == [expected]
+    assert plans["any"]["warnings"] == [expected]
+
+
+@pytest.mark.parametrize(
+    ("variables", "advised"),
+    [
+        ({"swarm_wait_timeout": 60}, "swarm_wait_timeout"),
+        ({"swarm_wait_timeout": 60, "stacks_wait_timeout": 60}, "swarm_wait_timeout"),
+        ({"swarm_wait_timeout": 900, "services_wait_timeout": 60}, "services_wait_timeout"),
+    ],
+)
+def test_a_warning_advises_the_timeout_that_counts(run_module, variables, advised):
+    engine = FakeEngine()
+    engine.do(Call("POST", "/swarm/init", body={}))
+    run_module("services", engine, {"services": [{"name": "web", "image": "web:0"}]})
+    options = services.services(run_of({"m1": {**MANAGER, "swarm_services": [SLOW], **variables}}))
+    run_module("services", engine, options, True)
+    (warning,) = run_module.warnings
+    assert f"waits only 60 s and will fail. Raise {advised}" in warning
+
+
+def test_a_stack_has_its_own_timeout():
+    run = run_of({"m1": {**MANAGER, "swarm_stacks": [{"name": "shop", "files": ["compose.yml"]}], "stacks_wait_timeout": 60}})
+    assert services.stacks(run)["_timeout_name"] == "stacks_wait_timeout"
