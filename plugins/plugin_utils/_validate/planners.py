@@ -13,7 +13,6 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ...module_utils._backups.job_timers.apply import parse_timers
 from ...module_utils._backups.schedules.model import parse_backups
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.plan import Plan
@@ -26,6 +25,7 @@ from ...module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_dae
 from ...module_utils._hosts.settings.model import parse_host
 from ...module_utils._networks.attachments.model import parse_attachments
 from ...module_utils._networks.gwbridge.plan import parse_bridge
+from ...module_utils._operations.job_timers.apply import parse_timers
 from ...module_utils._operations.swarm.model import SWARM, check_swarm
 from ...module_utils._services.containers.model import parse_containers
 from ...module_utils._services.containers.plan import Containers, RequestedContainers, plan_containers
