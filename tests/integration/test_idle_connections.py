@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""IPVS forgets idle connections through a virtual IP. The test shortens its timeout, and tries the remedies of docs/diagnosis/troubleshooting.md."""
+"""IPVS forgets idle connections through a virtual IP. The test shortens its timeout, and tries the remedies of the manual."""
 
 from __future__ import annotations
 

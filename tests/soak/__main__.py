@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs a sequence of operations on a new lab with the name LAB_NAME, and the Engine of LAB_ENGINE. docs/contributing/testing.md describes it."""
+"""Runs a sequence of operations on a new lab with the name LAB_NAME, and the Engine of LAB_ENGINE. See docs/contributing/testing.md."""
 
 from __future__ import annotations
 

@@ -10,6 +10,7 @@ import functools
 import re
 import sys
 from collections.abc import Callable, Iterator
+from importlib.util import resolve_name
 from pathlib import Path
 
 import pytest
@@ -19,25 +20,27 @@ PLUGINS = CHECKOUT / "plugins"
 MODULE_UTILS = PLUGINS / "module_utils"
 
 HOUSE = {
-    "_base": ("core", "system", "kernel", "engine"),
+    "_base": ("core", "system", "kernel", "engine", "timers"),
     "_hosts": ("daemon", "settings", "haproxy", "floating_addresses"),
     "_cluster": ("membership", "nodes", "archives"),
-    "_firewall": (),
+    "_firewall": ("encryption", "rules", "backends", "guard_service"),
     "_networks": ("definitions", "connectivity", "attachments", "gwbridge"),
     "_services": (
-        *("commands", "secrets", "http_checks", "spec", "registries", "local_data"),
+        *("commands", "secrets", "http_checks", "spec", "registries", "local_data", "jobs"),
         *("endpoints", "rollout", "images", "volumes", "containers", "secret_rotation"),
     ),
-    "_operations": ("network_replacement", "ingress", "swarm", "maintenance"),
-    "_backups": ("restic", "schedules", "job_timers", "restore_and_move"),
+    "_operations": ("network_replacement", "ingress", "swarm", "maintenance", "job_timers"),
+    "_backups": ("restic", "schedules", "restore_and_move"),
     "_diagnosis": ("evidence", "preflight", "trace", "repair"),
     "_site": (),
 }
 """The folders of module_utils, and those inside of them, from the bottom to the top. Each imports only those before it."""
-FLOORS = [floor for top, inner in HOUSE.items() for floor in (top, *(f"{top}.{name}" for name in inner))]
+FLOORS = [floor for top, inner in HOUSE.items() for floor in (*(f"{top}.{name}" for name in inner), top)]
 CONTROLLER_FLOORS = (
-    *("_runtime", "__init__", "_compose", "_inventory", "_stacks", "_hosts", "_preflight", "_site"),
-    *("_operations", "_doctor", "_trace", "_verify", "_edge", "_report", "_adopt", "_validate", "_tasks"),
+    *("_runtime", "__init__", "_compose", "_inventory", "_stacks", "_hosts", "_preflight"),
+    *("_site.model", "_site.options", "_site.deploy", "_site.plan", "_site.review", "_site", "_operations"),
+    *("_doctor.findings", "_doctor.hosts", "_doctor.networks", "_doctor.services", "_doctor.data", "_doctor"),
+    *("_trace", "_verify", "_edge", "_report", "_adopt", "_validate", "_tasks"),
 )
 """The same for the folders of plugin_utils."""
 IMPURE_FOLDERS = ("_base.engine", "_base.system", "_base.kernel")
@@ -236,16 +239,21 @@ def test_no_import_goes_up() -> None:
     assert found == []
 
 
+def controller_floor(name: str) -> int:
+    """Return the position of the folder that has a dotted name below plugin_utils."""
+    return min(index for index, floor in enumerate(CONTROLLER_FLOORS) if f"{name}.".startswith(f"{floor}."))
+
+
 def test_no_import_of_the_controller_goes_up() -> None:
     found = []
     for path in python_files(PLUGINS / "plugin_utils"):
-        parts = path.relative_to(PLUGINS / "plugin_utils").with_suffix("").parts
-        below = CONTROLLER_FLOORS[: CONTROLLER_FLOORS.index(parts[0]) + 1]
+        own = ".".join(path.relative_to(PLUGINS / "plugin_utils").with_suffix("").parts)
+        package = ".".join(path.parent.relative_to(CHECKOUT).parts)
         for node in nodes_of(path.read_text(encoding="utf-8")):
             if isinstance(node, ast.ImportFrom):
-                absolute = (node.module or "").partition(".plugins.plugin_utils.")[2]
-                name = (node.module or node.names[0].name) if node.level == len(parts) else absolute
-                found += [f"{path}: imports {name}"] if name and name.split(".")[0] not in below else []
+                module = resolve_name("." * node.level + (node.module or ""), package)
+                names = [f"{module}.{alias.name}".partition("plugins.plugin_utils.")[2] for alias in node.names]
+                found += [f"{own}: imports {name}" for name in names if name and controller_floor(name) > controller_floor(own)]
     assert found == []
 
 

@@ -51,8 +51,8 @@ class Repair:
 class Finding:
     """One cause of problems.
 
-    `id` is its row in docs/diagnosis/findings.md, `host` the host to repair (or "swarm"), and `subject` the object with the problem. `fix` is a
-    command for this host, or an option of this collection. `explains` lists the other observations that have the same cause.
+    `id` is its row in docs/diagnosis/findings.md, `host` the host to repair (or "swarm"), and `subject` the object with the problem.
+    `fix` is a command for this host, or an option of this collection. `explains` lists the other observations that have the same cause.
     If the problem is `outside_docker`, a restart of Docker does not repair it. `evidence` has errors and differences between nodes.
     """
 

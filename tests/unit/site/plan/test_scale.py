@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A large simulated site: the time to plan all hosts, nodes, networks and services grows linearly with their number.
 
-The tests use a tenth of the size. `python -m pytest tests/unit/site/plan/test_scale.py --full-size` uses 1,000 hosts, 1,000 networks and 5,000
+The tests use a tenth of the size. `pytest tests/unit/site/plan/test_scale.py --full-size` uses 1,000 hosts, 1,000 networks and 5,000
 services.
 """
 
