@@ -18,9 +18,9 @@ from pathlib import Path
 
 import pytest
 from changes.judge import FOLDER, Judge
-from changes.rows import OF_NETWORKS, OF_SERVICES, Json, Row, inventory
+from changes.rows import OF_NETWORKS, OF_SERVICES, Json, Row, inventory, on, port, service
 from stories.earlier_release import Release
-from stories.machines import LAB, LAB_NAME, Machines, run
+from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible, Run
 
 NAME = f"{LAB_NAME}-changes"
@@ -80,3 +80,51 @@ def test_changed_equals_built(machines: Machines, site: Site, rows: list[Row], t
         faults.append(f"the second run had work to do: {again.output[-3000:]}")
     faults += faults_after("changed back", a)
     assert not faults, "\n".join(faults)
+
+
+def test_failed_changes_return_to_their_modes(machines: Machines, site: Site, tmp_path: Path) -> None:
+    """The run rolls back web and api. Docker rolls back late, when all its tasks are in the routing mesh."""
+    by_docker = {"failure_action": "rollback", "monitor": "5m", "parallelism": 0}
+    web = service("web", port(9400), replicas=2, args=["/serve"])
+    api = service("api", mode="global", networks=[on("front")], args=["/serve"])
+    late = service("late", port(9402, "host"), replicas=2, args=["/serve"])
+    bad = [
+        {**web, "publish": [port(9400, "host")], "args": ["false"]},
+        {**api, "endpoint_mode": "dnsrr", "args": ["false"]},
+        {**late, "publish": [port(9402)], "args": ["sh", "-c", "sleep $((SLOT == 1 ? 20 : 9999)); false"], "update_config": by_docker},
+    ]
+    late["env"]["SLOT"] = "{% raw %}{{.Task.Slot}}{% endraw %}"
+    good = inventory([{"swarm_services": [web, api, late]}])
+    site(good).succeeded()
+    failed = site(inventory([{"swarm_services": bad}]))
+    assert failed.returncode and "Timed out" not in failed.output, failed.output
+    assert Judge(machines, good, bad).faults(tmp_path) == [], failed.output
+
+
+def test_the_fixes_of_doctor_repair_what_the_docker_cli_leaves(machines: Machines, site: Site, tmp_path: Path) -> None:
+    hung = service("hung", port(9500), replicas=2)
+    lost = service("lost", mode="global", networks=[on("front")], endpoint_mode="dnsrr")
+    stale = service("stale", replicas=2, networks=[on("front")])
+    changed = [{**hung, "publish": [port(9500, "host")]}, {**lost, "endpoint_mode": "vip"}, {**stale, "endpoint_mode": "dnsrr"}]
+    site(inventory([{"swarm_services": [hung, lost, stale]}])).succeeded()
+    updates = (
+        "--publish-rm 8080 --publish-add published=9500,target=8080,mode=host hung",
+        "--endpoint-mode vip lost",
+        "--endpoint-mode dnsrr stale",
+    )
+    machines.shell(machines.manager, "".join(f"docker service update --quiet {update} & " for update in updates) + "wait", timeout=600)
+    variables = inventory([{"swarm_services": changed}])
+    ansible = Ansible(machines.name, LOGS / "doctor")
+
+    def fixes() -> dict[str, str]:
+        results = ansible.playbook("doctor.yml", "-e", json.dumps(variables)).of("diagnosis")
+        return {finding["id"]: finding["fix"] for finding in results[-1].values["findings"]}
+
+    found = eventually(fixes, lambda found: set(found) == {"F124", "F192", "F193"}, 120, "the three findings")
+    for finding in ("F124", "F192"):
+        stop, show, start = re.findall("`(.+?)`", found[finding])
+        machines.shell(machines.manager, f"{stop}; while {show} | grep -q Running; do sleep 1; done; {start}", timeout=600)
+    faults = Judge(machines, variables, changed).faults(tmp_path)
+    assert faults and all("stale.front" in fault for fault in faults), faults
+    ansible.playbook("mend.yml", "-e", json.dumps({**SETTINGS, **variables})).succeeded()
+    assert Judge(machines, variables, changed).faults(tmp_path) == []
