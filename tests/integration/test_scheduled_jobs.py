@@ -234,3 +234,10 @@ def test_a_reboot_waits_for_a_job_before_it_stops_the_service_that_the_job_needs
     story.machines.shell(node, f"systemd-run sh -c '{release}'")
     assert story.play("reboot", "--limit", node).succeeded().shows("Job shop_export is running")
     assert tasks(story, "shop_export") == [f"{node} Complete"] * 3
+
+
+def test_a_job_follows_a_move_of_its_data(story):
+    target = "node3" if tasks(story, "shop_files")[0].startswith("node2") else "node2"
+    story.play("move_volume", "-e", "move_volume_service=shop_files", "-e", f"move_volume_node={target}").succeeded()
+    story.machines.shell(target, "systemctl start meshwork-run-shop_export", timeout=120)
+    assert tasks(story, "shop_export").count(f"{target} Complete") == 1

@@ -22,6 +22,7 @@ from ...module_utils._services.rollout.problems import missing_objects
 from ...module_utils._services.secrets.model import Family, config_data, generations, read_content
 from ...module_utils._services.spec.check import check_service
 from ...module_utils._services.spec.model import SERVICE
+from ...module_utils._services.spec.schedule import schedule_of
 from ...module_utils._services.spec.spec import all_options, predicted_service
 from .._inventory import short_forms
 from .model import Host, accepted, without_defaults
@@ -46,6 +47,9 @@ def service_options(current: Item, found: Services, notes: list[str]) -> Json:
         # the docker CLI adds the digest of a tag, and the platforms of this image. The label of a stack has what its author wrote
         chosen = ":" not in name.rpartition("/")[2] or values["labels"].get(IMAGE_LABEL, "").endswith(f"@{digest}")
         values.update({"image": values["image"] if chosen else name, "placement.platforms": ()})
+    if schedule_of(current.document):
+        # its timers set this number
+        values["total_completions"] = values["max_concurrent"]
     basis = {option: values[option] for option in ("mode", "max_concurrent") if values[option] is not None}
     defaults = {**predicted_service(Item(current.name, basis)).values, "mode": "replicated", "max_concurrent": 1, "init": False}
     shown = without_defaults(SERVICE, values, defaults)
@@ -59,6 +63,8 @@ def service_options(current: Item, found: Services, notes: list[str]) -> Json:
 def exact_differences(options: Mapping[str, Any], current: Item) -> list[str]:
     """Return the options of a service that differ from these, or from their defaults. Raises SwarmError."""
     requested = all_options(Item(current.name, parse(SERVICE, options, current.name)))
+    if schedule_of(current.document):
+        requested.pop("total_completions", None)
     return [change.option for change in differences(SERVICE, requested, current.values)]
 
 

@@ -12,9 +12,11 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.read import list_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import read_swarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.jobs import entries
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.jobs.reservations import leftovers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.schedule import SCHEDULE_LABEL, is_paused
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_jobs import check_jobs
+from fakes.week import App
 
 from .test_auto_pins import service
 from .test_data_rule import DB, NEW_ENV, Swarm, on
@@ -70,7 +72,7 @@ def test_no_replicas_pause_a_schedule(swarm, pause):
     swarm.create(pause)
     swarm.create({"name": "job"} | NEW_ENV)
     assert is_paused(service(swarm, "job"))
-    # as the playbook adopt has written it
+    # as the playbook adopt of 1.6.0 wrote it
     assert "To pause the job" in swarm.deploy(SCHEDULED | {"total_completions": 0})
     assert not is_paused(service(swarm, "job"))
     assert swarm.engine.get("/tasks") == []
@@ -141,3 +143,20 @@ def test_an_election_is_no_change_of_a_service(swarm, change, second):
     stored["UpdateStatus"] = {"StartedAt": "1970-01-01T00:00:03Z"} if change == NEW_ENV else None
     swarm.engine.managed().tasks[-1]["CreatedAt"] = "1970-01-01T00:00:02Z"
     assert read_swarm(swarm.engine)["services"][0]["changed"] == second
+
+
+def test_an_addition_is_no_release_and_a_rollback_keeps_it_and_a_pause(run_module, tmp_path, monkeypatch):
+    app = App(run_module, tmp_path)
+    deploy = {"mode": "replicated-job", "replicas": 0, "labels": {SCHEDULE_LABEL: "daily"}}
+    app.services["cleanup"] = {"image": "${APP_IMAGE}", "deploy": deploy}
+    with monkeypatch.context() as earlier_version:
+        earlier_version.setattr(entries, "_health_check", lambda *_values: {})
+        app.deploy()
+        app.deploy(APP_IMAGE="app:2")
+    migrations = app.tasks("migrate")
+    assert app.deploy(APP_IMAGE="app:2")["changed"]
+    assert not app.rollback()["failed"]
+    assert app.images() == {"migrate": "app:2", "web": "app:1", "worker": "app:1", "cleanup": "app:1"}
+    assert app.container("cleanup")["Healthcheck"]["Test"] == ["NONE"]
+    assert is_paused(app.service("cleanup"))
+    assert (app.tasks("migrate"), app.tasks("cleanup")) == (migrations, [])

@@ -92,6 +92,13 @@ class JobEntries:
             )
 
 
+def without_additions(values: Values) -> dict[str, Any]:
+    """Return the options of a service without those that a deploy sets for a job. They are no release, so no rollback reverts them."""
+    if values["mode"] not in JOBS:
+        return dict(values)
+    return {**values, NO_HEALTHCHECK: False, **dict.fromkeys(RESERVATIONS, 0)}
+
+
 def _health_check(written: Values, values: Values) -> dict[str, Any]:
     """Turn off the check of the image, which is for its server. Docker stops an unhealthy job, and exit code 0 then is a success."""
     if NO_HEALTHCHECK in written:

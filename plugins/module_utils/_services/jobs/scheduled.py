@@ -52,8 +52,8 @@ def _idle(item: Item, current: Item | None) -> Item:
     is_complete = "image" in values or not _is_scheduled(current)
     if "replicas" in values:
         values["max_concurrent"] = values.pop("replicas")
-    # 0 pauses the schedule, and an entry that changes single options keeps that
-    if is_complete:
+    # 0 pauses the schedule, and an entry that changes single options, as in a rollback, keeps that
+    if "mode" in values or not _is_scheduled(current):
         values.setdefault("max_concurrent", 1)
     # Docker would repeat a failed task without end, and the next run is the next attempt
     if is_complete and not has_policy:

@@ -17,6 +17,7 @@ from ..._base.core.private import HIDDEN, hide
 from ..._base.core.sensitive import is_sensitive
 from ..._base.core.stack import IMAGE_LABEL
 from ..._base.core.table import Document, Json, read
+from ..jobs.entries import without_additions
 from ..spec.auto_pin import without_auto_pin
 from ..spec.local_data import AWAITS_LABEL
 from ..spec.model import SERVICE
@@ -37,7 +38,7 @@ class Earlier:
 
 def release_options(spec: Document) -> Json:
     """Return the options that make up a release, the same before and after Docker has stored them."""
-    values = read(SERVICE, {"Spec": without_auto_pin(spec)})
+    values = without_additions(read(SERVICE, {"Spec": without_auto_pin(spec)}))
     # the Engine fills in the default propagation of a bind mount
     values["mounts"] = tuple({**mount, "bind_options.propagation": ""} for mount in values["mounts"] or ())
     values["labels"] = {name: text for name, text in values["labels"].items() if name not in (IMAGE_LABEL, AWAITS_LABEL)}
