@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, replace
 from typing import Any
 
+from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.model import Membership, show_membership
 from .._site.model.run import HOSTS_RESULT, Hosts, Run
@@ -28,11 +29,11 @@ HOST_KEYS = (
 
 
 def assumed_run(site: Site, templar: Any, report: Report) -> Run:
-    """Return the run for all hosts of the swarm, whatever the play, `--limit` and `--tags` select."""
+    """Return the run for all hosts of the swarm, whatever the play, `--limit` and `--tags` select. Raises SwarmError."""
     variables: list[Json] = []
 
     def as_new(own: Variables) -> Variables:
-        raw = {**own.raw, "live_manager_info": _new_host(), "live_manager_host": ""}
+        raw = {**own.raw, "live_manager_info": _new_host(), "live_manager_host": "", "live_manager_needs": ["swarm"]}
         variables.append(raw)
         return Variables(raw, tolerant_template(templar, raw, report), strict=True)
 
@@ -54,6 +55,8 @@ def _new_host() -> Json:
 def _compared(run: Run, report: Report) -> Mapping[str, Any]:
     """Return the variables that the role live_manager would set."""
     compared = compare_reports(run)
+    if not run.site.groups.managers:
+        raise SwarmError("\n".join(compared["problems"]))
     hosts = Hosts(**compared["hosts"])
     results: Json = {"live_manager_view": compared["view"]}
     if hosts.address_problems:

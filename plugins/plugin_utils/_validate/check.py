@@ -16,6 +16,7 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._site.read import site_module
 from .._hosts.local_networks import overlapping_ranges, parse_host
 from .._inventory.source import located, where
@@ -32,7 +33,7 @@ from .._site.plan.on_each_host import LISTS
 from .._site.plan.phases import PHASES, TASKS, Phase
 from .assumed import assumed_run
 from .entries import Entry, entries_of, find_problems, names_placeholder
-from .existing import assume_existing, undefined_objects
+from .existing import assume_existing, undefined_networks, undefined_objects
 from .places import has_place, typed_value, variable_place
 from .planners import MODULES, module_messages
 from .report import Report
@@ -62,22 +63,29 @@ def validate(site: Site, host: str, templar: Any) -> Report:
         report.refuse([no_hosts(site[host].raw["groups"], site[host].text)])
     if report.problems:
         return report
-    run = assumed_run(site, templar, report)
+    try:
+        _check_site(assumed_run(site, templar, report), report)
+    except SwarmError as error:
+        report.problems += str(error).splitlines()
+    return report
+
+
+def _check_site(run: Run, report: Report) -> None:
     for file in sorted(LOCKED_FILES):
         report.skip(f"{file}: this file needs its vault password.")
     _check_variables(run, report)
-    defined: dict[str, set[str]] = defaultdict(set, networks={"bridge", "host", "none"})
+    defined: dict[str, set[str]] = defaultdict(set, networks=set(PREDEFINED))
     valid: dict[str, list[Entry]] = defaultdict(list)
     for phase in PHASES:
         hosts = [run.host] if phase.manager else run.active
         for name in hosts:
             _PhaseCheck(replace(run, host=name), phase, report, defined, valid).check()
-    for module in ("services", "containers"):
-        for message in undefined_objects(module.removesuffix("s"), valid[module], defined):
-            report.skip(message)
+    local = {network["name"] for name in run.active for network in requested_local(run.site[name])}
+    attachable = {*PREDEFINED, *local, *run.hosts.attachable}
+    for message in (*undefined_objects(valid["services"], defined), *undefined_networks(valid["containers"], attachable)):
+        report.skip(message)
     _compare_local_networks(run, report)
     report.warn([*plan_warnings(run), *backup_warnings(run)])
-    return report
 
 
 def _check_variables(run: Run, report: Report) -> None:

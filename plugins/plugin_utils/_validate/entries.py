@@ -85,19 +85,23 @@ def find_problems(
 
     `name` is the option with the list, and `spec` has the options of an entry. Each round but the last removes an option or an entry.
     """
+    positions = {entry: index for index, entry in enumerate(entries)}
     has_changed = True
     while has_changed:
         refused: list[tuple[Entry, str]] = []
         for message in problems_of([entry.options for entry in entries]):
             subject = _SUBJECT.match(message)
-            if not subject or subject["list"] != name:
+            if subject and subject["list"] != name:
+                yield "", message
+                continue
+            if not subject:
                 named = [entry for entry in entries if mentions(message, entry.name)]
                 yield (named[0].place() if named else ""), message
                 continue
             entry, path = entries[int(subject["index"])], subject["path"].split(".")[1:]
             option = next(iter(path), "")
             if not entry.explains(message, option):
-                yield entry.place(*path), message
+                yield entry.place(*path), message.replace(f"[{subject['index']}]", f"[{positions[entry]}]", 1)
             refused.append((entry, option))
         for entry, option in dict.fromkeys(refused):
             _remove(entries, entry, option, spec)

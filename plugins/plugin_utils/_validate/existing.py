@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
 
 from ...module_utils._services.secrets.model import SOURCES
 from .._inventory.source import located
@@ -17,14 +18,18 @@ REFERENCES = {"networks": "name", "secrets": "source", "configs": "source"}
 """The key with the name of an object, for each list with which a service uses one."""
 
 
+def changes_existing(options: Mapping[str, Any]) -> bool:
+    """Return whether the entry of a service or a container has only some options of an existing one."""
+    return not options.get("image") or bool(options.get("stack") and not options.get("exact"))
+
+
 def assume_existing(module: str, entry: Entry) -> str:
-    """Put a placeholder where an entry relies on its host or on an existing object. Return the reason, if any."""
+    """Return why an entry relies on its host or on an existing object, else "". A missing content gets a placeholder."""
     options = entry.options
     if not entry.is_present:
         return ""
-    if module in ("services", "containers") and "image" not in options:
-        options["image"] = UNKNOWN
-        return "it has no image, so it must already exist."
+    if module in ("services", "containers") and changes_existing(options):
+        return "it has no image or names a stack, so it must already exist."
     if module not in ("secrets", "configs"):
         return ""
     sources = [name for name in SOURCES if name in options]
@@ -38,12 +43,21 @@ def assume_existing(module: str, entry: Entry) -> str:
     return ""
 
 
-def undefined_objects(noun: str, users: Sequence[Entry], defined: Mapping[str, set[str]]) -> Iterator[str]:
-    """Yield the networks, secrets and configs that services or containers use, and that no entry defines."""
+def undefined_objects(users: Sequence[Entry], defined: Mapping[str, set[str]]) -> Iterator[str]:
+    """Yield the networks, secrets and configs that services use, and that no entry defines."""
     for user in users:
         for kind, key in REFERENCES.items():
             names = [reference.get(key) for reference in user.options.get(kind) or ()]
             for name in names:
                 if name not in defined[kind]:
                     reason = f"the inventory has no {kind.removesuffix('s')} {name}, so it must already exist."
-                    yield located(user.place(kind), f"{noun} {user.name}: {reason}")
+                    yield located(user.place(kind), f"service {user.name}: {reason}")
+
+
+def undefined_networks(containers: Sequence[Entry], attachable: set[str]) -> Iterator[str]:
+    """Yield the networks of containers that no entry makes attachable."""
+    for container in containers:
+        for network in container.options.get("networks") or ():
+            if network["name"] not in attachable:
+                reason = f"the inventory has no attachable network {network['name']}, so it must already exist."
+                yield located(container.place("networks"), f"container {container.name}: {reason}")

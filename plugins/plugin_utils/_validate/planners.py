@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
@@ -24,14 +23,18 @@ from ...module_utils._firewall.rules.model import parse_firewall
 from ...module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
 from ...module_utils._hosts.settings.model import parse_host
 from ...module_utils._networks.attachments.model import parse_attachments
+from ...module_utils._networks.attachments.plan import Attachments
+from ...module_utils._networks.attachments.read import NetworkReader
 from ...module_utils._networks.gwbridge.plan import parse_bridge
 from ...module_utils._operations.job_timers.apply import parse_timers
 from ...module_utils._operations.swarm.model import SWARM, check_swarm
+from ...module_utils._operations.swarm.root_ca import check_key
 from ...module_utils._services.containers.model import parse_containers
 from ...module_utils._services.containers.plan import Containers, RequestedContainers, plan_containers
 from ...module_utils._services.volumes.model import parse_volumes
 from ...module_utils._site.read import site_module
 from ...module_utils._site.read_plans import NoEngine
+from .existing import changes_existing
 
 
 def _daemon(params: Json) -> Plan[Daemon]:
@@ -40,9 +43,16 @@ def _daemon(params: Json) -> Plan[Daemon]:
 
 
 def _containers(params: Json) -> Plan[Containers]:
-    """Plan the containers without their networks, which other tools can have created."""
-    items = [replace(item, values={**item.values, "networks": ()}) for item in parse_containers(params["containers"])]
-    return plan_containers(RequestedContainers(tuple(items)), Containers())
+    """Plan the containers as on a worker, which does not know all networks."""
+    requested = RequestedContainers(parse_containers(params["containers"]))
+    networks, _complete = NetworkReader(params[OPEN_ENGINE], params, checking=True).read()
+    return plan_containers(requested, Containers(networks=Attachments(networks=networks, complete=False)))
+
+
+def _cluster(params: Json) -> None:
+    check_swarm(parse(SWARM, params, "cluster"))
+    if params["signing_ca_key"]:
+        check_key(params["signing_ca_key"])
 
 
 ON_EMPTY_ENGINE = ("ingress_network", "networks", "secrets", "configs", "services", "nodes")
@@ -52,7 +62,7 @@ PURE_PARTS: Mapping[str, Callable[[Json], object]] = {
     "host": parse_host,
     "gwbridge": parse_bridge,
     "firewall": parse_firewall,
-    "cluster": lambda params: check_swarm(parse(SWARM, params, "cluster")),
+    "cluster": _cluster,
     "volumes": lambda params: parse_volumes(params["volumes"]),
     "containers": _containers,
     "attachments": lambda params: parse_attachments(params["attachments"]),
@@ -89,4 +99,13 @@ def module_messages(module: str, options: Json) -> Messages:
     if not isinstance(result, Plan):
         return Messages()
     warnings = [warning for warning in result.warnings if warning != ASSUMED]
-    return Messages([str(problem) for problem in result.problems], warnings)
+    existing = _existing_entries(module, params)
+    problems = [str(problem) for problem in result.problems if not problem.item.startswith(existing)]
+    return Messages(problems, warnings)
+
+
+def _existing_entries(module: str, params: Json) -> tuple[str, ...]:
+    """Return the entries whose plan depends on the current options of their object."""
+    if module not in ("services", "containers"):
+        return ()
+    return tuple(f"{module}[{index}]" for index, entry in enumerate(params[module]) if changes_existing(entry))

@@ -124,6 +124,10 @@ MISTAKES = {
     "content_base64": "swarm_secrets: [{name: key, content_base64: '%%%'}]",
     "no URL": "swarm_job_notifications: [{name: job, ntfy_url: ntfy}]",
     "files or a dump": "swarm_backups: [{name: db, service: db, repository: /srv/restic, password: '{{ vault_restic }}'}]",
+    "PEM": "swarm_signing_ca_key: key.pem",
+    "credentials": "swarm_registries: [{server: web}]\nswarm_services: [{name: web, image: app}]",
+    "10.9.9.9": "swarm_containers: [{name: db, image: app, networks: [{name: a, ipv4_address: 10.9.9.9}]}]\n"
+    "swarm_networks: [{name: a, attachable: true, subnet: 10.1.0.0/24}]",
     "cannot be read": "swarm_stacks: [{name: shop, files: [missing.yml]}]",
 }
 
@@ -131,6 +135,17 @@ MISTAKES = {
 @pytest.mark.parametrize("words", MISTAKES)
 def test_a_mistake_is_reported_once_with_its_line(check: Check, words: str) -> None:
     assert_messages(check("---", MISTAKES[words]).problems, ("swarm.yml:2", words))
+
+
+def test_entries_without_a_name_keep_their_numbers(check: Check) -> None:
+    report = check("swarm_published:", "  - {port: http, sources: []}", "  - {port: 81, sources: [office]}")
+    assert_messages(report.problems, ("swarm.yml:2", "swarm_published[0].port"), ("swarm.yml:3", "swarm_published[1].sources"))
+
+
+def test_a_swarm_needs_a_manager(check: Check, tmp_path: Path) -> None:
+    (tmp_path / "hosts.yml").write_text("swarm: {hosts: {node1: }}")
+    (problem,) = check().problems
+    assert "Add them to swarm_managers" in problem
 
 
 def test_two_containers_cannot_have_one_port(check: Check) -> None:
@@ -157,6 +172,9 @@ def test_two_containers_cannot_have_one_port(check: Check) -> None:
         ("vault_ca", "swarm_settings: {signing_ca_cert: '{{ vault_ca }}'}"),
         ("vault_s3", "swarm_backups: [{name: a, service: a, volumes: [a], repository: '{{ vault_s3 }}', password: long-enough}]"),
         ("no image", "swarm_services: [{name: web, replicas: 3}]"),
+        ("no image", "swarm_services: [{name: job, total_completions: 3}]"),
+        ("names a stack", "swarm_services: [{name: shop_web, stack: shop, image: app}]"),
+        ("no attachable network a", "swarm_containers: [{name: db, image: app, networks: [a]}]\nswarm_networks: [{name: a}]"),
         ("no network proxy", "swarm_services: [{name: web, image: app, networks: [proxy]}]"),
         ("no secret key", "swarm_services: [{name: web, image: app, secrets: [key]}]"),
         ("no content", "swarm_secrets: [{name: key}]"),
