@@ -67,16 +67,19 @@ outcomes:
   elements: dict
 """
 
+from typing import cast
+
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply import deploy_options, serve_deploy
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_modules import OuterModule as AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import DeployRequest
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec=deploy_options(), supports_check_mode=True)
     # the options of other modules can contain secrets, which must not be in the result
-    params = module.params
+    params = cast(DeployRequest, module.params)
     module.params = {}
     run_reading(module, lambda outer: serve_deploy(params, outer))
 

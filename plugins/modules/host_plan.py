@@ -75,8 +75,11 @@ local_networks:
   type: dict
 """
 
+from typing import cast
+
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import plan_options, serve_plans
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import DeployRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 
 
@@ -84,7 +87,7 @@ def main() -> None:
     """Run the module."""
     # The options of other modules can contain secrets, which must not be in the journal.
     module = AnsibleModule(argument_spec=plan_options(), supports_check_mode=True, no_log=True)
-    params = module.params
+    params = cast(DeployRequest, module.params)
     module.params = {}
     run_reading(module, lambda _module: serve_plans(params, plan_modules))
 

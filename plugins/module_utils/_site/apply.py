@@ -15,7 +15,6 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._base.core.errors import SwarmError
-from .._base.core.lock_holder import OPTION
 from .._base.core.node_names import Identity
 from .._base.core.private import hide
 from .._base.core.read_inventory import HOSTS
@@ -23,6 +22,7 @@ from .._base.core.table import Document, Json
 from .._base.engine.plain import reading_engine
 from .apply_modules import run_checks, run_modules
 from .apply_plans import LOCAL_ENGINE, plan_options, serve_plans
+from .model import PLANNED, Baseline, DeployReport, DeployRequest
 
 
 def deploy_options() -> Json:
@@ -37,22 +37,22 @@ def deploy_options() -> Json:
     }
 
 
-def serve_deploy(params: Mapping[str, Any], module: Any) -> Mapping[str, Any]:
+def serve_deploy(params: DeployRequest, module: Any) -> Mapping[str, Any]:
     """Read this host, plan, run other modules, or release the locks. Returns the values of the module."""
     if params["read"]:
         return _read(params)
     if params["modules"]:
-        return run_modules(params["modules"], params[OPTION], bool(params["unlock"]), module)
+        return run_modules(params["modules"], params["_run"], bool(params["unlock"]), module)
     if params["unlock"]:
         from .apply_queue import unlock
 
-        unlock(reading_engine(LOCAL_ENGINE), params[OPTION])
+        unlock(reading_engine(LOCAL_ENGINE), params["_run"])
         return {}
     return _plan(params)
 
 
-def _read(params: Mapping[str, Any]) -> Json:
-    """Return the report of this host. With the option `blanks`, it has what the manager has `_planned`, if it can plan alone."""
+def _read(params: DeployRequest) -> Json:
+    """Return the report of this host. With the option `blanks`, it has what the manager has PLANNED, if it can plan alone."""
     from .._operations.swarm.read_info import info_options, read_info
     from .blanks import Blanks
 
@@ -74,11 +74,11 @@ def _read(params: Mapping[str, Any]) -> Json:
         baseline = {**baseline, "request": {**baseline["request"], "deployed": deployed}}
     # without a plan, the controller asks again, and reports the error
     with suppress(SwarmError):
-        report["_planned"] = _plan({**params, "plans": plans, "baseline": baseline})
+        report[PLANNED] = _plan({**params, "plans": plans, "baseline": baseline})
     return report
 
 
-def _plan(params: Mapping[str, Any]) -> Json:
+def _plan(params: DeployRequest) -> DeployReport:
     """Return the plans, and the baseline if the run will compare with one."""
     from .read_plans import deploy_module, plan_entries
 
@@ -92,7 +92,7 @@ def _plan(params: Mapping[str, Any]) -> Json:
     return result
 
 
-def _take_baseline(given: Document, has_steps: bool) -> Json | None:
+def _take_baseline(given: Document, has_steps: bool) -> Baseline | None:
     """Return the `check_results` with their `request`; None after an error."""
     from .._services.http_checks.check_results import Request
 

@@ -22,6 +22,7 @@ from .._base.core.table import Document, Json
 from .._base.engine.lock import SwarmLock
 from .._base.engine.plain import reading_engine
 from .apply_plans import LOCAL_ENGINE
+from .model import DeployReport, ModuleCall
 
 CHECKS = "_answers"
 MASK = "********"
@@ -85,7 +86,7 @@ def _masked(value: Any, secrets: Sequence[str]) -> Any:
     return value
 
 
-def run_modules(modules: Sequence[Document], run: Document | None, unlocks: bool, outer: Any) -> Json:
+def run_modules(modules: Sequence[ModuleCall], run: Document | None, unlocks: bool, outer: Any) -> DeployReport:
     """Run the modules in their order, until one fails or has progress to show. Returns their `outcomes`.
 
     After the last one, a deploy that `unlocks` releases its locks, unless the checks have left something to the controller.

@@ -7,12 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
 
-from .._base.core.lock_holder import OPTION, run_option
+from .._base.core.lock_holder import run_option
 from .._base.core.table import Json
 from .._base.engine.client import SOCKET
 from .._base.engine.plain import reading_engine
+from .model import DeployReport, DeployRequest
 from .read_unlisted import with_unlisted
 
 LOCAL_ENGINE = {"docker_host": SOCKET, "timeout": 60}
@@ -27,14 +27,14 @@ def plan_options() -> Json:
     }
 
 
-def serve_plans(params: Mapping[str, Any], plan: Callable[[Sequence[Json]], Mapping[str, Json]]) -> Json:
+def serve_plans(params: DeployRequest, plan: Callable[[Sequence[Json]], Mapping[str, Json]]) -> DeployReport:
     """Return the plans of this host. With the option `_run`, a deploy takes its locks for them."""
     entries = params["plans"]
-    if not params[OPTION]:
+    if not params["_run"]:
         return with_unlisted(plan(entries), entries, params["_unlisted"])
     from .apply_queue import plan_in_turn
 
-    result = plan_in_turn(reading_engine(LOCAL_ENGINE), params[OPTION], lambda: plan(entries))
+    result = plan_in_turn(reading_engine(LOCAL_ENGINE), params["_run"], lambda: plan(entries))
     if "plans" in result:
         result.update(with_unlisted(result["plans"], entries, params["_unlisted"]))
     return result

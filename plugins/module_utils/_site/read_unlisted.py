@@ -14,9 +14,10 @@ from .._base.core.item import STACK_LABEL, owned
 from .._base.core.table import Json
 from .._base.engine import client
 from .._base.engine.plain import reading_engine
+from .model import DeployReport
 
 
-def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> Json:
+def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> DeployReport:
     """Return the return values of the module `host_plan`."""
     if not kinds:
         return {"plans": plans}

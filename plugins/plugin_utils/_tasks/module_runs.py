@@ -21,6 +21,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._site.model import DeployReport, DeployRequest
 from .._runtime.messages import without_causes
 from .._runtime.output import UNREAD_HEALTH, is_ours, remember
 from .._runtime.results import merge_results
@@ -44,19 +45,19 @@ TERMINAL_PAUSE = 1
 """Seconds until the first update on a terminal."""
 
 
-def together(runs: Sequence[ModuleRun], unlocks: bool) -> Json:
+def together(runs: Sequence[ModuleRun], unlocks: bool) -> DeployRequest:
     """Return the options of the module `_deploy` that run these modules."""
     return {"modules": [{"name": name, "options": options} for name, options in runs], "unlock": unlocks}
 
 
-def outcomes_of(result: Json, host: str) -> list[Json]:
+def outcomes_of(result: DeployReport, host: str) -> list[Json]:
     """Return the result of each module that ran inside of `_deploy` on a host, or the failure of `_deploy` itself."""
     if "outcomes" not in result:
         return [{**result, "failed": True}]
     if result.get("unlocked"):
         forget_locks(host)
     first, *later = result["outcomes"]
-    common = {name: result[name] for name in OF_PROCESS if name in result}
+    common = {name: value for name, value in result.items() if name in OF_PROCESS}
     return [{**first, **common}, *later]
 
 

@@ -18,6 +18,7 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.apply_lock import process_has_ended
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from ...module_utils._site.model import PLANNED, DeployReport, DeployRequest
 from .._runtime.ansible_internals import without_log
 from .._runtime.interpreter import execute_module
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
@@ -46,7 +47,7 @@ class FirstPlan:
     """The `result` that a manager returned with its report, and the `entries` that it planned. Both are empty if it only read."""
 
     entries: Sequence[Json] = ()
-    result: Json = field(default_factory=dict)
+    result: DeployReport = field(default_factory=DeployReport)
 
     @property
     def is_queued(self) -> bool:
@@ -68,7 +69,7 @@ def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], 
 def read_host(action: Any, variables: Mapping[str, Any]) -> Json:
     """Return what `cluster_info` returns on the host of the task, or the reason why it cannot."""
     try:
-        result: Json = execute_module(action, DEPLOY, {"read": _read_options(action, variables)}, variables)
+        result: Json = execute_module(action, DEPLOY, DeployRequest(read=_read_options(action, variables)), variables)
     except AnsibleError as error:
         # an error of ssh or sudo, which another manager need not have
         result = {"msg": str(error)}
@@ -97,7 +98,9 @@ def read_and_plan(action: Any, variables: Mapping[str, Any]) -> tuple[Json, Firs
     if requested.problems or not requested.entries or not _is_small(requested.entries):
         return read_host(action, variables), FirstPlan()
 
-    options = {**_plan_options(action, run, requested), "read": _read_options(action, variables), "blanks": asdict(blanks)}
+    options = _plan_options(action, run, requested)
+    options["read"] = _read_options(action, variables)
+    options["blanks"] = asdict(blanks)
     if not action._task.check_mode:
         options["_run"] = describe_run(variables)
     assumed[HOSTS_RESULT] = {"hosts": {"identities": identities(run)}}
@@ -110,9 +113,9 @@ def read_and_plan(action: Any, variables: Mapping[str, Any]) -> tuple[Json, Firs
     if "membership" not in report:
         # this one shows the error, or finds another Python
         return read_host(action, variables), FirstPlan()
-    if "_planned" not in report:
+    if PLANNED not in report:
         return report, FirstPlan()
-    first = FirstPlan(blanks.filled(requested.entries, report), report.pop("_planned"))
+    first = FirstPlan(blanks.filled(requested.entries, report), report.pop(PLANNED))
     if first.is_queued:
         lock_marker(run.host).touch()
     return report, first
@@ -122,7 +125,7 @@ def leave_queue(action: Any, variables: Mapping[str, Any]) -> None:
     """Release the locks of a first plan that the run does not use. After an error, they expire."""
     forget_locks(variables["inventory_hostname"])
     with suppress(AnsibleError):
-        execute_module(action, DEPLOY, {"unlock": True, "_run": describe_run(variables)}, variables)
+        execute_module(action, DEPLOY, DeployRequest(unlock=True, _run=describe_run(variables)), variables)
 
 
 def plan_host(action: Any, variables: Mapping[str, Any], first: FirstPlan | None = None) -> Json:
@@ -131,7 +134,7 @@ def plan_host(action: Any, variables: Mapping[str, Any], first: FirstPlan | None
     requested = requested_plans(run)
     options = _plan_options(action, run, requested)
     is_deploy = bool(run.selection) and run.host == run.live_manager
-    result = first.result if first and first.entries == requested.entries else {}
+    result = first.result if first and first.entries == requested.entries else DeployReport()
     if not requested.entries:
         result = {"plans": {}}
     elif is_deploy and not (action._task.check_mode or requested.problems):
@@ -150,14 +153,14 @@ def plan_host(action: Any, variables: Mapping[str, Any], first: FirstPlan | None
     }
 
 
-def _plan_options(action: Any, run: Run, requested: HostPlans) -> Json:
-    options: Json = {"plans": requested.entries, "_unlisted": compared_kinds(run)}
+def _plan_options(action: Any, run: Run, requested: HostPlans) -> DeployRequest:
+    options: DeployRequest = {"plans": requested.entries, "_unlisted": compared_kinds(run)}
     if run.selection and run.host == run.live_manager and _is_small(requested.entries) and not requested.problems:
         options["baseline"] = baseline_option(replace(run, check_mode=bool(action._task.check_mode)))
     return options
 
 
-def _plan_in_turn(action: Any, run: Run, options: Json, variables: Mapping[str, Any], first_result: Json) -> Json:
+def _plan_in_turn(action: Any, run: Run, options: DeployRequest, variables: Mapping[str, Any], first_result: DeployReport) -> DeployReport:
     """Plan a deploy after the earlier ones of the same objects have ended."""
     end_with_ansible()
     deploy = describe_run(variables)
@@ -178,7 +181,7 @@ def _is_small(entries: Sequence[Json]) -> bool:
     return all(entry["module"] in OF_DEPLOY for entry in entries)
 
 
-def _plan(action: Any, options: Json, variables: Mapping[str, Any]) -> Json:
+def _plan(action: Any, options: DeployRequest, variables: Mapping[str, Any]) -> DeployReport:
     with without_log(action):
-        result: Json = execute_module(action, DEPLOY if _is_small(options["plans"]) else HOST_PLAN, options, variables)
+        result: DeployReport = execute_module(action, DEPLOY if _is_small(options["plans"]) else HOST_PLAN, options, variables)
     return result

@@ -32,7 +32,7 @@ from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.node_size import check_sizes
 from ..spec.placement import meets
 from ..spec.ports import Port, ports_text
-from ..spec.references import with_ids, with_names
+from ..spec.references import fill_in_ids, with_names
 from ..spec.schedule import SCHEDULE_LABEL, has_running_run
 from ..spec.scheduling import Candidates, check_new_constraints, check_placement, depends_on_nodes, task_count
 from ..spec.spec import (
@@ -371,7 +371,7 @@ def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: Reques
 
 
 def _create(item: Item, spec: Json, found: Services) -> Step:
-    call = Call("POST", "/services/create", body=with_ids(spec, found.secrets, found.configs))
+    call = Call("POST", "/services/create", body=fill_in_ids(spec, found.secrets, found.configs))
     return Step("create", f"service {item.name}", f"create {describe(item, found.nodes)}", call, stage=STAGES["create"], name=item.name)
 
 
@@ -379,7 +379,7 @@ def _recreate(item: Item, spec: Json, old: Json, found: Services) -> Step:
     """Create a removed service again, with its old values for all options that are not set. `old` is its old spec."""
     mode = service_from_spec(item.name, spec).values["mode"]
     description = f"create service {item.name} again in mode {mode}, and keep its other options"
-    call = Call("POST", "/services/create", body=with_ids(spec, found.secrets, found.configs))
+    call = Call("POST", "/services/create", body=fill_in_ids(spec, found.secrets, found.configs))
     restore = replace(call, body=old)
     return Step("create", f"service {item.name}", description, call, stage=STAGES["create"], name=item.name, restore=restore)
 
@@ -395,7 +395,7 @@ def _wait(current: Item) -> Step:
 
 def _update(item: Item, current: Item, changes: Sequence[Difference], spec: Json, found: Services, logins: Logins) -> Step:
     stale = found.stale.get(current.id)
-    call = update_call(current, with_ids(logins.labeled(spec), found.secrets, found.configs), stale is not None)
+    call = update_call(current, fill_in_ids(logins.labeled(spec), found.secrets, found.configs), stale is not None)
     tasks = found.desired_tasks.get(current.id, 0)
     impact = update_impact(changes if stale is None else (), current, tasks, logins, registry_for(item, current))
     texts = [describe_changes(changes, found.secrets, found.configs)] if changes else []

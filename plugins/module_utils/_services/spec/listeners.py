@@ -8,8 +8,16 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import TypedDict
 
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT, MANAGEMENT_PORT
+
+
+class OpenPorts(TypedDict):
+    """The key `_listeners` in the report of a host: the program on each port, and the ports of SSH."""
+
+    programs: Mapping[str, str]
+    ssh: Sequence[str]
 
 
 @dataclass(frozen=True)

@@ -13,12 +13,12 @@ from ..._base.engine.client import Engine
 from ..._base.kernel.ports import programs
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT
-from .listeners import Listeners
+from .listeners import Listeners, OpenPorts
 
 SSH_SERVERS = ("sshd", "dropbear")
 
 
-def read_listeners() -> Json:
+def read_listeners() -> OpenPorts:
     """Return the `programs` and the `ssh` ports of this host."""
     found = programs()
     # with socket activation, the port of this connection belongs to systemd

@@ -4,7 +4,7 @@
 
 """The secrets and configs in a service: by name in the options, by ID and name in the Engine's JSON.
 
-The Engine refuses a reference without an ID. `with_ids` adds the IDs to new references. A secret or config can have several objects:
+The Engine refuses a reference without an ID. `fill_in_ids` adds the IDs to new references. A secret or config can have several objects:
 its name means the newest one, and `with_names` converts the names of the objects back.
 """
 
@@ -133,8 +133,8 @@ def config_names(values: Mapping[str, Any]) -> set[str]:
     return {entry["source"] for entry in values.get("configs") or ()} | ({name} if scheme == "config" else set())
 
 
-def with_ids(spec: Json, secrets: Mapping[str, Named], configs: Mapping[str, Named]) -> Json:
-    """Return the spec with the IDs and names of its secrets and configs. The mappings have those of the newest object of each name."""
+def fill_in_ids(spec: Json, secrets: Mapping[str, Named], configs: Mapping[str, Named]) -> Json:
+    """Write the IDs and names of its secrets and configs into the spec, and return it. The mappings have the newest objects."""
     container = (spec.get("TaskTemplate") or {}).get("ContainerSpec") or {}
     for noun, named in (("Secret", secrets), ("Config", configs)):
         for raw in container.get(f"{noun}s") or ():

@@ -13,9 +13,10 @@ import json
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass, replace
 
-from ....module_utils._base.core.table import Document, Json
+from ....module_utils._base.core.table import Document
 from ....module_utils._services.http_checks.answers import PASSED
 from ....module_utils._services.http_checks.check_results import CheckResults, Request
+from ....module_utils._site.model import Baseline, BaselineRequest
 from ..._runtime.output import remember, take
 from ..deploy.shared_run import SHARED
 from ..model.run import Run
@@ -37,7 +38,7 @@ class Ending:
     unlocks: bool = False
 
 
-def baseline_option(run: Run) -> Json | None:
+def baseline_option(run: Run) -> BaselineRequest | None:
     """Return the option `baseline` of the module `_deploy`; None if the run takes none."""
     if not rules.compares(run) or rules.settings(run).problems_of(*rules.VARIABLES):
         return None
@@ -80,7 +81,7 @@ def is_settled(run: Run, baseline: CheckResults) -> bool:
     return bool(baseline.answers) and all(answer.state == PASSED for answer in baseline.answers)
 
 
-def keep_baseline(baseline: Document | None) -> None:
+def keep_baseline(baseline: Baseline | None) -> None:
     """Keep the result `baseline` of the plan for its task, in place of that of an earlier play."""
     take(BASELINE)
     if baseline:
