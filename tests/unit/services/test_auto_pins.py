@@ -113,3 +113,14 @@ def test_a_completed_job_follows_the_data_only_with_its_next_change(swarm, chang
     assert swarm.engine.done == []
     swarm.deploy(job | change)
     assert [start.hostname for start in swarm.engine.starts] == ["node3"]
+
+
+def test_the_plan_of_a_restart_that_pins_says_that_it_replaces_the_task(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    planned = swarm.run_module("services", swarm.engine, {"services": [RESTART]}, check=True)
+    assert planned["steps"][0]["impact"] == "replaces 1 task"
+
+
+def test_the_plan_warns_about_a_job_on_the_volume_of_a_service_without_a_pin(swarm):
+    stack = swarm.stack("shop", {"job": SCHEDULED, "files": APP}) | {"pinned": []}
+    assert "job shop_job: it can run on a node where volume shop_files of service shop_files is empty" in swarm.apply(stack)

@@ -14,7 +14,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.item import Item
-from ..._base.core.table import Document, differences, write
+from ..._base.core.table import Document, Values, differences, write
 from ..._cluster.nodes.model import hostname, node_name, takes_tasks
 from ..spec.auto_pin import AUTO, BY_HOSTNAME, has_auto_pin, pin_of, without_auto_pin
 from ..spec.local_data import (
@@ -61,8 +61,7 @@ class AutoPins(Pins):
             return item
         pin = ""
         if values.get("mode") == "replicated-job":
-            node = self._node_of_job(item.name, values)
-            pin = self.constraint(node) if node else ""
+            pin = self._pin_of_job(item, values)
         elif current and current.values["mounts"]:
             pin = self._pin_of_database(item, current, exact)
         if not pin:
@@ -79,6 +78,24 @@ class AutoPins(Pins):
                 self._users[name].bind(node)
             if labeled_nodes(name, [node]):
                 self.remember(name, node)
+
+    def _pin_of_job(self, item: Item, values: Values) -> str:
+        node = self._node_of_job(item.name, values)
+        if node:
+            return self.constraint(node)
+        job = self._users.get(item.name)
+        if job is None or len(job.suitable) < 2:
+            return ""
+        for user in self._users.values():
+            # a folder of the host often exists on each node
+            volumes = sorted(source for source in user.shared_with(job) if not source.startswith("/"))
+            if volumes and user.name not in self._jobs:
+                self.warnings.append(
+                    f"job {item.name}: it can run on a node where volume {volumes[0]} of service {user.name} is empty or old. "
+                    f"Set `pinned` for {user.name}, and let the constraints of the job allow its node."
+                )
+                break
+        return ""
 
     def _pin_of_database(self, item: Item, current: Item, exact: bool) -> str:
         values = all_options(item) if exact else item.values

@@ -327,6 +327,7 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     if immutable:
         draft.immutable.add(item.name)
         draft.problems += immutable_options(item, changes, found.desired_tasks.get(current.id, 0))
+    is_forced = forced > forced_updates(current.document) and not is_job(current.document)
     current = without_old_platforms(item, current)
     after = replace(current, values=merged(SERVICE, values, current.values), document=with_forced(current.document, forced))
     draft.after[item.name] = after
@@ -341,7 +342,7 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     # a new spec can differ in empty sections, for which Docker would replace the tasks
     renewed = exact and any(change.option.partition(".")[0] not in TASK_OPTIONS for change in changes)
     spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
-    draft.updates.append(_update(item, current, changes, spec, found, requested.logins))
+    draft.updates.append(_update(item, current, changes, spec, found, requested.logins, is_forced))
 
 
 def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices, found: Services) -> None:
@@ -393,11 +394,13 @@ def _wait(current: Item) -> Step:
     return Step("wait", f"service {current.name}", description, wait, awaits=f"updated:{current.name}", name=current.name)
 
 
-def _update(item: Item, current: Item, changes: Sequence[Difference], spec: Json, found: Services, logins: Logins) -> Step:
+def _update(
+    item: Item, current: Item, changes: Sequence[Difference], spec: Json, found: Services, logins: Logins, is_forced: bool = False
+) -> Step:
     stale = found.stale.get(current.id)
     call = update_call(current, fill_in_ids(logins.labeled(spec), found.secrets, found.configs), stale is not None)
     tasks = found.desired_tasks.get(current.id, 0)
-    impact = update_impact(changes if stale is None else (), current, tasks, logins, registry_for(item, current))
+    impact = update_impact(() if is_forced else changes, current, tasks, logins, registry_for(item, current))
     texts = [describe_changes(changes, found.secrets, found.configs)] if changes else []
     if stale is not None:
         texts.append(f"replace {tasks_text(stale)} with old published ports" if stale else "complete an interrupted change of its ports")
