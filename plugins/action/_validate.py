@@ -37,6 +37,5 @@ class ActionModule(ActionBase):
         if report.problems:
             noun = "problem" if len(report.problems) == 1 else "problems"
             return refusal(self, [f"The inventory has {len(report.problems)} {noun}."])
-        following = "To compare it with the hosts, run `ansible-playbook meshwork.swarm.site --check`."
-        show_result(["The inventory is valid."], following=[following])
+        show_result(["The inventory is valid."])
         return {"changed": False}
