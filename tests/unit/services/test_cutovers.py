@@ -251,3 +251,14 @@ def test_a_new_port_names_the_limits_of_the_routing_mesh_once(swarm, run_module,
         swarm.deploy(api, dns | {"image": image})
         warnings = [warning for warning in run_module.warnings if warning.startswith("port 53:")]
         assert all(limit in warning for limit, warning in zip(expected, warnings, strict=True))
+
+
+@pytest.mark.parametrize("more", [{}, {"env": {"PASSWORD": "new"}}], ids=["alone", "with env"])
+@pytest.mark.parametrize(("old", "new"), [(MESH, HOST), (VIP, DNSRR)])
+def test_a_later_task_rolls_a_complete_change_back(swarm, run_module, old, new, more):
+    old = old | TWO | {"env": {"PASSWORD": "old"}, "on_failure": "rollback_all"}
+    swarm.deploy(old)
+    options = {"services": [{"name": "web", **old, **new, **more}], "allow_interruption": True, "_keep_unproved": True}
+    assert impacts(run_module("services", swarm.engine, options)) == [DOWNTIME]
+    assert impacts(run_module("services", swarm.engine, {"services": [{"name": "web"}], "_roll_back": ["web"]}))
+    swarm.assert_runs(old)
