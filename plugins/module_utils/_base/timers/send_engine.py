@@ -2,17 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Calls the Engine API without the Docker SDK, which the Python of a timer can lack."""
+"""The Engine calls of a timer, whose Python can lack the Docker SDK."""
 
 from __future__ import annotations
 
 import http.client
 import json
-import socket
 from contextlib import closing
 from typing import Any
 
 from ..core.errors import SwarmError
+from ..engine.socket_client import SocketClient, unix_socket
 
 SOCKET = "/var/run/docker.sock"
 
@@ -27,16 +27,12 @@ class EngineRefused(SwarmError):
 
 def call_engine(method: str, path: str, body: Any = None, seconds: float = 120) -> Any:
     """Send a request, and return the JSON of its answer. Raises SwarmError and OSError."""
-    with closing(http.client.HTTPConnection("docker")) as connection:
-        connection.sock = socket.socket(socket.AF_UNIX)
-        connection.sock.settimeout(seconds)
-        connection.sock.connect(SOCKET)
+    with closing(SocketClient(lambda: unix_socket(SOCKET, seconds))) as client:
         try:
-            connection.request(method, path, None if body is None else json.dumps(body), {"Content-Type": "application/json"})
-            response = connection.getresponse()
-            answer = json.load(response)
+            status, content = client.request(method, path, body)
+            answer = json.loads(content)
         except (http.client.HTTPException, ValueError):
             raise SwarmError("the answer of Docker is incomplete") from None
-    if response.status >= http.client.BAD_REQUEST:
-        raise EngineRefused(response.status, str(answer.get("message")))
+    if status >= http.client.BAD_REQUEST:
+        raise EngineRefused(status, str(answer.get("message")))
     return answer
