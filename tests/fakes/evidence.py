@@ -114,12 +114,15 @@ def address_of(host: int) -> str:
     return str(ipaddress.ip_address("10.64.0.0") + host + 1)
 
 
-def simulate(count: int) -> dict[str, dict[str, Any]]:
-    """Hosts in groups of 20. Each group has three networks, and all hosts are on the ingress network. The first host is the manager."""
-    ingress = Overlay(0, range(count), "ingress")
+def simulate(count: int, on_ingress: int | None = None) -> dict[str, dict[str, Any]]:
+    """Hosts in groups of 20. Each group has three networks, and the first host is the manager.
+
+    The ingress network has all hosts, so the evidence grows with their square. `on_ingress` limits it to the first ones.
+    """
+    ingress = Overlay(0, range(on_ingress or count), "ingress")
     groups = [range(first, min(first + HOSTS_ON_NETWORK, count)) for first in range(0, count, HOSTS_ON_NETWORK)]
     overlays = [Overlay(1 + 3 * place + part, group, f"net{place}-{part}") for place, group in enumerate(groups) for part in range(3)]
-    by_host = {host: [ingress, *(each for each in overlays if host in each.hosts)] for host in range(count)}
+    by_host = {host: [each for each in (ingress, *overlays) if host in each.hosts] for host in range(count)}
     evidence = {f"host{host}": _host(host, by_host[host]) for host in range(count)}
     evidence["host0"]["swarm"] = _swarm(count, [ingress, *overlays])
     return evidence

@@ -9,6 +9,8 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import combinations
 
 from ....module_utils._diagnosis.repair.model import JOIN_GOSSIP
 from .model import FAILED_CHECK, Finding, Repair, listed
@@ -76,24 +78,53 @@ class Case:
         kinds = (PORT, PATH) if other.kind == REQUEST else (other.kind,)
         if other.proven or self.causes.isdisjoint(kinds) or (self.networks and other.networks and not self.networks & other.networks):
             return False
-        return not other.hosts or any(scope <= other.hosts for scope in self.scopes or (self.hosts,))
+        if not other.hosts or other.hosts in self.all_scopes:
+            return True
+        return any(scope <= other.hosts for scope in self.all_scopes)
+
+    @cached_property
+    def all_scopes(self) -> frozenset[frozenset[str]]:
+        return frozenset(self.scopes or (self.hosts,))
 
     @property
     def summary(self) -> str:
         return f"{self.finding.host}: {self.finding.subject}: {self.finding.seen}"
 
 
+class _Causes:
+    """The places of the cases that can explain others, by their scopes. Each pair of hosts can have a case."""
+
+    def __init__(self) -> None:
+        self._by_scope: dict[frozenset[str], list[int]] = {}
+
+    def add(self, index: int, case: Case) -> None:
+        if not case.causes:
+            return
+        scopes: Iterable[frozenset[str]] = [frozenset()] if case.services else case.all_scopes
+        for scope in scopes:
+            self._by_scope.setdefault(scope, []).append(index)
+
+    def of(self, case: Case) -> list[int]:
+        """Return those that can explain a case, in their order."""
+        scopes: Iterable[frozenset[str]] = self._by_scope
+        # a scope is a subset of the hosts, and few hosts have few subsets
+        if case.hosts and 2 ** len(case.hosts) < len(self._by_scope):
+            sizes = range(len(case.hosts) + 1)
+            scopes = (frozenset(hosts) for size in sizes for hosts in combinations(case.hosts, size))
+        return sorted({index for scope in scopes for index in self._by_scope.get(scope, ())})
+
+
 def fold(cases: Iterable[Case]) -> list[Case]:
     """Return the cases without those that an earlier one explains. Each case lists what it explains."""
     kept: list[Case] = []
+    causes = _Causes()
     explained: dict[int, list[Case]] = {}
     for case in cases:
         # failed requests alone are too little evidence for a minor case
-        possible = (
-            (index, earlier) for index, earlier in enumerate(kept) if case.kind != REQUEST or not earlier.minor or index in explained
-        )
-        cause = next((index for index, earlier in possible if earlier.explains(case)), None)
+        possible = (index for index in causes.of(case) if case.kind != REQUEST or not kept[index].minor or index in explained)
+        cause = next((index for index in possible if kept[index].explains(case)), None)
         if cause is None:
+            causes.add(len(kept), case)
             kept.append(case)
         else:
             explained.setdefault(cause, []).append(case)

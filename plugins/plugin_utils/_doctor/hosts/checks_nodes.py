@@ -143,9 +143,10 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
 def check_nodes(cluster: Cluster) -> Iterator[Case]:
     """Report nodes that the managers list as down or unknown."""
     managers = [cluster.host_name(node["id"]) for node in cluster.nodes if node["role"] == "manager"]
+    ready = {node["hostname"] for node in cluster.nodes if node["state"] == "ready"}
     for node in cluster.nodes:
-        replaced = any(other["hostname"] == node["hostname"] and other["state"] == "ready" for other in cluster.nodes)
-        if node["state"] == "ready" or replaced:
+        # also the old node of a host that has joined again
+        if node["hostname"] in ready:
             continue
         name = cluster.host_name(node["id"])
         cause, fix, change = _why_down(cluster.by_node.get(node["id"]), node["id"])

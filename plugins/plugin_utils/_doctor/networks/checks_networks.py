@@ -48,9 +48,11 @@ def check_allocation(cluster: Cluster) -> Iterator[Case]:
     waiting = {task["service"] for task in cluster.tasks if task["wanted"] == "running" and task["state"] in ("new", "pending")}
     rejected = {task["service"] for task in cluster.tasks if "exhausted" in task["error"] or "available IP" in task["error"]}
     for network in overlays:
+        if not network["subnets"] or network["capacity"]["free"] != 0:
+            continue
         users = [service["name"] for service in cluster.services if network["name"] in service["networks"] or network["ingress"]]
         stuck = sorted((waiting | rejected).intersection(users))
-        if network["subnets"] and network["capacity"]["free"] == 0 and stuck:
+        if stuck:
             finding = Finding(
                 id="F19",
                 host=SWARM,

@@ -110,13 +110,14 @@ def check_gossip(cluster: Cluster) -> Iterator[Case]:
         if task["state"] == "running" and task["wanted"] == "running" and task["age"] > SETTLED_SECONDS
         for address in task["addresses"].values()
     }
-    expected = {network: set(running).intersection(overlay.by_address) for network, overlay in cluster.overlays.items()}
+    addresses = {host.name: host.address for host in cluster.hosts}
+    expected = {network: running.keys() & overlay.by_address.keys() for network, overlay in cluster.overlays.items()}
     for host in cluster.active:
         for name, network in host.overlay_networks:
             overlay, peers = cluster.overlays[network["id"]], set(network["peers"].values())
             settled = host.now - SETTLED_SECONDS
-            lost = [other for other, since in overlay.since.items() if since < settled and cluster.by_name[other].address not in peers]
-            for other in sorted(set(lost) - {host.name}):
+            lost = {other for other, since in overlay.since.items() if since < settled and addresses[other] not in peers}
+            for other in sorted(lost - {host.name}):
                 seen = f"the Engine does not know that {other} is on network {name}"
                 yield _symptom(host, cluster.by_name[other], GOSSIP, f"network {name}", seen, (name,))
             known = {address for service in network["services"].values() for address in service["tasks"]}

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -33,16 +32,19 @@ RESTART_WORKERS = (
 
 def losses(cluster: Cluster, symptoms: Sequence[Case]) -> list[Case]:
     """Return findings for symptoms that no state of a host explains, for as few hosts as possible."""
-    pairs: dict[frozenset[str], set[str]] = {}
+    pairs_of: dict[str, dict[frozenset[str], set[str]]] = {}
     for case in symptoms:
-        pairs.setdefault(case.hosts, set()).update(_ports(cluster, case))
+        ports = _ports(cluster, case)
+        for host in case.hosts:
+            pairs_of.setdefault(host, {}).setdefault(case.hosts, set()).update(ports)
     found = []
-    while pairs:
-        counts = Counter(host for pair in pairs for host in pair)
+    while any(pairs_of.values()):
         # a host in the most pairs is the likely place. Of two equal hosts, the one whose packets were lost first is named
-        worst = max(counts, key=lambda host: (counts[host], host))
-        own = {pair: ports for pair, ports in pairs.items() if worst in pair}
-        pairs = {pair: ports for pair, ports in pairs.items() if worst not in pair}
+        worst = max(pairs_of, key=lambda host: (len(pairs_of[host]), host))
+        own = pairs_of.pop(worst)
+        for pair in own:
+            for other in pair - {worst}:
+                del pairs_of[other][pair]
         found.append(_loss(cluster, worst, own))
     return found
 

@@ -556,19 +556,34 @@ def test_every_finding_is_documented() -> None:
 
 
 @pytest.mark.slow
-def test_the_time_for_a_thousand_hosts_is_less_than_quadratic() -> None:
-    """It is not linear, since the evidence of each host names its peers."""
+def test_the_time_grows_with_the_evidence() -> None:
+    """With networks of 20 hosts, the evidence is linear. The hosts outside of the ingress network each have a finding."""
 
     def prepare(count: int) -> Callable[[], None]:
+        evidence = simulate(count, on_ingress=20)
+
+        def find_the_faults() -> None:
+            assert [finding.id for finding in diagnose(evidence)] == ["F54"] * (count - 20)
+
+        return find_the_faults
+
+    assert_growth(prepare, 1000, below=12)
+
+
+@pytest.mark.slow
+def test_the_time_for_a_fault_between_all_hosts_grows_with_their_pairs() -> None:
+    def prepare(count: int) -> Callable[[], None]:
         evidence = simulate(count)
-        evidence["host50"]["kernel"]["parameters"]["net/ipv4/ip_forward"] = "0"
+        for host in evidence.values():
+            for known in host["networks"].values():
+                known["peers"] = {"own": host["membership"]["node_addr"]}
 
-        def find_the_fault() -> None:
-            assert [(finding.id, finding.host) for finding in diagnose(evidence)] == [("F28", "host50")]
+        def find_the_faults() -> None:
+            assert {finding.id for finding in diagnose(evidence)} == {"F46"}
 
-        return find_the_fault
+        return find_the_faults
 
-    assert_growth(prepare, 1000, below=QUADRATIC)
+    assert_growth(prepare, 160, below=QUADRATIC)
 
 
 def test_parameters_of_ipvs_matter_only_where_it_has_services(hosts: Hosts) -> None:
