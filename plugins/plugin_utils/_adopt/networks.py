@@ -14,6 +14,7 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.item import JOURNAL, Item
 from ...module_utils._base.core.table import Json, Table, dig
+from ...module_utils._cluster.membership.first_bridge import DOCKER_OPTIONS
 from ...module_utils._networks.definitions.model import MTU_OPTION, NETWORK, VNI_OPTION, check_network, read_network
 from ...module_utils._networks.definitions.subnets import Pool
 from ...module_utils._networks.gwbridge import plan as gwbridge
@@ -86,7 +87,7 @@ def _without_daemon(options: Json, item: Item, host: Host) -> Json:
 
 def _gwbridge(item: Item, where: str, notes: list[str]) -> Json:
     options = _options(gwbridge.TABLE, item, None, where, notes)
-    own = {name: value for name, value in options.get("driver_opts", {}).items() if gwbridge.DOCKER_OPTIONS.get(name) != value}
+    own = {name: value for name, value in options.get("driver_opts", {}).items() if DOCKER_OPTIONS.get(name) != value}
     chosen = [pool for pool in options.get("subnets", ()) if not _automatic_bridge(pool["subnet"])]
     return short_network(filled({**options, "driver_opts": own, "subnets": chosen}))
 

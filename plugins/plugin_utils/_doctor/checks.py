@@ -63,6 +63,7 @@ CAUSES: tuple[Check, ...] = (
     checks_hosts.check_parameters,
     checks_overlay.check_stale_interfaces,
     checks_overlay.check_interfaces,
+    checks_paths.check_own_gossip,
     checks_published.check_listeners,
     checks_modes.check_modes,
     checks_port_changes.check_port_changes,

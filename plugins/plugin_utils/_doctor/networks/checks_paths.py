@@ -9,13 +9,14 @@ These are symptoms. `losses` has the findings for those that no state of a host 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
 from ....module_utils._diagnosis.evidence.journal import RECENT
-from ..findings.cases import CONNECT, ESP, GOSSIP, PATH, SIZE, Case
+from ..findings.cases import BALANCER, CONNECT, ESP, FORWARDING, GOSSIP, PATH, PORT, SIZE, TUNNEL, Case
 from ..findings.model import UNKNOWN, Finding
+from ..findings.repairs import RESTART, RESTART_FIX
 
 ESP_SECONDS = 5.0
 """The clocks of the hosts can differ by this, and a packet needs a moment."""
@@ -100,6 +101,34 @@ def _tracks_connections(host: HostState) -> bool:
     """Return whether the kernel records ESP packets. It tracks connections only while a rule needs them, such as Docker's MASQUERADE."""
     seen, egress = (host.evidence.get("esp") or {}).get("seen") or {}, host.firewall.get("egress") or {}
     return bool(egress.get("translated", True)) or any(seconds < ESP_SECONDS for seconds in seen.values())
+
+
+def check_own_gossip(cluster: Cluster) -> Iterator[Case]:
+    """Report nodes that the gossip has dropped for another one with their address (moby purgeReincarnation)."""
+    for host in cluster.active:
+        networks = [name for name, network in host.overlay_networks if _lacks_itself(cluster, host, network)]
+        if not networks:
+            continue
+        finding = Finding(
+            id="F46",
+            host=host.name,
+            subject="gossip",
+            seen=f"the Engine does not list its own node among the peers of network {networks[0]}",
+            expected="each node is a peer of its networks",
+            cause="this node is outside of the gossip. That happens if a copy of its disk has run with the same address",
+            impact="its tasks and those of other nodes do not reach each other, and published ports can fail on all nodes",
+            fix=RESTART_FIX,
+            repair=RESTART,
+        )
+        # each other node lacks its tasks
+        causes = frozenset((GOSSIP, FORWARDING, PATH, SIZE, ESP, TUNNEL, BALANCER, PORT))
+        yield Case(finding, GOSSIP, frozenset((host.name,)), causes=causes, scopes=(frozenset(),))
+
+
+def _lacks_itself(cluster: Cluster, host: HostState, network: Mapping[str, Any]) -> bool:
+    since = cluster.overlays[network["id"]].since.get(host.name, host.now)
+    peers = network["peers"].values()
+    return since < host.now - SETTLED_SECONDS and bool(peers) and host.address not in peers
 
 
 def check_gossip(cluster: Cluster) -> Iterator[Case]:

@@ -550,7 +550,7 @@ def test_a_repair_has_no_values_that_could_be_options(hosts: Hosts) -> None:
 
 
 def test_every_finding_is_documented() -> None:
-    code = "".join(path.read_text() for path in (CHECKOUT / "plugins/plugin_utils/_doctor").glob("*.py"))
+    code = "".join(path.read_text() for path in (CHECKOUT / "plugins/plugin_utils/_doctor").rglob("*.py"))
     rows = re.findall(r"^\| (F[\d, F]+) \|", (CHECKOUT / "docs/diagnosis/findings.md").read_text(), re.MULTILINE)
     assert {each for row in rows for each in row.split(", ")} == set(re.findall(r'"(F\d+)"', code))
 
@@ -829,3 +829,13 @@ def test_a_network_of_an_earlier_swarm_explains_the_tasks_that_do_not_start(host
     task = next(each for each in hosts["node1"]["swarm"]["tasks"] if each["node"] == hosts["node3"]["membership"]["node_id"])
     task.update({"state": "starting", "age": 200.0} if found else {})
     assert [(each.id, each.host, each.repair and each.repair.restarts_docker) for each in diagnose(hosts)] == found
+
+
+def test_the_original_of_a_clone_is_the_one_cause(hosts: Hosts) -> None:
+    original = hosts["node2"]["membership"]["node_addr"]
+    for evidence in hosts.values():
+        for known in evidence["networks"].values():
+            known["peers"] = {name: address for name, address in known["peers"].items() if address != original}
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.host, finding.subject) == ("F46", "node2", "gossip")
+    assert finding.repair.restarts_docker
