@@ -30,7 +30,7 @@ from .vault import is_vault_file
 
 MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "host_plan", "_deploy")
 """These show the texts of users. The others need not wait for the decryption of all variables."""
-NEVER_SHOWN = (*PRIVATE, "content", "content_base64", "password")
+NEVER_SHOWN = ("env", "content", "content_base64", "password")
 NO_SECRETS = ("true", "false", "yes", "off", "none", "null")
 DELEGATED = "ansible_delegated_vars"
 OF_ANSIBLE = (DELEGATED, "hostvars", "vars", "groups", "ansible_facts")
@@ -67,7 +67,7 @@ def learn_contents(secrets: Iterable[Mapping[str, Any]]) -> None:
 def learn_definitions(entries: Iterable[Any]) -> None:
     """Add what can be a secret in the objects of an encrypted file. A plan needs their names and images."""
     for entry in entries:
-        for option in (*FREE_TEXTS, *NEVER_SHOWN, "entrypoint"):
+        for option in (*FREE_TEXTS, *PRIVATE, *NEVER_SHOWN, "entrypoint"):
             value = dig(entry, option.split("."))
             if isinstance(value, Mapping):
                 learn(texts_in([text for name, text in value.items() if not str(name).startswith(READ_LABELS)]))

@@ -123,6 +123,14 @@ def test_a_placeholder_without_a_value_is_refused(task, change):
     assert not result["changed"]
 
 
+def test_a_service_with_a_changed_secret_can_be_given_back(task, run_module, engine):
+    task("secrets", {"name": "key", "content": "tide-1"})
+    task("services", {**WEB, "secrets": ["key"]})
+    assert task("secrets", {"name": "key", "content": "tide-2"})["secrets"][0]["object"] == "key-2"
+    result = task("services", *run_module("cluster_info", engine, {"gather": ["services"]})["services"])
+    assert (result.get("msg"), result["steps"]) == (None, [])
+
+
 def join(run_module, engine, number, hostname):
     worker = FakeEngine(f"10.0.0.{number}", hostname, hosts=engine.hosts)
     token = engine.get("/swarm")["JoinTokens"]["Worker"]

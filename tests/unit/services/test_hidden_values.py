@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 import yaml
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.sensitive import KNOWN
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.sensitive_results import censored
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn, with_known_secrets
 from fakes.engine import FakeEngine
 from fakes.served import served
 from fakes.week import App
@@ -81,7 +82,8 @@ def test_a_run_that_does_not_know_the_secret_hides_it(deploy, run_module, engine
 
 
 @pytest.mark.parametrize("options", FREE + OTHERS)
-def test_the_controller_hides_a_secret_that_the_module_has_only_read(deploy, options):
+def test_the_controller_hides_a_secret_that_the_module_has_only_read(deploy, run_module, options):
+    run_module.with_old_names()
     deploy(options, NEW, known=False)
     result = deploy(options, OLD, known=False)
     learn([NEW])
@@ -104,6 +106,14 @@ def test_a_failed_wait_hides_the_health_check(deploy, run_module, engine):
     result = run_module("services", engine, {"services": [{"name": "web"}], "wait_timeout": 5})
     assert "health check `(hidden)` has not passed" in json.dumps(result)
     assert "tide" not in json.dumps(result)
+
+
+def test_a_deploy_gets_only_the_secrets_of_its_modules():
+    learn([OLD, NEW])
+    action = SimpleNamespace(_execute_module=lambda _name, options: {"sent": options["_sensitive"]})
+    options = {"modules": [{"name": "services", "options": {"services": [{"name": "web", "args": [NEW]}]}}]}
+    with with_known_secrets(action, {}, is_for_user=False):
+        assert action._execute_module("meshwork.swarm._deploy", options) == {"sent": [NEW]}
 
 
 def test_a_user_name_in_the_vault_leaves_the_plan_readable(deploy):

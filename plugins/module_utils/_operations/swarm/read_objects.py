@@ -6,23 +6,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, Callable
 
 from ..._base.core.item import STACK_LABEL
 from ..._base.core.stack import stack_of
-from ..._base.core.table import show
+from ..._base.core.table import dig, show
 from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..._networks.definitions.capacity import Listing, capacity
 from ..._networks.definitions.model import NETWORK, read_network
 from ..._networks.definitions.read import network_names
 from ..._networks.definitions.read_containers import attachments, show_attachments
-from ..._services.secrets.model import CONFIG, SECRET, Family, generations, read_content, show_content
+from ..._services.secrets.model import CONFIG, SECRET, Family, generations, newest_objects, read_content, show_content
 from ..._services.spec.completion import can_complete, completed_tasks
 from ..._services.spec.model import SERVICE, named_networks, read_service
 from ..._services.spec.ports import read_ports, show_ports
+from ..._services.spec.references import with_names
 from .model import SWARM, read_swarm
 
 Shown = dict[str, Any]
@@ -59,11 +60,23 @@ def _services(engine: Engine) -> list[Shown]:
     names = network_names(engine, _swarm_networks(engine), services)
     ending = [service["ID"] for service in services if can_complete(service)]
     tasks = list_tasks(engine, "service", ending)
+    sources = _sources(engine, services)
     shown = []
     for service in services:
         own_tasks = [task for task in tasks or () if task["ServiceID"] == service["ID"]]
-        shown.append({**_service(service, names), "completed": len(completed_tasks(service, own_tasks))})
+        shown.append({**_service(with_names(service, sources), names), "completed": len(completed_tasks(service, own_tasks))})
     return shown
+
+
+def _sources(engine: Engine, services: Sequence[Mapping[str, Any]]) -> dict[str, str]:
+    """Return the names that entries have for secrets and configs, by the ID of the newest object."""
+    sources = {}
+    for family in (SECRET, CONFIG):
+        path = ("Spec", "TaskTemplate", "ContainerSpec", family.plural.capitalize())
+        if any(dig(service, path) for service in services):
+            newest = newest_objects(read_content(family, document) for document in engine.get(family.path) or ())
+            sources.update({identity: name for name, (identity, _object) in newest.items()})
+    return sources
 
 
 def _service(document: Mapping[str, Any], names: Mapping[str, str]) -> Shown:
