@@ -19,6 +19,7 @@ def service_inspect(engine: FakeEngine, name: str) -> Json:
 def service_update(engine: FakeEngine, name: str, **container: object) -> None:
     service = service_inspect(engine, name)
     service["Spec"]["TaskTemplate"]["ContainerSpec"].update(container)
+    service["Spec"]["TaskTemplate"]["ContainerSpec"].get("Mounts", []).sort(key=lambda mount: mount.get("Source", ""))
     _send(engine, service)
 
 

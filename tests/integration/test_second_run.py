@@ -191,6 +191,23 @@ def test_the_rollback_of_a_canceled_release_keeps_a_later_scale(pipeline: Pipeli
     pipeline.serves("v1")
 
 
+@pytest.mark.usefixtures("stop_database")
+def test_a_rollback_outlasts_a_restart_with_the_docker_cli_and_refuses_after_its_deploy(pipeline: Pipeline) -> None:
+    roll_back = partial(pipeline.ansible.playbook, "rollback.yml", "-e", "stack=retry")
+    pipeline.deploy(web=with_database("v2")).succeeded()
+    pipeline.docker("service update --quiet --force retry_web")
+    roll_back().succeeded()
+    pipeline.serves("v1")
+    assert roll_back().succeeded().shows("already runs")
+
+    compose = json.dumps({"version": "3.8", "services": {"web": web("good-cli")}})
+    pipeline.cluster.shell(pipeline.cluster.manager, "docker stack deploy --resolve-image never -c - retry", stdin=compose)
+    pipeline.serves("good-cli")
+    refused = roll_back()
+    assert "Nothing was changed" in refused.refused()
+    assert refused.shows("it has changed since the last deploy")
+
+
 def test_a_port_that_another_service_takes_over_must_still_answer(pipeline: Pipeline) -> None:
     retired = {"image": "meshwork-lab:1"}
     silent = {**web("none", labels={}), "environment": {"PORT": "81"}}

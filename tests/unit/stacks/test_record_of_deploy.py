@@ -111,6 +111,14 @@ def test_after_docker_stack_deploy_neither_a_rollback_nor_a_kept_value_changes_a
     assert app.tasks("web") == tasks
 
 
+def test_the_order_in_which_the_docker_cli_leaves_the_mounts_is_no_change(app):
+    app.services["web"]["volumes"] = ["/etc/app:/etc/app:ro", {"type": "tmpfs", "target": "/cache"}]
+    deploy_twice(app)
+    docker_cli.service_update(app.engine, "app_web")
+    succeeded(app.rollback())
+    assert app.images()["web"] == "app:1"
+
+
 def test_a_hotfix_of_one_service_rolls_back_no_other(app):
     succeeded(app.deploy())
     app.services["worker"]["user"] = "nobody"

@@ -11,6 +11,7 @@ import json
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from operator import methodcaller
 from typing import Any
 
 from ..._base.core.private import HIDDEN, hide
@@ -42,6 +43,9 @@ def release_options(spec: Document) -> Json:
     # the Engine fills in the default propagation of a bind mount
     values["mounts"] = tuple({**mount, "bind_options.propagation": ""} for mount in values["mounts"] or ())
     values["labels"] = {name: text for name, text in values["labels"].items() if name not in (IMAGE_LABEL, AWAITS_LABEL)}
+    # each `docker service update` can sort these lists
+    for option, key in (("mounts", "target"), ("secrets", "target"), ("configs", "target"), ("networks", "name"), ("ulimits", "name")):
+        values[option] = tuple(sorted(values[option] or (), key=methodcaller("get", key, "")))
     # the constraints of a pinned service say where its data is
     if values["pinned"]:
         values["placement.constraints"] = ()
