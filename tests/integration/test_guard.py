@@ -356,7 +356,7 @@ def test_a_deploy_limits_a_port_before_it_opens(machines: Machines, ansible: Ans
 
     selected = ("-e", "service=admin")
     with knocking(machines, tmp_path, (9000, 9001)) as accepted:
-        assert "limit 9000/tcp to peers" in str(deploy("service.yml", 9000, *selected).succeeded().planned("firewall"))
+        assert deploy("service.yml", 9000, *selected).succeeded().shows("limit 9000/tcp to peers")
         deploy("site.yml", 9001, "--tags", "firewall,services").succeeded()
         refused = deploy("rollback.yml", 9001, *selected)
     assert accepted == {}

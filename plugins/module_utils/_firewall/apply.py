@@ -235,7 +235,7 @@ def _describe(entry: Entry, texts: Mapping[str, str]) -> str:
 
 
 def build(module: Any) -> FirewallWork:
-    """Return the work of the module on this host."""
+    """Pause the guard, unless in check mode, and choose the backend."""
     if module.check_mode:
         return FirewallWork(module.params, Host())
     pause_guard()

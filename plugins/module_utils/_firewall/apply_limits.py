@@ -78,7 +78,7 @@ def check_limits(options: Mapping[str, Any], host: Host) -> dict[str, Any]:
 
 
 def build_limits(module: Any) -> LimitsWork:
-    """Return the work of the module on this host."""
+    """Pause the guard, unless in check mode, and choose the backend."""
     if not module.check_mode:
         pause_guard()
     return LimitsWork(module.params, Host())

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -203,3 +204,19 @@ def test_policies_that_an_old_engine_has_left_need_no_rule(node: Any, monkeypatc
 def test_no_rule_is_missing_that_a_restart_would_not_create(node: Any, files: dict[str, str], nftables: tuple[str, ...]) -> None:
     node.files |= files
     assert read_docker_rules(node, False, nftables).missing == ()
+
+
+@pytest.mark.parametrize(
+    ("marked", "readings", "lost"),
+    [(True, [{"10.9.0.12"}], True), (True, [{"10.9.0.12"}, set()], False), (False, [{"10.9.0.12"}], False)],
+    ids=["after a flush", "Docker adds the tunnel just now", "a plain network"],
+)
+def test_only_a_lasting_lack_of_ipsec_counts(host: Any, monkeypatch: pytest.MonkeyPatch, marked: bool, readings: Any, lost: bool) -> None:
+    module = read_published_ports
+    answers = iter(readings)
+    host.paths.update((module.GWBRIDGE, "/run/meshwork-swarm-guard/running"))
+    host.files.update({module.PID_FILE: "7", "/proc/7/cmdline": "dockerd"})
+    monkeypatch.setattr(module, "TUNNEL_SECONDS", 0 if lost else 600)
+    monkeypatch.setattr(module, "read_overlays", lambda: [SimpleNamespace(marked=marked)])
+    monkeypatch.setattr(module, "read_lost_tunnels", lambda overlays: next(answers) if overlays else set())
+    assert ("IPsec" in module.read_docker_rules(host, firewalld=False).missing) == lost

@@ -41,7 +41,7 @@ def _mistakes(own: Variables) -> list[str]:
     try:
         problems = own.problems_of("firewall_published")
         if not problems:
-            parse_published(own.firewall_published or ())
+            parse_published(own.value("firewall_published") or ())
     except InvalidOption as error:
         return [with_variables(str(error), own.source)]
     return problems
@@ -49,9 +49,9 @@ def _mistakes(own: Variables) -> list[str]:
 
 def requested_limits(own: Variables) -> Sequence[Published]:
     """Return the limits that the inventory has for a host. A mistake in them stops only a run that opens a port."""
-    if not own.source("firewall_published") or own.firewall_state == "absent" or _mistakes(own):
+    if not own.source("firewall_published") or own.value("firewall_state") == "absent" or _mistakes(own):
         return ()
-    return parse_published(own.firewall_published or ())
+    return parse_published(own.value("firewall_published") or ())
 
 
 def limits_for(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
