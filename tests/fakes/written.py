@@ -24,7 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm i
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.model import SWARM
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secrets.model import CONFIG, SECRET
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import container
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import MONITOR, SERVICE
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import _ROWS, MONITOR, PINNED, SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.placement import CONSTRAINTS
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.ports import PUBLISH
 from hypothesis import strategies as st
@@ -152,6 +152,7 @@ BY_KIND: list[tuple[Kind, st.SearchStrategy[Any]]] = [
     (values.ADDRESSES, st.lists(st.sampled_from(["10.0.0.2", "fd00::2"]), max_size=2)),
     (values.DURATION, durations()),
     (MONITOR, durations()),
+    (PINNED, st.booleans()),
     (
         values.SIZE,
         st.builds(lambda number, unit: f"{number}{unit}", st.integers(0, 10**12), st.sampled_from(["", "b", "k", "M", "Gib", " g"])),
@@ -174,6 +175,8 @@ BY_KIND: list[tuple[Kind, st.SearchStrategy[Any]]] = [
     (root_ca.CERTIFICATE, CERTIFICATES),
     (root_ca.EXTERNAL_CAS, signer_lists()),
 ]
+PLAIN_KINDS = {id(row): plain.kind for row, plain in zip(SERVICE, _ROWS, strict=True)}
+"""The options of a service that can have a secret wrap their kind."""
 
 FILES = {"target": st.none(), "uid": st.just("33"), "gid": st.just("33"), "mode": st.sampled_from(["0400", "0444", 0o440])}
 BY_OPTION: dict[str, st.SearchStrategy[Any]] = {
@@ -206,7 +209,7 @@ def written(row: Row) -> st.SearchStrategy[Any]:
     if row.option == "mtu":
         # check_network refuses an MTU that ESP does not support.
         return st.integers(150, 2300).map(lambda value: value * 4)
-    return next(strategy for kind, strategy in BY_KIND if kind is row.kind)
+    return next(strategy for kind, strategy in BY_KIND if kind is PLAIN_KINDS.get(id(row), row.kind))
 
 
 def options(name: str, complete: bool = False) -> st.SearchStrategy[dict[str, Any]]:
