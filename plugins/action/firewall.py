@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
+from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.renames import with_old_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
@@ -36,9 +37,14 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         end_with_ansible()
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
-        result: dict[str, Any] = self._execute_module(
-            MODULE, {**self._task.args, **this_run(self, task_vars)}, task_vars=task_vars, wrap_async=in_background
-        )
+        options = {**self._task.args, **this_run(self, task_vars)}
+        try:
+            result: dict[str, Any] = self._execute_module(MODULE, options, task_vars=task_vars, wrap_async=in_background)
+        except AnsibleError as error:
+            if not options.get("_only_limits"):
+                raise
+            # After an error of ssh or sudo on another node, the deploy decides whether it can continue.
+            return {"failed": True, "msg": str(error)}
         if in_background:
             return result
         if self._needs_confirmation(result):

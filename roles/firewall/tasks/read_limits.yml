@@ -14,5 +14,3 @@
   delegate_to: "{{ firewall_request.host }}"
   run_once: true
   register: __firewall_limits
-  ignore_unreachable: true
-  ignore_errors: true

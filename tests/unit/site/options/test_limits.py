@@ -20,7 +20,7 @@ INVENTORY = {"swarm_services": [{"name": "admin", "image": "admin:1", "publish":
 DEPLOY = {"selection": {"service": ["admin"]}, "active": ["m1"]}
 ROLE = {"roles": ["live_manager", "services"], "targeted": ["m1"], "active": ["m1"]}
 OPEN = {"_published": {"9000/tcp": "ingress"}}
-HAS, LACKS, DOWN = {"_lacks": []}, {"_lacks": ["9000/tcp"]}, {"unreachable": True}
+HAS, LACKS, DOWN = {"_lacks": []}, {"_lacks": ["9000/tcp"]}, {"_error": "No route to host"}
 NO_ROOT = {**LACKS, "_error": "only root can change the firewall"}
 
 

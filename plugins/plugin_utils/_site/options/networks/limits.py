@@ -130,10 +130,6 @@ def after_check(_run: Run, result: Json) -> Json:
 
 def _obstacle(run: Run, answer: Mapping[str, Any]) -> str:
     """Return why the run cannot set the limits on a node."""
-    if answer.get("unreachable"):
-        return "the host is unreachable"
-    if answer.get("failed"):
-        return str(answer.get("msg"))
     host = answer["firewall_request"]["host"]
     may_change = run.own_play.allows(host) if run.own_play else host in run.targeted
     if answer.get("_lacks") and not may_change:
