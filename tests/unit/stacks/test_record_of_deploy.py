@@ -135,6 +135,13 @@ def test_a_hotfix_to_which_a_rollback_returns_is_not_overruled_either(app):
     assert "another client has changed its image" in refusal(app, app.deploy)
 
 
+def test_docker_service_rollback_to_the_newer_release_is_not_overruled(app):
+    deploy_twice(app)
+    succeeded(app.rollback())
+    docker_cli.service_rollback(app.engine, "app_web")
+    assert "Set APP_IMAGE in the environment" in refusal(app, app.deploy)
+
+
 def test_drift_beside_a_kept_value_is_repaired(app):
     app.services["web"]["environment"] = {"RELEASE": "${APP_IMAGE}"}
     deploy_twice(app)
@@ -238,6 +245,15 @@ def test_no_state_of_a_record_has_a_secret(app):
     stored = b"".join(base64.b64decode(call.body["Data"]) for call in app.engine.done if call.path == "/configs/create")
     assert b'"Env": "(hidden)"' in stored
     assert b"planted" not in stored
+
+
+def test_a_record_has_no_label_that_came_from_the_vault(app):
+    for value in ("planted-first", "planted-second"):
+        entry = {"name": "app_alone", "image": "app:1", "labels": {"note": value}, "user": value}
+        succeeded(app.run_module("services", app.engine, {"services": [entry], "_sensitive": [value], **OPTIONS}))
+    assert "planted" not in app.records()
+    succeeded(app.rollback("app_alone"))
+    assert app.service("alone")["Spec"]["Labels"]["note"] == "planted-first"
 
 
 def test_a_record_alone_confirms_no_guess(run_module, tmp_path):

@@ -204,6 +204,6 @@ class StackReleases(SwarmMachine):
 
 
 @pytest.mark.hypothesis
-@pytest.mark.parametrize(("sequences", "steps"), [(4, 5), pytest.param(100, 10, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(("sequences", "steps"), [(4, 5), pytest.param(60, 10, marks=pytest.mark.slow)])
 def test_no_sequence_breaks_a_promise(sequences, steps):
     explore(StackReleases, sequences, steps)

@@ -68,7 +68,7 @@ from .read_options import failure_timeouts, options, planned_objects
 from .read_pulls import PullTests
 from .release import Release
 from .service_progress import Progress, not_started, unfinished
-from .unverified import CHECK, before_releases
+from .unverified import CHECK, before_releases, was_rolled_back
 
 __all__ = ["ServicesWork", "options"]
 
@@ -275,7 +275,7 @@ class ServicesWork(ManagerWork[Services]):
         if step.impact:
             self.updated.append(step.name)
             self.release.updated.append(step.name)
-        elif not self._verification.has_returned(step.name):
+        elif not was_rolled_back(self._history.records.services[step.name]):
             self.resumed.append(step.name)
             if step.name in self._verification.records:
                 self.release.resumed.append(step.name)

@@ -23,7 +23,7 @@ from .old_records import LABEL
 from .plan import RequestedServices, Services, plan_services
 from .read import ServiceList
 from .read_history import Records
-from .unverified import CHECK, Unverified
+from .unverified import CHECK, Unverified, was_rolled_back
 
 
 class Recording:
@@ -101,10 +101,15 @@ class Recording:
         kept = history.kept_values
         current = places(release_options(history.spec(name)))
         changing = differing(current, places(release_options(planned)))
-        recorded = history.state(name).places
-        foreign = {place for place in changing if place in recorded and recorded[place] != history.digest(current.get(place))}
+        state = history.state(name)
+        foreign = {place for place, digest in state.places.items() if digest != history.digest(current.get(place))}
         for variable in sorted(set(deploy.inherited).intersection(kept)):
-            overruled = ", ".join(sorted(foreign.intersection(deploy.places.get(variable, ()))))
+            affected = set(changing).intersection(deploy.places.get(variable, ()))
+            # `docker service rollback` can also lead to one of our releases that is not the kept one
+            has_other_value = state.values.get(variable, kept[variable]) != kept[variable]
+            if not (has_other_value and was_rolled_back(history.services[name])):
+                affected &= foreign
+            overruled = ", ".join(sorted(affected))
             # another deploy can have ended while this run waited in the queue
             if kept[variable] != deploy.values[variable]:
                 reason = f"its last deploy has set {variable} to {kept[variable]}, and this run would undo that"

@@ -25,7 +25,18 @@ from .on_failure import ROLLBACK_ALL, ROLLBACKS
 from .read import ServiceList
 from .read_history import Records
 from .service_progress import Progress
-from .unverified import CHECK, Unverified, baseline_of, check_step, describe_target, is_older, is_unfinished, same_release, taken_over
+from .unverified import (
+    CHECK,
+    Unverified,
+    baseline_of,
+    check_step,
+    describe_target,
+    is_older,
+    is_unfinished,
+    same_release,
+    taken_over,
+    was_rolled_back,
+)
 
 ORPHAN_SECONDS = 600
 """A younger record without a service can belong to another deploy, which is about to create the service."""
@@ -93,7 +104,7 @@ class Verification:
         steps = []
         for name in sorted(self._judged.intersection(self.recorded).difference(changed, self.taken)):
             time = self._swarm.of_service(name).record.unverified[name].time
-            target = "" if self.has_returned(name) else self._target(name)
+            target = "" if was_rolled_back(self._services.get(name)) else self._target(name)
             steps.append(check_step(name, time, self._stale.get(name, ""), target))
         return steps
 
@@ -120,10 +131,6 @@ class Verification:
         if name in self._stale:
             self.forget([name])
         self.taken.append(name)
-
-    def has_returned(self, name: str) -> bool:
-        """Return whether the last update of a service was a rollback."""
-        return str(dig(self._services.get(name), ("UpdateStatus", "State"))).startswith("rollback")
 
     def release_of(self, step: Step, answers: Sequence[Answer], runs: bool) -> Unverified | None:
         """Return the unverified release of a step. `answers` are those of the checks that the module has sent."""
@@ -216,7 +223,7 @@ class Verification:
     def after_failure(self, running: Collection[str]) -> None:
         """End the state for the `running` services that Docker has rolled back, or that stay although another one has failed."""
         stays = not self._is_deferred and ROLLBACK_ALL not in self._policies.values()
-        self.forget([name for name in running if name in self.taken and (stays or self.has_returned(name))])
+        self.forget([name for name in running if name in self.taken and (stays or was_rolled_back(self._services.get(name)))])
 
     def _remove_orphans(self) -> None:
         """Remove the records of services that another client has removed."""

@@ -19,7 +19,7 @@ from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from .fingerprints import Earlier, changed_options, differing, patch_to, places, release_options
 from .history import History, Member, Record, State
-from .unverified import Unverified
+from .unverified import Unverified, was_rolled_back
 
 LABEL = OUR_LABELS + "last-release"
 ROWS = {row.option: row for row in SERVICE}
@@ -65,9 +65,8 @@ def _member(history: History, name: str, first: int, kept: Document) -> Member:
     service, spec = history.services[name], history.spec(name)
     label = _label(spec)
     state = State([history.fingerprint(spec)], label["values"], label["used"])
-    was_rolled_back = label.get("is_rolled_back") or str(dig(service, ("UpdateStatus", "State"))).startswith("rollback")
     newest = max(label["number"], _label(service.get("PreviousSpec"))["number"])
-    foreign = _foreign_places(service, label, was_rolled_back)
+    foreign = _foreign_places(service, label)
     if foreign:
         return Member(replace(state, fingerprints=[], places=dict.fromkeys(foreign, UNKNOWN)))
     # `docker service update --image` leaves the label with the image of the file
@@ -93,13 +92,13 @@ def _member(history: History, name: str, first: int, kept: Document) -> Member:
     return Member(state, State([fingerprint], label["values_before"], label["used"]), patch_to(target, spec, spec))
 
 
-def _foreign_places(service: Document, label: Document, was_rolled_back: bool) -> list[str]:
+def _foreign_places(service: Document, label: Document) -> list[str]:
     """Return the places that have changed without a new label, as far as that is still visible."""
     spec = service["Spec"]
     previous = service.get("PreviousSpec") or spec
     options = release_options(spec)
     found = []
-    if not was_rolled_back and _label(previous)["number"] and label in (EMPTY, _label(previous)):
+    if not was_rolled_back(service) and _label(previous)["number"] and label in (EMPTY, _label(previous)):
         found += differing(places(release_options(previous)), places(options))
     values = read(SERVICE, {"Spec": spec})
     values["mounts"] = tuple({**mount, "bind_options.propagation": ""} for mount in values["mounts"] or ())

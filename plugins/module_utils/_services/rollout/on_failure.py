@@ -21,6 +21,7 @@ from ..spec.model import JOBS, forced_updates, with_forced
 from ..spec.spec import has_placement, with_placement
 from .port_change import PortChange, update_call
 from .service_progress import Progress
+from .unverified import was_rolled_back
 
 ROLLED_BACK = "rolled-back:"
 """What the step of a rollback waits for, with the name of the service after it."""
@@ -74,7 +75,7 @@ def plan_rollback(
             continue
         service = by_name[progress.name]
         # Docker's own rollback can have returned to a release that never worked
-        is_settled = not ways_back.get(progress.name) if rolls_back(service) else progress.done
+        is_settled = not ways_back.get(progress.name) if was_rolled_back(service.document) else progress.done
         if is_settled:
             continue
         if policy in ROLLBACKS and progress.name in updated:
@@ -113,7 +114,7 @@ def requested_rollbacks(items: Sequence[Item], found: Sequence[Progress], names:
     progress = {service.name: service for service in found}
     steps = []
     for name in names:
-        if name not in services or progress[name].job or rolls_back(services[name]):
+        if name not in services or progress[name].job or was_rolled_back(services[name].document):
             continue
         if _can_return(services[name], ways_back):
             steps.append(_roll_back(services[name], progress[name], ways_back))
@@ -122,15 +123,6 @@ def requested_rollbacks(items: Sequence[Item], found: Sequence[Progress], names:
 
 def _can_return(service: Item, ways_back: WaysBack) -> bool:
     return bool(ways_back.get(service.name, service.document.get("PreviousSpec")))
-
-
-def _update_state(service: Item) -> str:
-    return str(dig(service.document, ("UpdateStatus", "State")) or "")
-
-
-def rolls_back(service: Item) -> bool:
-    """Return whether the last update of the service was a rollback, which can be complete."""
-    return _update_state(service).startswith("rollback")
 
 
 def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:

@@ -110,6 +110,11 @@ def is_unfinished(service: Document) -> bool:
     return dig(service, ("UpdateStatus", "State")) in ("updating", "paused")
 
 
+def was_rolled_back(service: Document | None) -> bool:
+    """Return whether the last update of a service was a rollback by Docker, which can be complete."""
+    return str(dig(service, ("UpdateStatus", "State"))).startswith("rollback")
+
+
 def same_release(spec: Document | None, other: Document | None) -> bool:
     """Return whether two specs differ only in what a run adds on its way, such as the label of the credentials."""
     return spec is not None and other is not None and read(SERVICE, {"Spec": spec}) == read(SERVICE, {"Spec": other})
