@@ -136,6 +136,9 @@ def meant_option(name: str, options: Mapping[str, Any]) -> tuple[str, str]:
 
 def meant_variable(name: str, value: Any, known: frozenset[str]) -> str:
     """Return our variable of which the name is a misspelling. Empty for a variable of the user."""
+    # such names are the private variables of roles, also of ours
+    if name.startswith("__"):
+        return ""
     ours = _similar(name, known)
     # host_node: pve1 and backup_folders: [/etc] are not host_nodes and backup_folder
     several = isinstance(value, (list, Mapping))

@@ -15,9 +15,10 @@ from ansible.vars.clean import clean_facts, namespace_facts
 
 from ...module_utils._base.core.table import Json
 from .._inventory.facts import FACTS, has_facts
+from .._runtime.ansible_internals import COLLECTION
 from .._runtime.output import ActionRun
 from .._site.model.facts import fact_use
-from .task import COLLECTION, PHASE, current_run
+from .task import PHASE, current_run
 
 SETUP = "ansible.legacy.setup"
 
