@@ -343,8 +343,8 @@ def test_an_interrupted_replacement_of_an_unlisted_network_is_a_warning(run_modu
     result = run_module("networks", engine, {"networks": [{"name": "other"}]})
     assert result["changed"] is False
     assert warnings == [
-        "network back: its replacement was interrupted, and the network is not in the list. "
-        "Add it with `replace: rolling` to move its services back and to remove 0-parallel-to-back."
+        "network back: its replacement is not complete, and the network is not in the list. "
+        "Unless another run is replacing it now, add it with `replace: rolling` to move its services back and to remove 0-parallel-to-back."
     ]
 
 

@@ -124,3 +124,11 @@ def test_the_plan_of_a_restart_that_pins_says_that_it_replaces_the_task(swarm):
 def test_the_plan_warns_about_a_job_on_the_volume_of_a_service_without_a_pin(swarm):
     stack = swarm.stack("shop", {"job": SCHEDULED, "files": APP}) | {"pinned": []}
     assert "job shop_job: it can run on a node where volume shop_files of service shop_files is empty" in swarm.apply(stack)
+
+
+def test_no_run_drives_a_database_from_a_paused_node(swarm):
+    swarm.run("secrets", secrets=[{"name": "pw", "content": "old"}])
+    loose_on_node2(swarm, FREE_DB | {"secrets": [{"source": "pw"}]})
+    swarm.run("nodes", nodes=[{"id": swarm.node("node2"), "availability": "pause"}])
+    for outcome in (swarm.deploy(RESTART), swarm.run("secrets", secrets=[{"name": "pw", "content": "new"}])):
+        assert outcome.startswith("refused: service db: its volume db is on node2, where it cannot run")

@@ -291,7 +291,7 @@ def test_rollback_stops_first_and_keeps_a_new_pin(swarm: Swarm) -> None:
 
 
 @pytest.mark.parametrize("kind", ["secrets", "configs"])
-@pytest.mark.parametrize(("service", "expected"), [(DB | START_FIRST, SECOND_SERVER), (FREE_DB, ("warned", "Set `pinned`")), (DB, SILENT)])
+@pytest.mark.parametrize(("service", "expected"), [(DB | START_FIRST, SECOND_SERVER), (FREE_DB, ("warned", "pins it")), (DB, SILENT)])
 def test_rotation(swarm: Swarm, kind: str, service: dict[str, Any], expected: tuple[str, str]) -> None:
     swarm.run(kind, **{kind: [{"name": "file", "content": "one"}]})
     swarm.create(service | {kind: [{"source": "file"}]})

@@ -141,7 +141,7 @@ def test_one_warning_for_each_cause_and_databases_first(swarm: Swarm) -> None:
     swarm.deploy(*others, FREE_DB)
     swarm.deploy(*(entry | NEW_ENV for entry in (*others, FREE_DB)))
     database, moving, writers = swarm.run_module.warnings
-    assert database.startswith("service db: the database is not pinned")
+    assert database.startswith("service db: its database is in volume db on node1, so this run pins it")
     assert moving.startswith("services api (api-files), web (web-files): Docker can start a new task on another node")
     assert writers.startswith("services api (api-files), web (web-files): with the order start-first")
 

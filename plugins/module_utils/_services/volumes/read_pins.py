@@ -16,6 +16,8 @@ from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.read import list_nodes
 from ..local_data.auto_pins import AutoPins
+from ..local_data.lost_data import lost_data
+from ..local_data.risks import report
 from ..rollout.read import ServiceList
 from ..rollout.read_data import DataReader
 from ..spec.auto_pin import with_auto_pin
@@ -35,12 +37,17 @@ def with_database_pins(engine: Engine, plan: Plan[State], updated: Iterable[Docu
     facts = DataReader(engine, ()).read(listed, [Item(service["Spec"]["Name"]) for service in loose])
     pins = AutoPins(list_nodes(engine), facts.tasks, facts.storage, facts=facts)
     steps = []
+    risks = []
     for service in loose:
         spec = service["Spec"]
-        pin = pins.new_pin(pins.change_of(service["ID"], spec, spec))
+        change = pins.change_of(service["ID"], spec, spec)
+        pin = pins.new_pin(change)
         if pin:
             item = f"service {spec['Name']}"
             version = {"version": service["Version"]["Index"]}
             call = Call("POST", f"/services/{service['ID']}/update", version, with_auto_pin(spec, pin))
             steps.append(Step("update", item, f"keep {item} with its database: {pin}", call, awaits=PINNED))
-    return replace(plan, steps=(*steps, *plan.steps), warnings=(*pins.warnings, *plan.warnings))
+        else:
+            # a pin cannot help on a paused node, which gets no new task
+            risks += [(change.name, risk) for risk in lost_data(change) if risk.database]
+    return replace(plan, steps=(*steps, *plan.steps), problems=report(risks).problems, warnings=(*pins.warnings, *plan.warnings))
