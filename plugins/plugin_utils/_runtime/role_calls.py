@@ -13,7 +13,7 @@ import os
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from ansible import context
 from ansible.errors import AnsibleError
@@ -32,14 +32,21 @@ UNKNOWN_LOOP: Sequence[Mapping[str, Any]] = ({}, {})
 """A loop whose items are not known yet can have several."""
 
 
-def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[tuple[Mapping[str, Any], Call]]:
+class RoleCall(NamedTuple):
+    """One call of a role. It has several `readings` of its variables if a task can still change them."""
+
+    readings: Sequence[Mapping[str, Any]]
+    call: Call
+
+
+def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
     """Return each call of a role, with its variables on the first of the `hosts` that its play has.
 
     Conditions and tags do not count. The playbook site is a call of each role.
     """
     loader, manager = task.get_loader(), task.get_variable_manager()
     current_folder = loader.get_basedir()
-    calls: list[tuple[Mapping[str, Any], Call]] = []
+    calls: list[RoleCall] = []
     try:
         for path in _playbooks_of_user():
             for play in Playbook.load(path, variable_manager=manager, loader=loader).get_plays():
@@ -60,11 +67,11 @@ def _playbooks_of_user() -> Iterator[str]:
             yield str(path)
 
 
-def _calls_in_play(play: Any, role: str, hosts: Sequence[str]) -> list[tuple[Mapping[str, Any], Call]]:
+def _calls_in_play(play: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
     manager = play.get_variable_manager()
     file = _file_of(play).resolve()
     if file == PLAYBOOKS / "site.yml":
-        return [(manager.get_vars(play=play, host=manager._inventory.get_host(hosts[0])), Call())]
+        return [RoleCall([manager.get_vars(play=play, host=manager._inventory.get_host(hosts[0]))], Call())]
     if file.parent == PLAYBOOKS:
         return []
     pattern = Templar(play.get_loader(), manager.get_vars(play=play)).template(play.hosts)
@@ -74,7 +81,7 @@ def _calls_in_play(play: Any, role: str, hosts: Sequence[str]) -> list[tuple[Map
     if host is None:
         return []
     walk = _Walk(play, host, COLLECTION + role)
-    return [(walk.variables(task), call_of(task)) for task in walk.first_tasks(play.compile())]
+    return [RoleCall(list(walk.readings(task)), call_of(task)) for task in walk.first_tasks(play.compile())]
 
 
 def _file_of(node: Any) -> Path:
@@ -91,11 +98,20 @@ class _Walk:
         self._role = role
         self._loader = play.get_loader()
         self._manager = play.get_variable_manager()
+        self._set_by_tasks: dict[str, Any] = {}
 
     def variables(self, task: Any) -> Mapping[str, Any]:
         """Return the variables of a task, not yet templated."""
         found = self._manager.get_vars(play=self._play, host=self._host, task=task)
-        return {**found, "ansible_search_path": [*task.get_search_path(), self._loader.get_basedir()]}
+        search_path = [*task.get_search_path(), self._loader.get_basedir()]
+        return {**self._set_by_tasks, **found, "ansible_search_path": search_path}
+
+    def readings(self, task: Any) -> Iterator[Mapping[str, Any]]:
+        """Yield the variables of a call as they are now, and as the tasks before it can set them."""
+        current = self.variables(task)
+        yield current
+        if self._set_by_tasks:
+            yield {**current, **self._set_by_tasks}
 
     def first_tasks(self, nodes: Iterable[Any], inside: Collection[str] = ()) -> Iterator[Any]:
         """Yield the include in main.yml for each call of the role. `inside` ends a recursive include."""
@@ -103,13 +119,34 @@ class _Walk:
             if isinstance(node, Block):
                 yield from self.first_tasks([*node.block, *node.rescue, *node.always], inside)
                 continue
+            role = node._role.get_name() if node._role else ""
+            if not role.startswith(COLLECTION):
+                self._note_variables(node)
             if not isinstance(node, TaskInclude) or node.get_path() in inside:
                 continue
-            role = node._role.get_name() if node._role else ""
             if role == self._role and not node._role._from_files.get("tasks"):
                 yield node
             elif not role.startswith(COLLECTION):
                 yield from self.first_tasks(self._included(node), {*inside, node.get_path()})
+
+    def _note_variables(self, task: Any) -> None:
+        """Record what set_fact or include_vars sets."""
+        action = task.action.rpartition(".")[2]
+        if action == "set_fact":
+            self._set_by_tasks.update(task.args)
+        elif action == "include_vars" and "name" not in task.args and "dir" not in task.args:
+            with suppress(AnsibleError, OSError):
+                content = self._read_file(task, "vars")
+                if isinstance(content, Mapping):
+                    self._set_by_tasks.update(content)
+
+    def _read_file(self, task: Any, subfolder: str) -> Any:
+        name = self._template(task, task.args.get("_raw_params") or task.args.get("file"))
+        folders = task.get_search_path()
+        if subfolder == "tasks":
+            folders.insert(0, str(_file_of(task).parent))
+        path = self._loader.path_dwim_relative_stack(folders, subfolder, name)
+        return self._loader.load_from_file(path, trusted_as_template=True)
 
     def _included(self, include: Any) -> Iterator[Any]:
         for item in self._loop(include):
@@ -140,10 +177,7 @@ class _Walk:
             include._role_name = self._template(include, include._role_name)
             blocks, _handlers = include.get_block_list(**tools)
             return blocks
-        name = self._template(include, include.args.get("_raw_params") or include.args.get("file"))
-        folders = [str(_file_of(include).parent), *include.get_search_path()]
-        path = self._loader.path_dwim_relative_stack(folders, "tasks", name)
-        tasks = self._loader.load_from_file(path, trusted_as_template=True)
+        tasks = self._read_file(include, "tasks")
         return load_list_of_blocks(tasks, parent_block=include.build_parent_block(), role=include._role, **tools)
 
     def _template(self, task: Any, value: Any) -> Any:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from .._inventory.variables import Parsed
 from .._runtime.output import recall, remember
 from .._runtime.role_calls import role_calls
 from .._site.model.call_variables import with_own_entries
@@ -35,10 +36,15 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
     if len(calls) < 2:
         return Declared(found)
     complete = True
-    for variables, call in calls:
-        raw = with_own_entries(variables, call)
-        templar = action._templar.copy_with_new_env(available_variables=raw)
-        parsed = partial_entries(Variables(raw, templar.template), f"{role}_list", ("name", "state"))
-        found.update(entry["name"] for entry in present(parsed.value or ()) if "name" in entry)
-        complete = complete and not parsed.problems
+    for readings, call in calls:
+        lists = [_read_list(action, with_own_entries(variables, call), role) for variables in readings]
+        for parsed in lists:
+            found.update(entry["name"] for entry in present(parsed.value or ()) if "name" in entry)
+        if all(parsed.problems for parsed in lists):
+            complete = False
     return Declared(found, complete)
+
+
+def _read_list(action: Any, raw: Mapping[str, Any], role: str) -> Parsed:
+    templar = action._templar.copy_with_new_env(available_variables=raw)
+    return partial_entries(Variables(raw, templar.template), f"{role}_list", ("name", "state"))

@@ -113,9 +113,11 @@ def test_exclusive_keeps_the_services_of_earlier_and_later_calls(play: Play) -> 
         ],
     }
     later = {"tasks": [{**include(app), "loop": ["wiki", "chat"]}]}
+    later["tasks"] += [{"include_vars": write("mail.yml", {"swarm_services": entries("mail")})}, include(SERVICES)]
+    later["tasks"] += [{"set_fact": {"swarm_services": entries("news")}}, include(SERVICES)]
     other_swarm = {"hosts": "localhost", "tasks": [include(SERVICES, swarm_services=entries("other"))]}
     _module, shop = options_of(play(playbook(first, later, other_swarm), ONE, "--tags", "shop"))
-    assert (shop["exclusive"], shop["_declared"]) == (True, ["blog", "chat", "module", "wiki"])
+    assert (shop["exclusive"], shop["_declared"]) == (True, ["blog", "chat", "mail", "module", "news", "wiki"])
 
 
 def test_only_a_team_is_exclusive_while_later_names_are_unknown(play: Play) -> None:
