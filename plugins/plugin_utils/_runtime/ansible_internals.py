@@ -19,6 +19,7 @@ from ansible import constants
 from ansible._internal._datatag._tags import Origin as OriginTag
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import AnsibleVaultError, VaultLib, VaultSecretsContext, is_encrypted, match_encrypt_secret
+from ansible.playbook.helpers import load_list_of_blocks
 from ansible.utils import display
 from ansible.utils.vars import load_extra_vars
 
@@ -124,7 +125,7 @@ def host_variables(task: Any, host: str, variables: Mapping[str, Any]) -> Mappin
 
 def hosts_in_limit(task: Any) -> list[str]:
     """Return the hosts of the inventory that `--limit` allows. `ansible_limit` has only its pattern, which can name a file."""
-    return [host.name for host in task.get_variable_manager()._inventory.get_hosts("all", ignore_restrictions=True)]
+    return [host.name for host in inventory_of(task).get_hosts("all", ignore_restrictions=True)]
 
 
 class Call(NamedTuple):
@@ -151,6 +152,39 @@ def call_of(task: Any) -> Call:
         if role.public and name not in callers and not name.startswith(COLLECTION):
             shared.append({**role._default_vars, **role._role_vars})
     return Call({**given, **task.get_vars()}, shared)
+
+
+def inventory_of(node: Any) -> Any:
+    """Return the inventory of a task or a play. A plugin gets only the names of its hosts."""
+    return node.get_variable_manager()._inventory
+
+
+def playbook_path(name: str) -> str:
+    """Return the file of a playbook on the command line. No public function finds that of a collection."""
+    found = import_module("ansible.utils.collection_loader._collection_finder")._get_collection_playbook_path(name)
+    return str(found[1]) if found else name
+
+
+def imported_folder(play: Any) -> str:
+    """Return the folder of an imported play, else "". `playbook_dir` exists only while it runs."""
+    return str(play._included_path or "")
+
+
+def role_of(task: Any) -> tuple[str, str]:
+    """Return the name and the entry point of the role of a task. No variable has the entry point."""
+    if not task._role:
+        return "", ""
+    return task._role.get_name(), task._role._from_files.get("tasks", "main").removesuffix(".yml")
+
+
+def render_role_name(include: Any, templar: Any) -> None:
+    """Render the name in an include_role. Ansible does so only when the task runs."""
+    include._role_name = templar.template(include._role_name)
+
+
+def included_blocks(include: Any, tasks: Any, **tools: Any) -> Any:
+    """Return the blocks for the `tasks` of an include_tasks. Ansible loads them only in its strategy."""
+    return load_list_of_blocks(tasks, parent_block=include.build_parent_block(), role=include._role, **tools)
 
 
 def without_origin(task: Any) -> None:

@@ -19,13 +19,21 @@ from ansible import context
 from ansible.errors import AnsibleError
 from ansible.playbook import Playbook
 from ansible.playbook.block import Block
-from ansible.playbook.helpers import load_list_of_blocks
 from ansible.playbook.role_include import IncludeRole
 from ansible.playbook.task_include import TaskInclude
 from ansible.template import Templar
-from ansible.utils.collection_loader._collection_finder import _get_collection_playbook_path
 
-from .ansible_internals import COLLECTION, Call, call_of
+from .ansible_internals import (
+    COLLECTION,
+    Call,
+    call_of,
+    imported_folder,
+    included_blocks,
+    inventory_of,
+    playbook_path,
+    render_role_name,
+    role_of,
+)
 from .output import PLAYBOOKS
 
 UNKNOWN_LOOP: Sequence[Mapping[str, Any]] = ({}, {})
@@ -50,7 +58,7 @@ def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
     try:
         for path in _playbooks_of_user():
             for play in Playbook.load(path, variable_manager=manager, loader=loader).get_plays():
-                loader.set_basedir(play._included_path or os.path.dirname(path))
+                loader.set_basedir(imported_folder(play) or os.path.dirname(path))
                 # an earlier play can define the hosts or the files of this one
                 with suppress(AnsibleError):
                     calls += _calls_in_play(play, role, hosts)
@@ -61,8 +69,7 @@ def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
 
 def _playbooks_of_user() -> Iterator[str]:
     for name in context.CLIARGS.get("args") or ():
-        of_collection = _get_collection_playbook_path(name)
-        path = Path(of_collection[1] if of_collection else name).absolute()
+        path = Path(playbook_path(name)).absolute()
         if path.is_file() and path.resolve().parent != PLAYBOOKS:
             yield str(path)
 
@@ -71,11 +78,11 @@ def _calls_in_play(play: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]
     manager = play.get_variable_manager()
     file = _file_of(play).resolve()
     if file == PLAYBOOKS / "site.yml":
-        return [RoleCall([manager.get_vars(play=play, host=manager._inventory.get_host(hosts[0]))], Call())]
+        return [RoleCall([manager.get_vars(play=play, host=inventory_of(play).get_host(hosts[0]))], Call())]
     if file.parent == PLAYBOOKS:
         return []
     pattern = Templar(play.get_loader(), manager.get_vars(play=play)).template(play.hosts)
-    members = manager._inventory.get_hosts(pattern, ignore_limits=True, ignore_restrictions=True)
+    members = inventory_of(play).get_hosts(pattern, ignore_limits=True, ignore_restrictions=True)
     by_name = {host.name: host for host in members}
     host = next((by_name[name] for name in hosts if name in by_name), None)
     if host is None:
@@ -119,12 +126,12 @@ class _Walk:
             if isinstance(node, Block):
                 yield from self.first_tasks([*node.block, *node.rescue, *node.always], inside)
                 continue
-            role = node._role.get_name() if node._role else ""
+            role, entry_point = role_of(node)
             if not role.startswith(COLLECTION):
                 self._note_variables(node)
             if not isinstance(node, TaskInclude) or node.get_path() in inside:
                 continue
-            if role == self._role and not node._role._from_files.get("tasks"):
+            if role == self._role and entry_point == "main":
                 yield node
             elif not role.startswith(COLLECTION):
                 yield from self.first_tasks(self._included(node), {*inside, node.get_path()})
@@ -174,11 +181,11 @@ class _Walk:
         """Return the blocks that an include adds to the play."""
         tools = {"play": self._play, "variable_manager": self._manager, "loader": self._loader}
         if isinstance(include, IncludeRole):
-            include._role_name = self._template(include, include._role_name)
+            render_role_name(include, Templar(self._loader, self.variables(include)))
             blocks, _handlers = include.get_block_list(**tools)
             return blocks
         tasks = self._read_file(include, "tasks")
-        return load_list_of_blocks(tasks, parent_block=include.build_parent_block(), role=include._role, **tools)
+        return included_blocks(include, tasks, **tools)
 
     def _template(self, task: Any, value: Any) -> Any:
         return Templar(self._loader, self.variables(task)).template(value)
