@@ -99,7 +99,7 @@ def test_new_content_and_new_image_are_one_update(run_module: Runner, engine: Fa
     last = run_module("secrets", engine, {"secrets": [{"name": "key"}]})
     assert (last["failed"], last["secrets"], objects(engine)) == (False, created["secrets"], ["key", "key-2"])
     calls = [(call.method, call.path.split("/")[1], call.path.rpartition("/")[2]) for call in engine.done[before:]]
-    assert [(method, kind) for method, kind, _what in calls] == [("POST", "secrets"), ("POST", "services")]
+    assert [(method, kind) for method, kind, _what in calls] == [("POST", "secrets"), ("POST", "configs"), ("POST", "services")]
     again = rotate(run_module, engine, HIGH, services_updated_later=["api"])
     assert (again["changed"], "old_objects" in again["secrets"][0]) == (False, True)
 
@@ -151,6 +151,7 @@ def test_credentials_are_sent_with_services_that_need_them(run_module: Runner, e
     sent = [
         (call.path.rpartition("/")[2], json.loads(base64.urlsafe_b64decode(call.auth)) if call.auth else None)
         for call in engine.done[before:]
+        if call.path.startswith("/services/")
     ]
     auth = {"serveraddress": "registry.lab:5000", "username": "deploy", "password": "nobody-sees-this"}
     assert sent == [("create", auth), ("create", None), ("update", auth)]
