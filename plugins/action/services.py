@@ -19,11 +19,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import (
     end_failed_release,
-    end_failed_restart,
-    end_failed_rollback,
+    end_restart_or_rollback,
     listed_group,
-    only_restarts,
-    only_rolls_back,
     read_release,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
@@ -75,9 +72,7 @@ def _end_failed_release(result: dict[str, Any], options: Mapping[str, Any], modu
     def run_services(rollback: dict[str, Any]) -> dict[str, Any]:
         return modules.run("services", {**options, **rollback, "exclusive": False})
 
-    if only_restarts(options["services"]):
-        return end_failed_restart(result)
-    if only_rolls_back(options["services"]):
-        return end_failed_rollback(result)
+    if ended := end_restart_or_rollback(result, options["services"]):
+        return ended
     groups = listed_group(options["services"], read_release(result))
     return end_failed_release(result, groups, run_services)

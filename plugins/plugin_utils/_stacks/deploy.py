@@ -58,8 +58,11 @@ class StackDeploy:
             names = {name for stack in self._continuing for name in independent(stack, self._release.failed)}
             services = [service for service in options["services"] if service["name"] in names]
             if services and not self.result.get("unreachable"):
-                # the last wave must not mark a failed service as verified
-                self.add(self._run_module("services", {**options, "services": services, "_proved": []}))
+                # the last wave must neither mark a failed service as verified, nor end the record before its dependents
+                blocked = self._unfinished.difference(f"service {name}" for name in (*names, *self._release.failed))
+                unfinished = [stack.name for stack in stacks if any(f"service {entry['name']}" in blocked for entry in stack.services)]
+                continued = [*options.get("_continued", ()), *unfinished]
+                self.add(self._run_module("services", {**options, "services": services, "_proved": [], "_continued": continued}))
                 self._continuing = self._of_continuing(self._continuing)
 
     def _of_continuing(self, stacks: Sequence[Stack]) -> list[Stack]:

@@ -40,38 +40,19 @@ def listed_group(entries: Sequence[Mapping[str, Any]], release: Release) -> dict
     return {}
 
 
-def only_restarts(entries: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether these entries of the module `services` restart their services, and define no release."""
-    return bool(entries) and all(entry.get("force") and set(entry) <= {"name", "stack", "force"} for entry in entries)
-
-
-def end_failed_restart(result: Json) -> Json:
-    """Return the result with the services that were restarted. They run the same release as before, so there is no way back."""
+def end_restart_or_rollback(result: Json, entries: Sequence[Mapping[str, Any]]) -> Json | None:
+    """Return the failure of the playbook restart or rollback with what it has done; None for the entries of a deploy."""
     release = read_release(result)
-    restarted = sorted(set(release.updated).difference(release.failed, release.returned))
-    if not restarted:
-        return result
-    failure = sentence(str(result.get("msg") or "The restart has failed"), capital=False)
-    return {**result, "msg": f"{failure}\nThese services were restarted, with the same release as before: {', '.join(restarted)}."}
-
-
-def only_rolls_back(entries: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether these entries of the module `services` are those of the playbook rollback."""
-    return bool(entries) and all(entry.get("_earlier_release") for entry in entries)
-
-
-def end_failed_rollback(result: Json) -> Json:
-    """Return the result with the services that have the earlier release now, and the way back to the newer one."""
-    release = read_release(result)
-    changed = sorted({*release.updated, *release.scheduled}.difference(release.returned))
-    if not changed:
-        return result
-    lines = [
-        sentence(str(result.get("msg") or "The rollback has failed"), capital=False),
-        f"These services have the earlier release now: {', '.join(changed)}.",
-        "To undo the rollback, deploy the newer release again.",
-    ]
-    return {**result, "msg": "\n".join(lines)}
+    changed = {*release.updated, *release.scheduled}.difference(release.returned)
+    if entries and all(entry.get("_earlier_release") for entry in entries):
+        done = "These services have the earlier release now: {}.\nTo undo the rollback, deploy the newer release again."
+    elif entries and all(entry.get("force") and set(entry) <= {"name", "stack", "force"} for entry in entries):
+        done = "These services were restarted, with the same release as before: {}."
+        changed -= set(release.failed)
+    else:
+        return None
+    failure = sentence(str(result.get("msg") or "The run has failed"), capital=False)
+    return {**result, "msg": f"{failure}\n{done.format(', '.join(sorted(changed)))}"} if changed else result
 
 
 def end_failed_release(

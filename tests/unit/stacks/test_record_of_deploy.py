@@ -61,6 +61,21 @@ def test_a_new_external_content_is_a_deploy_of_its_own(app, kind):
     assert "service app_web: it has changed since the last deploy" in refusal(app, app.rollback)
 
 
+def test_a_deploy_that_a_new_secret_has_carried_past_its_failure_is_one_release_with_its_fix(app):
+    app.compose["secrets"] = {"token": {"environment": "TOKEN"}}
+    app.services["prepare"] = {"image": "prepare:1", "restart": "no"}
+    app.services["worker"].update(secrets=["token"], depends_on={"prepare": {"condition": "service_completed_successfully"}})
+    app.services["migrate"]["image"] = "${APP_IMAGE}-migrate"
+    succeeded(app.deploy(TOKEN="first"))
+    app.engine.managed().failing["app:2-migrate"] = 1
+    assert app.deploy(TOKEN="second", APP_IMAGE="app:2")["failed"]
+    assert (app.images()["web"], app.images()["worker"]) == ("app:1", "app:2")
+    app.services["migrate"]["image"] = "${APP_IMAGE}-fixed"
+    succeeded(app.deploy(TOKEN="second", APP_IMAGE="app:2"))
+    succeeded(app.rollback())
+    assert (app.images()["web"], app.images()["worker"]) == ("app:1", "app:1")
+
+
 def test_a_restart_does_not_hide_an_automatic_rollback(app):
     del app.services["migrate"], app.services["web"]["depends_on"]
     app.entry["on_failure"] = "rollback_all"

@@ -10,7 +10,7 @@ import json
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import read_service
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import end_failed_rollback
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_release import end_restart_or_rollback
 from fakes.sweep import Killed
 from fakes.week import OPTIONS, App
 
@@ -383,7 +383,8 @@ def test_a_secret_that_no_database_uses_returns(app):
 
 
 def test_a_failed_rollback_advises_the_newer_release():
-    result = end_failed_rollback({"msg": "The update failed", "_release": {"updated": ["app_db", "app_web"], "failed": ["app_web"]}})
+    failure = {"msg": "The update failed", "_release": {"updated": ["app_db", "app_web"], "failed": ["app_web"]}}
+    result = end_restart_or_rollback(failure, [{"_earlier_release": True}])
     assert result["msg"].splitlines()[1:] == [
         "These services have the earlier release now: app_db, app_web.",
         "To undo the rollback, deploy the newer release again.",

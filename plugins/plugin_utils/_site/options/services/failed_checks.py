@@ -16,10 +16,7 @@ from .....module_utils._services.rollout.release import Release
 from ...._stacks.failed_release import (
     RunServices,
     end_failed_release,
-    end_failed_restart,
-    end_failed_rollback,
-    only_restarts,
-    only_rolls_back,
+    end_restart_or_rollback,
     read_release,
 )
 from ...model.run import Run
@@ -77,10 +74,9 @@ def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run
     release = _release_of(run)
     variables = settings(run)
     failure = {"msg": message, "_release": asdict(release)}
-    if only_restarts(variables.services_list) and not variables.stacks:
-        return end_failed_restart(failure)
-    if only_rolls_back(variables.services_list) and not variables.stacks:
-        return end_failed_rollback(failure)
+    ended = end_restart_or_rollback(failure, variables.services_list)
+    if ended and not variables.stacks:
+        return ended
     entries: dict[str, Sequence[Document]] = {"": variables.services_list}
     for stack in variables.stacks:
         entries[stack.name] = stack.services
