@@ -128,7 +128,7 @@ options:
           - The names of variables that keep the value of the last deploy, unless the run sets them, such as the tag of an image.
           - A run sets one in the environment of the controller. In the playbooks, it can also use C(stack_options), or C(-e) for a
             variable that the value in O(stacks[].env) uses.
-          - Labels of the services have the values, so do not list secrets.
+          - A Docker config has the values, so do not list secrets.
         type: list
         elements: str
         version_added: 1.6.0
