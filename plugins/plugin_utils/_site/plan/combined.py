@@ -180,8 +180,9 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
     place = (SWARM,) if phase.manager else (host,)
     results = plan["results"]
     for step, values in zip(plan["steps"], chain(plan.get("_digests", ()), repeat({}))):
-        # a swarm begins on one host
-        where = (host,) if step["action"] == "init" else place
+        # a swarm begins on one host, which can need its docker_gwbridge first
+        begins = step["action"] == "init" or (phase.name, step["action"]) == ("cluster", "create")
+        where = (host,) if begins else place
         impact = step.get("impact") or ""
         topic = "" if impact else _topic(phase, step["action"], plan)
         yield Change(phase.name, where, step["action"], step["description"], impact, step.get("call") or "", topic, **values)
