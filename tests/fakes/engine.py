@@ -257,7 +257,7 @@ class FakeEngine:
         if path == "/networks":
             listed = [networks.listed(each, self.major) for each in self._networks()]
             return [each for each in listed if all(each[_FIELDS[name]] in requested for name, requested in filters.items())]
-        if path.startswith(("/containers/", "/images/", "/volumes", "/distribution/")):
+        if path.startswith(("/containers/", "/images/", "/volumes", "/distribution/", "/plugins")):
             return self._read_local(call)
         if path.startswith("/networks/"):
             identity = path.rpartition("/")[2]
@@ -285,6 +285,8 @@ class FakeEngine:
 
     def _read_local(self, call: Call) -> Any:
         path = call.path
+        if path == "/plugins":
+            return []
         if path.startswith("/distribution/"):
             return self.distribution.inspect(call)
         if path.startswith("/images/") and path != "/images/json":

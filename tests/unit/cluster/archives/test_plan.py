@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.bridge_subnets import LocalAddresses
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.model import Manifest, Member
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.archives.plan import (
     RequestedState,
@@ -102,3 +103,9 @@ def test_a_host_that_is_already_the_node_of_the_archive_gets_a_warning() -> None
     """An interrupted restore is complete then. But the user can also expect the older state of the archive."""
     (warning,) = plan_restore(RequestedState("/a", replace=True), Target(LIVE, manifest(), "/s", True), "before").warnings
     assert "nothing was restored" in warning and "playbook reset" in warning
+
+
+def test_docker_gwbridge_avoids_the_ssh_client_before_the_restored_node_starts() -> None:
+    target = Target(Membership(), manifest(), "/s", local=LocalAddresses("172.18.5.9"))
+    first = plan_restore(RequestedState("/a"), target, "before").steps[0]
+    assert first.call.body["IPAM"]["Config"] == [{"Subnet": "172.19.0.0/16"}]
