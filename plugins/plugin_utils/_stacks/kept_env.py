@@ -111,12 +111,12 @@ def _with_deploy(stack: Stack, deploy: Deploy, load: Load) -> Stack:
     """Return the stack with the option `_deploy` in each service."""
     users = {name: _users(stack, name, value, load) for name, value in deploy.values.items()}
     jobs = {service["name"] for service in stack.services if service.get("mode") in JOBS}
+    # no rollback returns a job, so its value counts only if no other service uses it
+    deciding = {name: sorted(set(found) - jobs or found) for name, found in users.items()}
     services = []
     for service in stack.services:
         own = {name: users[name][service["name"]] for name in users if service["name"] in users[name]}
-        # no rollback returns a job, so its value counts only if no other service uses it
-        used = [name for name in own if service["name"] not in jobs or jobs.issuperset(users[name])]
-        services.append({**service, "_deploy": asdict(replace(deploy, places=own, used=used))})
+        services.append({**service, "_deploy": asdict(replace(deploy, places=own, users=deciding))})
     return replace(stack, services=tuple(services))
 
 

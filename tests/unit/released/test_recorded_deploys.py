@@ -78,6 +78,20 @@ def test_a_deploy_keeps_the_value_and_a_rollback_returns_it(app, sample, kept, a
     assert "A=" not in app.records()
 
 
+@pytest.mark.parametrize("rolls_back", [True, False])
+def test_a_service_that_was_taken_for_a_user_of_a_variable_needs_no_step(app, rolls_back):
+    app.services["cache"] = {"image": "cache:1"}
+    app.deploy()
+    load(app, SAMPLES["1.6.0 deployed"])
+    label = '{"format_version": 1, "number": 1, "used": ["TAG"], "values": {"TAG": "1"}}'
+    app.engine.managed().services[app.service("cache")["ID"]]["Spec"]["Labels"]["io.meshwork.swarm.last-release"] = label
+    if rolls_back:
+        assert app.rollback()["warnings"] == []
+        assert not app.deploy()["changed"]
+    assert [step["action"] for step in app.deploy(TAG="4")["steps"]] == ["update", "update"]
+    assert not app.deploy()["changed"]
+
+
 def test_the_next_deploy_replaces_the_labels(app):
     load(app, SAMPLES["1.6.0 deployed"])
     assert_runs(app, app.deploy(TAG="4"), "4")

@@ -84,12 +84,11 @@ class Recording:
 
     def _new_values(self, name: str) -> str:
         """Describe the variables that the record has with another value for a service."""
-        values = self._deploys.get(name, Deploy()).values
-        if not values:
-            return ""
-        state = self.records.of_service(name).state(name)
-        recorded = [variable for variable in state.used if variable in values and variable in state.values]
-        return ", ".join(f"{variable}={values[variable]}" for variable in recorded if values[variable] != state.values[variable])
+        deploy = self._deploys.get(name, Deploy())
+        used = deploy.used_by(name)
+        recorded = self.records.of_service(name).state(name).values if used else {}
+        new = [variable for variable in used if recorded.get(variable) not in (None, deploy.values[variable])]
+        return ", ".join(f"{variable}={deploy.values[variable]}" for variable in new)
 
     def _overruled(self, name: str, planned: Document | None) -> Iterator[Problem]:
         """Yield the changes of others that a variable which the run has not set would undo."""
@@ -171,7 +170,8 @@ class Recording:
         is_next_wave = history.record.is_open and not set(steps).isdisjoint(self._deploys)
         if not (created or removed or is_next_wave or any(self._is_release(history, name, specs[name]) for name in specs)):
             return history.record
-        history = history.begun(bool(self._params["_roll_back"]) or history.is_unfinished(steps))
+        of_stack = next((self._deploys[name] for name in specs if name in self._deploys), None)
+        history = history.begun(bool(self._params["_roll_back"]) or history.is_unfinished(steps), of_stack)
         members = {name: history.deployed(name, spec, self._deploys.get(name), name in created) for name, spec in specs.items()}
         is_open = stack in (self._params["_continued"] or ())
         return replace(history.record, services={**history.record.services, **members}, is_open=is_open)
@@ -180,5 +180,5 @@ class Recording:
         if changed_options(history.spec(name), spec) or self._new_values(name):
             return True
         # a variable can also set the number of replicas
-        unrecorded = set(self._deploys.get(name, Deploy()).used).difference(history.state(name).values)
+        unrecorded = set(self._deploys.get(name, Deploy()).used_by(name)).difference(history.state(name).values)
         return bool(unrecorded) and spec != history.spec(name)

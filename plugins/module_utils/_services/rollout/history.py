@@ -27,12 +27,16 @@ class Deploy:
     values: Mapping[str, str] = field(default_factory=dict)
     places: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """Where the service uses each variable, such as "image" or "env.TAG"."""
-    used: Sequence[str] = ()
-    """The variables that the stack keeps for this service."""
+    users: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The services of the stack whose release decides which value each variable keeps."""
     inherited: Sequence[str] = ()
     """The variables that the run has not set."""
     rerun: Mapping[str, Any] = field(default_factory=dict)
     """Of a job whose release was rolled back: the options that it gets if it must run again anyway."""
+
+    def used_by(self, name: str) -> list[str]:
+        """Return the variables that have this service among their `users`."""
+        return [variable for variable, users in self.users.items() if name in users]
 
 
 @dataclass(frozen=True)
@@ -185,7 +189,7 @@ class History:
             return False
         return bool(changed_options(service.get("PreviousSpec") or service["Spec"], service["Spec"]))
 
-    def begun(self, continues: bool) -> History:
+    def begun(self, continues: bool, deploy: Deploy | None) -> History:
         """Return the history at the start of a deploy, which accepts each service as it is."""
         record = self.record
         if not continues:
@@ -193,11 +197,15 @@ class History:
         members = dict(record.services)
         for name in self.services:
             state = self.state(name)
+            used = [variable for variable in state.used if variable in state.values]
+            if deploy:
+                # the files can have changed, and version 1.6.0 only guessed the users
+                used = [variable for variable in used if variable in deploy.used_by(name)]
+            state = replace(state, used=used)
             if continues and self.runs(name, state):
                 members[name] = replace(members[name], after=state)
-                continue
-            used = [variable for variable in state.used if variable in state.values]
-            members[name] = Member(replace(state, fingerprints=[self.fingerprint(self.spec(name))], used=used))
+            else:
+                members[name] = Member(replace(state, fingerprints=[self.fingerprint(self.spec(name))]))
         return replace(self, record=replace(record, services=members, time=""))
 
     def deployed(self, name: str, spec: Document, deploy: Deploy | None, is_new: bool) -> Member:
@@ -208,7 +216,7 @@ class History:
             inserted = places(release_options(spec))
             digests = {place: self.digest(inserted.get(place)) for paths in deploy.places.values() for place in paths}
             values = {variable: deploy.values[variable] for variable in deploy.places}
-            after = State(after.fingerprints, values, deploy.used, digests)
+            after = State(after.fingerprints, values, deploy.used_by(name), digests)
         if is_new:
             return Member(after, is_created=True)
         if self.runs(name, after):

@@ -78,6 +78,9 @@ def _member(history: History, name: str, first: int, kept: Document) -> Member:
         state = replace(state, values={**state.values, **kept})
     if label["number"] < first or not label.get("result"):
         return Member(state, is_created=label["number"] >= first)
+    texts = [label["values"].get(variable) or UNKNOWN for variable in label["used"]]
+    inserted = {place: value for place, value in places(release_options(spec)).items() if any(text in str(value) for text in texts)}
+    state = replace(state, places={**{place: history.digest(value) for place, value in inserted.items()}, **state.places})
     earlier = dict(label["earlier"])
     for option, digest in label["private"].items():
         for source in history.sources(name):
