@@ -53,9 +53,11 @@ def test_a_new_external_content_is_a_deploy_of_its_own(app, kind):
     app.services["web"][kind] = ["settings"]
     deploy_twice(app)
     good = app.container("web")
+    neighbor = {"name": "neighbor", "image": "app:1", kind: [{"source": "settings"}]}
+    succeeded(app.run_module("services", app.engine, {"services": [neighbor], **OPTIONS}))
     set_content("bad", ["app_web"])
     assert app.deploy()["changed"]
-    succeeded(app.rollback())
+    assert "service neighbor: it keeps the newer content of" in succeeded(app.rollback())["warnings"][-1]
     assert app.container("web") == good
     set_content("rotated without a deploy", [])
     assert "service app_web: it has changed since the last deploy" in refusal(app, app.rollback)

@@ -54,7 +54,21 @@ class Rollback:
         """Return the plan with the problems and warnings of the rollback."""
         if self._problems:
             return replace(plan, steps=(), problems=tuple(self._problems))
-        return replace(plan, steps=tuple(map(self._worded, plan.steps)), warnings=(*plan.warnings, *self._warnings))
+        return replace(plan, steps=tuple(map(self._worded, plan.steps)), warnings=(*plan.warnings, *self._warnings, *self._other_users()))
+
+    def _other_users(self) -> Iterator[str]:
+        """Yield a warning for each service that keeps the content of a secret or config from which others return."""
+        for family in (SECRET, CONFIG):
+            left: set[str] = set()
+            for name, values in self.values.items():
+                earlier = {file["target"]: file["source"] for file in values.get(family.plural, ())}
+                files = self._items[name].values[family.plural]
+                left |= {file["source"] for file in files if earlier.get(file["target"]) not in (None, file["source"])}
+            for item in self._items.values():
+                shared = ", ".join(sorted(left.intersection(file["source"] for file in item.values[family.plural])))
+                if shared and item.name not in self.values and not is_job(item.document):
+                    fix = "To return it for all its users, put the earlier content into the inventory, and deploy"
+                    yield f"service {item.name}: it keeps the newer content of {family.noun} {shared}. {fix}."
 
     def _worded(self, step: Step) -> Step:
         if step.action != "update" or step.name not in self.values:
@@ -68,7 +82,9 @@ class Rollback:
         """Add the named services of a stack, or a lone service."""
         members = history.record.services
         if not members:
-            self._refuse(subject, "no update is recorded. Versions before 1.6.0 and the docker CLI record none")
+            self._refuse(
+                subject, "no update is recorded. The rotation of a shared secret, the docker CLI and versions before 1.6.0 record none"
+            )
             return
         returned = [name for name in members if history.runs(name, members[name].before)]
         changed = [name for name in history.services if history.member(name).before and name not in returned]
