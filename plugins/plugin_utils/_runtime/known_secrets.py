@@ -12,6 +12,7 @@ from __future__ import annotations
 import base64
 import functools
 import json
+import math
 import shlex
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -22,7 +23,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.vault import EncryptedString, VaultHelper
 
 from ...module_utils._base.core.private import PRIVATE
-from ...module_utils._base.core.sensitive import FREE_TEXTS, KNOWN, OPTION, READ_LABELS, secrets_in, texts_in
+from ...module_utils._base.core.sensitive import FREE_TEXTS, KNOWN, OPTION, READ_LABELS, SHORT, secrets_in, texts_in
 from ...module_utils._base.core.sensitive_results import censored
 from ...module_utils._base.core.table import Json, dig
 from .ansible_internals import origin
@@ -47,12 +48,24 @@ def learn(secrets: Iterable[str]) -> None:
         data = secret.encode(errors="replace")
         KNOWN.update((str(secret), shlex.quote(secret), json.dumps(secret)[1:-1], repr(secret)[1:-1]))
         KNOWN.update((quote(data), quote(data, safe=""), quote_plus(data), base64.b64encode(data).decode()))
+        KNOWN.update(_inside_of_base64(data))
         KNOWN.update((secret.replace("$$", "$"), secret.replace("$", "$$")))
         # a command as one text loses its quotes and backslashes
         with suppress(ValueError):
             words = " ".join(shlex.split(secret[:1000]))
             if len(words) >= SHORTEST:
                 KNOWN.add(words)
+
+
+def _inside_of_base64(data: bytes) -> Iterator[str]:
+    """Yield the characters that only `data` decides in the Base64 of a longer text, such as USER:PASSWORD."""
+    for offset in range(3):
+        encoded = base64.b64encode(bytes(offset) + data).decode()
+        # each character has six bits
+        first = math.ceil(offset * 8 / 6)
+        end = (offset + len(data)) * 8 // 6
+        if end - first >= SHORT:
+            yield encoded[first:end]
 
 
 def learn_contents(secrets: Iterable[Mapping[str, Any]]) -> None:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 from pathlib import Path
 from types import SimpleNamespace
@@ -158,3 +159,11 @@ def test_ansible_shows_no_value_from_the_vault(ansible, engine, tmp_path):
     assert done.returncode == 0, done.output
     assert "tide" not in done.output
     assert all(f"tide-{number}" in json.dumps(engine.get("/services")) for number in (1, 2, 3))
+
+
+@pytest.mark.parametrize("text", ["a:{}", "ab:{}", "abc:{}", "{}:and-more"])
+def test_a_password_is_found_in_the_base64_of_a_longer_text(deploy, text):
+    encoded = base64.b64encode(text.format(NEW).encode()).decode()
+    result = deploy({"labels": {"auth": f"Basic {encoded}"}}, NEW)
+    assert result["services"][0]["labels"] == {"auth": "(hidden)"}
+    assert encoded not in json.dumps(result)
