@@ -54,6 +54,22 @@ def test_an_entry_without_the_team_is_a_warning(run_module: Runner, engine: Sche
     assert run_module.warnings[0].startswith("feed: exclusive is limited to the team 'blog'")
 
 
+@pytest.mark.parametrize("entry", [{"team": "shop", "image": "web:2"}, {"image": "web:2"}, {"state": "absent"}])
+def test_a_team_leaves_the_service_of_another_alone(run_module: Runner, engine: SchedulingEngine, entry: Any) -> None:
+    engine.done.clear()
+    services = [{"name": "shop"}, {"name": "blog", **entry}]
+    result = run_module("services", engine, {"services": services, "exclusive": True, "exclusive_team": "shop"})
+    assert "(blog): the service with this name belongs to the team blog" in result["msg"]
+    assert engine.done == []
+
+
+def test_another_team_is_a_warning_without_the_limit(run_module: Runner, engine: SchedulingEngine) -> None:
+    result = run_module("services", engine, {"services": [{"name": name, "team": "shop"} for name in ("blog", "proxy")]})
+    (warning,) = run_module.warnings
+    assert result["changed"]
+    assert "belongs to the team blog, and this entry takes it over" in warning
+
+
 def test_the_networks_of_other_roles_stay(run_module: Runner, engine: SchedulingEngine) -> None:
     run_module("networks", engine, {"networks": [{"name": name} for name in ("shop", "blog", "old")]})
     result = run_module("networks", engine, {"networks": [{"name": "shop"}], "exclusive": True, "_declared": ["blog"]})

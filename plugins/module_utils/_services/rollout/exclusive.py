@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which services `exclusive` removes."""
+"""Which services `exclusive` removes, and which belong to another team."""
 
 from __future__ import annotations
 
@@ -58,6 +58,24 @@ def find_unlisted(entries: Sequence[Item], current: Sequence[Item], reach: Reach
         return Unlisted(removed, [Problem("services", reason, fix)])
     reason = f"{limit}, so it will not remove these services when they leave the list"
     return Unlisted(removed, warnings=[str(Problem(", ".join(others), reason, fix))])
+
+
+def check_teams(entries: Sequence[Item], current: Sequence[Item], reach: Reach) -> tuple[list[Problem], list[str]]:
+    """Return the problems and warnings for entries with the name of another team's service."""
+    teams = {service.name: service.values.get("team") for service in current}
+    problems, warnings = [], []
+    for entry in entries:
+        owner = teams.get(entry.name)
+        requested = entry.values.get("team", reach.team)
+        if not owner or requested in (None, owner):
+            continue
+        reason = f"the service with this name belongs to the team {owner}"
+        if reach.team in (None, owner):
+            warnings.append(f"{entry.where}: {reason}, and this entry takes it over. For a separate service, use another name.")
+        else:
+            fix = "use another name. To take it over, run once without limiting exclusive to a team"
+            problems.append(Problem(entry.where, reason, fix))
+    return problems, warnings
 
 
 def _is_owned(service: Item) -> bool:

@@ -48,7 +48,7 @@ from ..spec.suspended_ports import has_suspended_ports
 from ..spec.traefik import traefik_gap, unreachable_by_traefik
 from ..spec.windows import check_windows
 from .descriptions import describe_changes
-from .exclusive import Reach, Unlisted, find_unlisted
+from .exclusive import Reach, Unlisted, check_teams, find_unlisted
 from .impact import TASK_OPTIONS, tasks_text, update_impact
 from .old_objects import remove_old_objects
 from .port_change import update_call
@@ -203,8 +203,9 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     remaining = {item.name: item for item in found.items if item not in removed}
     draft = _Draft(remaining, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
     draft.problems += mistakes
-    draft.problems += unlisted.problems
-    draft.warnings += unlisted.warnings
+    team_problems, team_warnings = check_teams(requested.items, found.items, requested.reach)
+    draft.problems += [*unlisted.problems, *team_problems]
+    draft.warnings += [*unlisted.warnings, *team_warnings]
     draft.removals = [_remove(item, found) for item in removed]
     for item in requested.items:
         if item.state == "absent":
