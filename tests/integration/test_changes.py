@@ -71,15 +71,13 @@ def test_changed_equals_built(machines: Machines, site: Site, rows: list[Row], t
             faults.append(f"the run failed: {done.output[-3000:]}")
         figures.append(f"{len(rows)} rows, {phase}: site {done.seconds:.0f} s, the judge {time.monotonic() - began:.0f} s")
         print(figures[-1], *faults, sep="\n", flush=True)
-        return [f"{phase}: {fault}" for fault in faults]
+        return faults
 
     assert faults_after("built", a) == []
-    faults = faults_after("changed", b)
-    again = site(b)
-    if again.returncode or any(result.changed for result in again.results):
-        faults.append(f"the second run had work to do: {again.output[-3000:]}")
-    faults += faults_after("changed back", a)
-    assert not faults, "\n".join(faults)
+    assert faults_after("changed", b) == []
+    again = site(b).succeeded()
+    assert not any(result.changed for result in again.results), again.output
+    assert faults_after("changed back", a) == []
 
 
 def test_failed_changes_return_to_their_modes(machines: Machines, site: Site, tmp_path: Path) -> None:
@@ -117,8 +115,9 @@ def test_the_fixes_of_doctor_repair_what_the_docker_cli_leaves(machines: Machine
     ansible = Ansible(machines.name, LOGS / "doctor")
 
     def fixes() -> dict[str, str]:
-        results = ansible.playbook("doctor.yml", "-e", json.dumps(variables)).of("diagnosis")
-        return {finding["id"]: finding["fix"] for finding in results[-1].values["findings"]}
+        output = ansible.playbook("doctor.yml", "-e", json.dumps(variables)).output
+        printed = re.findall(r"^(F\d+) .*?^  fix (.*?)\n(?!   )", output, re.MULTILINE | re.DOTALL)
+        return {finding: " ".join(fix.split()) for finding, fix in printed}
 
     found = eventually(fixes, lambda found: set(found) == {"F124", "F192", "F193"}, 120, "the three findings")
     for finding in ("F124", "F192"):

@@ -95,6 +95,11 @@ def _only_peers(number: int) -> list[Json]:
 OF_SERVICES = [
     *_in_each_shape(),
     Row(
+        "built-with-dnsrr",
+        _with(service("search", replicas=2, networks=[on("front")], endpoint_mode="dnsrr")),
+        _with(service("search", replicas=2, networks=[on("front")])),
+    ),
+    Row(
         "both-modes",
         _with(service("both", port(9200), port(9200, protocol="udp"), mode="global", networks=[on("back")])),
         _with(service("both", port(9200, "host"), port(9200, "host", "udp"), mode="global", networks=[on("back")], endpoint_mode="dnsrr")),
