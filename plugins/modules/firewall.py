@@ -174,6 +174,12 @@ options:
         inject packets into these networks (CVE-2026-92542).
       - If it is not set, this rule stays as it is.
     type: bool
+  _leaving:
+    description: Private. The ports that keep their limits, because their services have not left them yet.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.7.0
   _only_limits:
     description: Private. Only add the limits in O(published), for a deploy.
     type: bool

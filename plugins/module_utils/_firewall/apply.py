@@ -23,7 +23,7 @@ from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
 from .guard_service.read_overlays import read_options_in_use
-from .limits import without
+from .limits import limit_of, without
 from .read_backend import choose, nftables_file_warnings, previous_backends, read_active
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
 from .rules import guard
@@ -55,6 +55,7 @@ REMOVED_LIMIT = (
     "Port {}: the run removes its limit, so any client can reach a service that publishes it. "
     "The list of limits is exact. To keep this one, add it to the list."
 )
+KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
 BACKENDS: Mapping[str, Callable[[Host], HostBackend]] = {
     "firewalld": Firewalld,
     "ufw": lambda host: Iptables(host, "ufw"),
@@ -76,6 +77,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._missing: list[str] = []
         self._docker: DockerRules | None = None
         self._removed_limits: list[Published] = []
+        self._kept_limits: list[Published] = []
         self._reloads = False
         self._pending = False
         self._options = options
@@ -114,8 +116,7 @@ class FirewallWork(Reconciliation[Observed]):
         """Plan the steps from the current to the requested rules."""
         self._missing = list(found.missing)
         if self._desired.present:
-            self._desired = parse_firewall(with_current(self._options, found))
-            self._removed_limits = without(parse_published(current_published(found)), self._desired.published)
+            self._complete_options(found)
             found = replace(found, problems=found.problems or ssh_problems(self._desired, self._connection, self._starts))
         own = plan(self._desired, found, self._backend)
         self._reloads |= any(step.action == RELOAD for step in own.steps)
@@ -129,7 +130,18 @@ class FirewallWork(Reconciliation[Observed]):
         complete = self._with_guard(self._with_corrections(complete))
         in_vain = [correction.describe() for correction in found.corrections if self._desired.present and not correction.lines]
         opened = [] if complete.problems else [REMOVED_LIMIT.format(limit.subject) for limit in self._removed_limits]
-        return replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *self._warnings(found)))
+        kept = [KEPT_LIMIT.format(limit.subject) for limit in self._kept_limits]
+        return replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *self._warnings(found)))
+
+    def _complete_options(self, found: Observed) -> None:
+        """Add what must stay to the requested rules, and note the limits that do not."""
+        options = with_current(self._options, found)
+        unlisted = without(parse_published(current_published(found)), parse_published(options["published"]))
+        leaving = [limit_of(unlisted, port["port"], port["protocol"]) for port in options.get("_leaving") or ()]
+        self._kept_limits = [limit for limit in unlisted if limit in leaving]
+        self._removed_limits = without(unlisted, self._kept_limits)
+        kept = [limit.shown() for limit in self._kept_limits]
+        self._desired = parse_firewall({**options, "published": [*options["published"], *kept]})
 
     def _with_corrections(self, planned: Plan[Observed]) -> Plan[Observed]:
         """Move the rules of Docker that have no effect. A rollback leaves them there. A reload of firewalld removes them anyway."""

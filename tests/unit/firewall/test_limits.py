@@ -124,3 +124,9 @@ def test_the_guard_keeps_a_copy_of_the_limits(host: Any, options: dict[str, Any]
 def test_a_limit_is_enforced_if_no_other_client_reaches_any_port(rules: Any, enforced: bool) -> None:
     (requested,) = parse_published([limit("80-81", "10.0.0.0/8")])
     assert is_enforced(requested, parse_published(rules)) == enforced
+
+
+def test_a_limit_stays_until_its_service_has_left_the_port(host: Any, options: dict[str, Any]) -> None:
+    apply(host, options, published=[limit(8401, "peers"), limit(8402)])
+    apply(host, options, published=[limit(8403)], _leaving=[{"port": port, "protocol": "tcp"} for port in (80, 8401)])
+    assert planned(host, options, published=[limit(8401, "peers"), limit(8403)]).steps == ()

@@ -32,6 +32,7 @@ OPTIONS: dict[str, Any] = {
     "block_others": {"type": "bool", "default": True},
     "persistent": {"type": "bool", "default": True},
     "block_local_vxlan": {"type": "bool"},
+    "_leaving": {"type": "list", "elements": "dict", "default": []},
     "_only_limits": {"type": "bool", "default": False},
     "confirm_within": {"type": "int", "default": 0},
     "published": {

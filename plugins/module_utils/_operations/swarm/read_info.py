@@ -77,7 +77,7 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
     if DATA in gather and cluster["membership"]["live_manager"]:
         cluster[DATA] = read_bound_services(engine)
     if PORTS in gather and cluster["membership"]["live_manager"]:
-        cluster["_published"] = read_published(engine)
+        cluster.update(read_published(engine))
         cluster["_limits"] = read_limits(Host())
     if RELEASES in gather and cluster["membership"]["live_manager"]:
         from .read_releases import read_releases

@@ -26,13 +26,18 @@ def read_listeners() -> OpenPorts:
     return {"programs": found, "ssh": [port for port, name in found.items() if name in SSH_SERVERS or port == f"{connected}/tcp"]}
 
 
-def read_published(engine: Engine) -> dict[str, str]:
-    """Return the mode of each port that a service publishes: {"80/tcp": "ingress"}. It needs a live manager."""
+def read_published(engine: Engine) -> Json:
+    """Return the mode of each published port, as in {"80/tcp": "ingress"}, and the fixed ports by service. It needs a live manager."""
     published = {}
+    by_service: dict[str, list[Json]] = {}
     for service in engine.get("/services") or ():
         for port in dig(service, ("Endpoint", "Ports")) or ():
             published[f"{port.get('PublishedPort')}/{port.get('Protocol') or 'tcp'}"] = port.get("PublishMode") or "ingress"
-    return published
+        for port in dig(service, ("Spec", "EndpointSpec", "Ports")) or ():
+            if port.get("PublishedPort"):
+                fixed = {"port": port["PublishedPort"], "protocol": port.get("Protocol") or "tcp"}
+                by_service.setdefault(service["Spec"]["Name"], []).append(fixed)
+    return {"_published": published, "_service_ports": by_service}
 
 
 def known_listeners(engine: Engine, given: Sequence[Json]) -> list[Listeners]:

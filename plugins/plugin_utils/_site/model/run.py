@@ -53,6 +53,8 @@ class Hosts:
     """The UDP ports that the routing mesh does not have yet."""
     limits: Sequence[Mapping[str, Any]] = ()
     """The limits of published ports that nodes can lack. See `Request` in limits.py."""
+    leaving_ports: Sequence[Json] = ()
+    """The ports that a later role or run will take from their services. They keep their limits."""
     newly_encrypted: Sequence[str] = ()
     """The encrypted networks that a swarm of several nodes does not have yet."""
     preflight_peers: Sequence[Json] = ()

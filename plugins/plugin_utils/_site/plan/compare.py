@@ -29,6 +29,7 @@ from ..options.hosts.floating import share
 from ..options.hosts.join_addresses import ADDRESSES, join_problems
 from ..options.networks.encryption import newly_encrypted
 from ..options.networks.limits import limit_requests
+from ..options.networks.moved_ports import leaving_ports
 from ..options.networks.networks import defined_network, has_containers, names, present, requested_ingress, stack_networks, swarm_networks
 from ..options.networks.ports import new_ports
 
@@ -142,6 +143,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         defined={str(network["name"]): defined_network(network) for network in networks if network.get("attachable")},
         new_udp_ports=[port.published for port in added if (port.protocol, port.mode) == ("udp", "ingress")],
         limits=limit_requests(run, live) if deploys else [],
+        leaving_ports=leaving_ports(run, live),
         newly_encrypted=newly_encrypted(run, live),
         of_stacks=names(stack_networks(acting)),
         floating=share(run, run.site.groups.hosts),

@@ -115,3 +115,22 @@ def test_a_play_on_one_manager_asks_its_rules_about_the_esp_of_the_others() -> N
     options = {**ROLE, "roles": ["live_manager", "networks"]}
     run = run_with({"overlays": {"encrypted": []}}, {"swarm_networks": [{"name": "back", "encrypted": True}]}, **options)
     assert encryption.member_options(run)["_untested"] == ["10.0.0.2"]
+
+
+FIREWALL_ROLE = {"roles": ["live_manager", "firewall"], "own_play": OwnPlay("firewall")}
+
+
+@pytest.mark.parametrize(
+    ("entry", "options", "stays"),
+    [
+        ({"publish": ["9000:80"]}, FIREWALL_ROLE, True),
+        ({"publish": ["9000:80"]}, {"tags": ["firewall"]}, True),
+        ({"state": "absent"}, FIREWALL_ROLE, True),
+        ({"publish": ["9001:80"]}, FIREWALL_ROLE, False),
+        ({}, FIREWALL_ROLE, False),
+    ],
+)
+def test_the_firewall_alone_keeps_the_limit_of_a_port_that_its_service_will_leave(entry: Any, options: Any, stays: bool) -> None:
+    ports = [{"port": 9001, "protocol": "tcp"}]
+    run = run_with({"_service_ports": {"admin": ports}}, {"swarm_services": [{"name": "admin", **entry}]}, **options)
+    assert moved_ports.firewall_with_old_limits(run).get("_leaving") == (ports if stays else None)

@@ -7,13 +7,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from typing import NamedTuple
 
 from .....module_utils._base.core.plan import planned
-from .....module_utils._base.core.table import Document, Json
+from .....module_utils._base.core.table import Document, Json, Unfit
 from .....module_utils._firewall.limits import is_enforced, limit_of
 from .....module_utils._firewall.rules.model import parse_published
 from .....module_utils._services.spec.ports import Port, parse_ports
+from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ..hosts.hosts import firewall
 from .limits import RUN_THE_ROLE, WAY_AROUND, limits_for, requested_limits, verdict
@@ -95,9 +97,43 @@ def old_limits(run: Run, host: str) -> list[Json]:
     return [limit.shown() for limit in limits_for(removed, closed)]
 
 
+def _later_entries(run: Run, manager: str) -> list[Json]:
+    """Return the services that the plan of this run does not cover. Their other options can still be undefined."""
+    own = run.site[manager]
+    has_plan = not run.own_play and manager in run.targeted
+    entries: list[Json] = []
+    if not (has_plan and run.selects("services")):
+        entries += partial_entries(own, "services_list", ("name", "state", "publish")).value or ()
+    if not (has_plan and run.selects("stacks")):
+        entries += own.stack_services
+    return entries
+
+
+def leaving_ports(run: Run, manager: str) -> list[Json]:
+    """Return the ports that a later role or run will take from their services."""
+    if not manager or run.selection or not run.site[manager].source("firewall_published"):
+        return []
+    if run.own_play and "firewall" not in run.roles:
+        return []
+    published = run.info_of(manager).get("_service_ports", {})
+    leaving: list[Json] = []
+    for entry in _later_entries(run, manager) if published else ():
+        is_absent = entry.get("state") == "absent"
+        if entry.get("publish") is None and not is_absent:
+            continue
+        # the role that deploys the service reports a port that is not valid
+        with suppress(Unfit, KeyError):
+            requested = {} if is_absent else _ports(entry)
+            current = published.get(entry["name"], ())
+            leaving += [port for port in current if (port["port"], port["protocol"]) not in requested]
+    return leaving
+
+
 def firewall_with_old_limits(run: Run) -> Json:
-    """Return the options of the module firewall. In `site`, a port keeps its limit until its service has left it."""
+    """Return the options of the module firewall. A port keeps its limit until its service has left it."""
     options = firewall(run)
+    if run.hosts.leaving_ports:
+        options["_leaving"] = run.hosts.leaving_ports
     if run.in_site and "published" in options and run.variable("site_phase") != REMOVES_LATER:
         options["published"] = [*options["published"], *old_limits(run, run.host)]
     return options
