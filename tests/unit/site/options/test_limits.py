@@ -134,3 +134,9 @@ def test_the_firewall_alone_keeps_the_limit_of_a_port_that_its_service_will_leav
     ports = [{"port": 9001, "protocol": "tcp"}]
     run = run_with({"_service_ports": {"admin": ports}}, {"swarm_services": [{"name": "admin", **entry}]}, **options)
     assert moved_ports.firewall_with_old_limits(run).get("_leaving") == (ports if stays else None)
+
+
+def test_a_deploy_sets_only_its_own_ports_of_a_range() -> None:
+    variables = {"swarm_published": [{**LIMIT, "port": "8990-9010"}]}
+    assert [request["limits"] for request in run_with({}, variables, **DEPLOY).hosts.limits] == [[LIMIT], [LIMIT]]
+    assert run_with({**OPEN, "_limits": [LIMIT]}, variables, **DEPLOY).hosts.limits == []

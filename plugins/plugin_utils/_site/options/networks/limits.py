@@ -14,7 +14,7 @@ from typing import Any, TypedDict
 
 from .....module_utils._base.core.errors import InvalidOption, sentence
 from .....module_utils._base.core.table import Json
-from .....module_utils._firewall.limits import is_enforced, limit_of
+from .....module_utils._firewall.limits import is_enforced, limit_of, without
 from .....module_utils._firewall.rules.model import Published, parse_published
 from .....module_utils._networks.definitions.address_plan import list_names
 from .....module_utils._services.spec.ports import Port
@@ -59,6 +59,13 @@ def limits_for(limits: Iterable[Published], ports: Sequence[Port]) -> list[Publi
     return [limit for limit in limits if any(limit_of([limit], port.published, port.protocol) for port in ports)]
 
 
+def cut_to(limits: Iterable[Published], ports: Sequence[Port]) -> list[Published]:
+    """Return the parts of the limits for these ports. The other ports of a range can belong to other services."""
+    applying = limits_for(limits, ports)
+    own = [Published(port.protocol, port.published, {}) for port in ports]
+    return without(applying, without(applying, own))
+
+
 def _is_role(run: Run) -> bool:
     return not run.selection and ("services" in run.roles or "stacks" in run.roles)
 
@@ -78,7 +85,7 @@ def _hosts_without_role(run: Run, manager: str) -> list[str]:
 def _is_outdated(run: Run, manager: str, ports: Sequence[Port]) -> bool:
     """Return whether the manager can lack a limit of these ports."""
     own = run.site[manager]
-    needed = limits_for(requested_limits(own), ports)
+    needed = cut_to(requested_limits(own), ports)
     reported = run.info_of(manager).get("_limits")
     # an earlier role of the play can have changed the rules since the report
     if reported is None or own.result("firewall_result").get("changed"):
@@ -102,7 +109,7 @@ def limit_requests(run: Run, manager: str) -> list[Request]:
     requests = []
     # The next run judges by the manager, so it comes last.
     for host in sorted(hosts, key=lambda name: name == manager):
-        limits = limits_for(requested_limits(run.site[host]), ports)
+        limits = cut_to(requested_limits(run.site[host]), ports)
         opens = [limit.subject for limit in limits_for(limits, new)]
         if opens or (limits and is_outdated) or (new and _mistakes(run.site[host])):
             requests.append(Request(host=host, limits=[limit.shown() for limit in limits], opens=opens))

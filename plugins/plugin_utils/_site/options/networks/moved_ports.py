@@ -18,7 +18,7 @@ from .....module_utils._services.spec.ports import Port, parse_ports
 from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ..hosts.hosts import firewall
-from .limits import RUN_THE_ROLE, WAY_AROUND, limits_for, requested_limits, verdict
+from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits, verdict
 
 HOST_PLAN = "site_host_plan"
 REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
@@ -55,7 +55,7 @@ def _unlimited(run: Run, move: Move, is_rollback: bool) -> Iterator[str]:
     left = limits_for([*current, *requested], move.closed)
     for port in move.opened:
         name = f"{port.published}/{port.protocol}" if port.published else "a port that Docker chooses"
-        limit = limit_of(requested, port.published, port.protocol)
+        limit = next(iter(cut_to(requested, [port])), None)
         if limit and is_rollback and not is_enforced(limit, current):
             yield f"service {move.service}: it returns to {name}, whose limit in swarm_published is not set. First run {RUN_THE_ROLE}."
         elif left and not limit and not limit_of(current, port.published, port.protocol):
