@@ -159,6 +159,28 @@ def test_docker_service_rollback_to_the_newer_release_is_not_overruled(app):
     assert "Set APP_IMAGE in the environment" in refusal(app, app.deploy)
 
 
+@pytest.mark.parametrize("is_automatic", [False, True])
+def test_a_change_after_a_rollback_does_not_bring_its_value_back(app, is_automatic):
+    app.compose["services"] = {"web": {"image": "${APP_IMAGE}"}}
+    app.entry["on_failure"] = "rollback"
+    succeeded(app.deploy())
+    if is_automatic:
+        app.engine.managed().failing["app:2"] = 1
+    assert app.deploy(APP_IMAGE="app:2")["failed"] == is_automatic
+    succeeded(app.rollback())
+    docker_cli.service_update(app.engine, "app_web", User="nobody")
+    succeeded(app.deploy())
+    assert app.container("web")["Image"] == "app:1"
+
+
+def test_a_hotfix_after_a_rollback_is_compared_with_the_earlier_value(app):
+    app.compose["services"] = {"web": {"image": "${APP_IMAGE}"}}
+    deploy_twice(app)
+    succeeded(app.rollback())
+    docker_cli.service_update(app.engine, "app_web", Image="app:hotfix")
+    assert "the kept APP_IMAGE=app:1 would undo that" in refusal(app, app.deploy)
+
+
 def test_drift_beside_a_kept_value_is_repaired(app):
     app.services["web"]["environment"] = {"RELEASE": "${APP_IMAGE}"}
     deploy_twice(app)

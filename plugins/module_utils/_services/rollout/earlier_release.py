@@ -146,7 +146,7 @@ class Rollback:
                 return "it is running"
         if differences(SERVICE, values, service.values):
             self.values[name] = values
-            self._warnings += _inventory_advice(history, name, target)
+            self._warnings += _inventory_advice(history, name, target, tuple(values))
         return ""
 
     def _refuse_taken_ports(self, names: Sequence[str]) -> None:
@@ -201,10 +201,11 @@ def _secrets_of(spec: Document) -> dict[str, str]:
     return {reference["File"]["Name"]: reference["SecretName"] for reference in references(spec, SECRET.noun)}
 
 
-def _inventory_advice(history: History, name: str, target: Document) -> list[str]:
+def _inventory_advice(history: History, name: str, target: Document, options: tuple[str, ...]) -> list[str]:
     """Return what the inventory needs so that the next run keeps the rollback."""
     member = history.member(name)
     changed = differing(places(release_options(target)), places(release_options(history.spec(name))))
+    changed = [place for place in changed if place.startswith(options)]
     # the variables of `keep_env` return with the service
     if member.before and member.before.values != member.after.values:
         changed = [place for place in changed if place not in member.after.places]

@@ -128,9 +128,17 @@ class History:
         return self.fingerprint(self.spec(name)) in state.fingerprints
 
     def state(self, name: str) -> State:
-        """Return the release that a service has; our last one if another client has changed it."""
+        """Return the release that a service has, or the one that another client has changed."""
         member = self.member(name)
-        return next((state for state in member.states if self.runs(name, state)), member.after)
+        for state in member.states:
+            if self.runs(name, state) or name not in self.services:
+                return state
+        if member.before is None:
+            return member.after
+        current = {(place, self.digest(value)) for place, value in places(release_options(self.spec(name))).items()}
+        # the first one counts if the places of the variables do not decide
+        states = [member.before, *member.states] if self.record.is_rolled_back else member.states
+        return max(states, key=lambda state: len(current.intersection(state.places.items())))
 
     def restored(self, name: str, earlier: Earlier | None) -> Document | None:
         """Return an earlier spec; None if Docker no longer has its private values."""
