@@ -21,9 +21,9 @@ CHANGING_ROLES = {phase.role for phase in PHASES} - {"live_manager"}
 ONLY_OUR_MODULES = (*SWARM_ROLES, "attachments", "containers", "volumes")
 """The other roles also install packages or restart Docker, which only `--check` prevents."""
 PLAYBOOKS = "the playbook site, stack or service"
-DRIFT = "Drift: the role {role} has changes, and site_fail_on_changes is true. Nothing was changed."
+DRIFT = "Drift: {subject} has changes, and site_fail_on_changes is true. It has changed nothing."
 UNAPPROVED = (
-    "site_approved_plan: the role {role} has changes, and cannot compare them with a plan. "
+    "site_approved_plan: {subject} has changes, and cannot compare them with a plan. "
     f"It has changed nothing. Apply the plan with {PLAYBOOKS}, or remove the variable."
 )
 
@@ -65,6 +65,20 @@ def read_gate(run: Run) -> RoleGate:
     else:
         return RoleGate(warning=warning)
     if role in ONLY_OUR_MODULES or run.check_mode:
-        return RoleGate(refusal=refusal.format(role=role), warning=warning)
+        return RoleGate(refusal=refusal.format(subject=f"the role {role}"), warning=warning)
     reason = f"the role {role} cannot plan without --check, so it has changed nothing"
     return RoleGate(problem=f"{variable}: {reason}. Add --check, or use the playbook site.")
+
+
+def read_module_gate(run: Run, module: str) -> RoleGate:
+    """Return what they mean for a user's task with one of our modules. The `warning` is for a change."""
+    try:
+        review = read_review(run, "")
+    except SwarmError as error:
+        return RoleGate(problem=str(error))
+    if review.fail_on_changes:
+        return RoleGate(refusal=DRIFT.format(subject=f"the module {module}"))
+    # a playbook can import site with its approved plan, and add tasks of its own
+    if review.approved_path:
+        return RoleGate(warning=f"site_approved_plan does not cover the changes of a task with the module {module}.")
+    return RoleGate()

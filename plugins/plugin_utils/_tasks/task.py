@@ -20,7 +20,7 @@ from .._inventory.module_options import long_forms
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, without_origin
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
-from .._runtime.output import UNCHECKED, ActionRun, readable, remember
+from .._runtime.output import UNCHECKED, ActionRun, is_ours, readable, remember
 from .._site.deploy.selection import limited
 from .._site.model.call_variables import with_own_entries, with_those_of_play
 from .._site.model.run import SWARM_ROLES, Run
@@ -31,10 +31,11 @@ from .._site.options.services.last_deploy import with_last_deploy
 from .._site.options.services.role_timers import missing_timers
 from .._site.plan.phases import TASKS, Task
 from .._site.plan.scope import with_play_tags
+from .._site.review.gates import GUARDS
 from .before_install import run_or_plan
 from .declared import find_declared, record_entries
 from .own_play import our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
-from .role_gate import RoleGate, read_gate
+from .role_gate import RoleGate, read_gate, read_module_gate
 
 PHASE = "_phase"
 WITH_SERIAL = (
@@ -181,12 +182,27 @@ def with_phase(run_module: ActionRun) -> ActionRun:
 
         if PHASE in action._task.args:
             return _run_phase(action, current_run(action, task_vars or {}), execute)
-        result = _with_long_forms(action, execute)
-        for warning in missing_timers(result):
-            Display().warning(warning)
-        return result
+        return _run_with_options(action, task_vars or {}, lambda: _with_long_forms(action, execute))
 
     return readable(run_phase)
+
+
+def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json]) -> Json:
+    """Run the module of a task that has its own options."""
+    gate = RoleGate()
+    if not is_ours(variables) and any(name in variables for name in GUARDS):
+        run = current_run(action, variables)
+        gate = read_module_gate(replace(run, host=run.caller), action._task.action)
+    if gate.problem:
+        return refusal(action, [gate.problem])
+    if gate.refusal:
+        action._task.check_mode = True
+    result = gate.judge(execute())
+    if gate.warning and result.get("changed"):
+        Display().warning(gate.warning)
+    for warning in missing_timers(result):
+        Display().warning(warning)
+    return result
 
 
 def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:

@@ -150,3 +150,11 @@ def test_a_removed_service_loses_its_timer(play: Play, monkeypatch: pytest.Monke
     monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "services": result})
     done = play(playbook({"roles": [SERVICES]}), ONE, swarm_services=[{"name": "tick", "state": "absent"}])
     assert options_of(done, "_job_timers") == [{"unscheduled": ["tick"], "only_listed": True}]
+
+
+def test_a_module_warns_that_its_change_is_not_in_the_approved_plan(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(conftest, "answers", lambda *_arguments: {"services": {"changed": True}})
+    Path("plan.json").write_text('{"changes": []}')
+    done = play(playbook({"tasks": [{SERVICES: {"services": entries("web")}}]}), ONE, site_approved_plan="plan.json")
+    assert deployed(done) == ["web"]
+    assert "site_approved_plan does not cover the changes of a task" in done.text

@@ -146,8 +146,8 @@ TABLE = {
     "a run can be repeated": (can_be_repeated, dict.fromkeys(NO_ENTRIES, "Each run is meant to replace the tasks.")),
     "a removal is printed": (lambda trip: "remove service old" in trip.done.text, NO_ENTRIES | {"modules": "It returns its steps."}),
     "a misspelled variable": (reports_a_typo, NO_VARIABLES),
-    "the drift gate": (stops_at_drift, NO_VARIABLES),
-    "an approved plan": (stops_without_approval, NO_VARIABLES),
+    "the drift gate": (stops_at_drift, {}),
+    "an approved plan": (stops_without_approval, {"modules": "No plan has the tasks of a user."}),
 }
 
 
