@@ -1,3 +1,4 @@
+---
 bugfixes:
   - site, cluster, membership, networks - a new docker0, docker_gwbridge or other network could cover the address of the controller or of another
     host, which ended SSH. The run now chooses another subnet.
