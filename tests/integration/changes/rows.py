@@ -15,7 +15,9 @@ CLIENT = "client"
 """A global service on all networks, from which the judge asks the names."""
 SHAPES: dict[str, Json] = {"one": {"replicas": 1}, "two": {"replicas": 2}, "global": {"mode": "global"}}
 ORDERS = ("stop-first", "start-first")
-NETWORKS = [{"name": "front", "subnet": "10.20.1.0/24"}, {"name": "back", "subnet": "10.20.2.0/24", "encrypted": True}]
+QUICKLY = {"parallelism": 0, "monitor": "1s"}
+"""For the services that the replacement of a network updates several times."""
+NETWORKS = [{"name": "front", "subnet": "10.20.1.0/24", "attachable": True}, {"name": "back", "subnet": "10.20.2.0/24", "encrypted": True}]
 INGRESS = {"subnet": "10.20.0.0/24", "encrypted": False}
 
 
@@ -131,15 +133,14 @@ OF_SERVICES = [
     ),
 ]
 
-_STORE = service("store", networks=[on("moving", "db")], endpoint_mode="dnsrr")
-_CACHE = service("cache", networks=[on("moving", "kv")])
-_WEB = service("web", port(9300), port(9300, protocol="udp"), port(9301))
+_STORE = service("store", networks=[on("moving", "db")], endpoint_mode="dnsrr", update_config=QUICKLY)
+_WEB = service("web", port(9300), port(9300, protocol="udp"), port(9301), networks=[on("front")], update_config=QUICKLY)
 _MOVING = {"name": "moving", "replace": "rolling"}
 OF_NETWORKS = [
     Row(
         "encrypted-network",
-        _with(_STORE, _CACHE, swarm_networks=[{**_MOVING, "subnet": "10.20.3.0/24", "encrypted": False, "internal": False}]),
-        _with(_STORE, _CACHE, swarm_networks=[{**_MOVING, "subnet": "10.20.4.0/24", "encrypted": True, "internal": True}]),
+        _with(_STORE, swarm_networks=[{**_MOVING, "subnet": "10.20.3.0/24", "encrypted": False, "internal": False}]),
+        _with(_STORE, swarm_networks=[{**_MOVING, "subnet": "10.20.4.0/24", "encrypted": True, "internal": True}]),
     ),
     Row(
         "encrypted-ingress",
@@ -157,5 +158,5 @@ def inventory(sides: Sequence[Json]) -> Json:
         for name, value in side.items():
             variables[name] = variables[name] + value if isinstance(value, list) else value
     networks = [on(network["name"]) for network in variables["swarm_networks"]]
-    variables["swarm_services"].append(service(CLIENT, mode="global", networks=networks))
+    variables["swarm_services"].append(service(CLIENT, mode="global", networks=networks, update_config=QUICKLY))
     return variables
