@@ -32,8 +32,8 @@ from .._site.options.services.answers import plan_warnings
 from .._site.plan.on_each_host import LISTS
 from .._site.plan.phases import PHASES, TASKS, Phase
 from .assumed import assumed_run
-from .entries import Entry, entries_of, find_problems, names_placeholder
-from .existing import assume_existing, undefined_networks, undefined_objects
+from .entries import Entry, entries_of, find_problems, names_placeholder, place_of
+from .existing import assume_existing, schedules, undefined_networks, undefined_objects
 from .places import has_place, typed_value, variable_place
 from .planners import MODULES, module_messages
 from .report import Report
@@ -83,6 +83,8 @@ def _check_site(run: Run, report: Report) -> None:
     local = {network["name"] for name in run.active for network in requested_local(run.site[name])}
     attachable = {*PREDEFINED, *local, *run.hosts.attachable}
     for message in (*undefined_objects(valid["services"], defined), *undefined_networks(valid["containers"], attachable)):
+        report.skip(message)
+    for message in schedules([*valid["services"], *valid["_volume_backups"]]):
         report.skip(message)
     _compare_local_networks(run, report)
     report.warn([*plan_warnings(run), *backup_warnings(run)])
@@ -140,19 +142,14 @@ class _PhaseCheck:
             requested = options.get(LIST_OPTIONS.get(module, module)) or ()
             self._check_list(module, options, entries_of(run.own, LISTS[name], requested))
             return
-        problems = self._problems(module, options)
+        problems, warnings = module_messages(module, options)
+        self._report.warn(self._located("", message) for message in warnings)
         for message in problems:
             if not names_placeholder(message, options):
                 self._refuse("", message)
         if name == "ingress" and options.get("subnets") and not problems:
             place = partial(where, typed_value(run.own, "ingress_network"))
             self._valid["networks"].append(Entry({"name": "swarm_ingress", "subnets": options["subnets"]}, place))
-
-    def _problems(self, module: str, options: Json) -> Sequence[str]:
-        """Return the problems of a module, and report its warnings."""
-        messages = module_messages(module, options)
-        self._report.warn(with_variables(text, self._run.own.source) for text in messages.warnings)
-        return messages.problems
 
     def _check_stacks(self) -> None:
         for module, entries in stack_objects(self._run.own, self._report).items():
@@ -176,19 +173,24 @@ class _PhaseCheck:
         entries = [*entries, *others]
 
         def problems_of(requested: Sequence[Json]) -> Sequence[str]:
-            return self._problems(module, {**options, option: requested})
+            return module_messages(module, {**options, option: requested}).problems
 
         spec, _build = site_module(module)
         for place, message in find_problems(entries, option, spec[option]["options"], problems_of):
             self._refuse(place, message)
+        remaining = {**options, option: [entry.options for entry in entries]}
+        for message in module_messages(module, remaining).warnings:
+            self._report.warn([self._located(place_of(entries, option, message), message)])
         if self._phase.name != "local_networks":
             self._valid[module] += [entry for entry in entries if entry.is_present and entry not in others]
 
     def _refuse(self, place: str, message: str) -> None:
+        if message not in self._run.site.problems:
+            self._report.refuse([self._located(place, message)])
+
+    def _located(self, place: str, message: str) -> str:
         own = self._run.own
-        if message in self._run.site.problems:
-            return
         if not place and not has_place(message):
             variables = (*MAIN_VARIABLES.get(self._phase.name, ()), *variables_by_role()[self._phase.role])
             place = variable_place(own, variables, message)
-        self._report.refuse([located(place, with_variables(message, own.source))])
+        return located(place, with_variables(message, own.source))

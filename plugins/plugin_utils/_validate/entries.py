@@ -91,12 +91,8 @@ def find_problems(
         refused: list[tuple[Entry, str]] = []
         for message in problems_of([entry.options for entry in entries]):
             subject = _SUBJECT.match(message)
-            if subject and subject["list"] != name:
-                yield "", message
-                continue
-            if not subject:
-                named = [entry for entry in entries if mentions(message, entry.name)]
-                yield (named[0].place() if named else ""), message
+            if not subject or subject["list"] != name:
+                yield place_of(entries, name, message), message
                 continue
             entry, path = entries[int(subject["index"])], subject["path"].split(".")[1:]
             option = next(iter(path), "")
@@ -106,6 +102,16 @@ def find_problems(
         for entry, option in dict.fromkeys(refused):
             _remove(entries, entry, option, spec)
         has_changed = bool(refused)
+
+
+def place_of(entries: Sequence[Entry], name: str, message: str) -> str:
+    """Return the place of the first entry of the list `name` that a message is about; "" if there is none."""
+    subject = _SUBJECT.match(message)
+    if not subject:
+        return next((entry.place() for entry in entries if mentions(message, entry.name)), "")
+    if subject["list"] != name:
+        return ""
+    return entries[int(subject["index"])].place()
 
 
 def _remove(entries: list[Entry], entry: Entry, option: str, spec: Json) -> None:

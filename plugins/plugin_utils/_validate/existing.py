@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What an inventory can leave to objects that already exist. Only a real run can check it."""
+"""What an inventory leaves to its hosts and to existing objects. Only a real run can check it."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._services.secrets.model import SOURCES
+from ...module_utils._services.spec.schedule import SCHEDULE_LABEL
 from .._inventory.source import located
 from .._inventory.templates import UNKNOWN
 from .entries import Entry
@@ -61,3 +62,12 @@ def undefined_networks(containers: Sequence[Entry], attachable: set[str]) -> Ite
             if network["name"] not in attachable:
                 reason = f"the inventory has no attachable network {network['name']}, so it must already exist."
                 yield located(container.place("networks"), f"container {container.name}: {reason}")
+
+
+def schedules(entries: Sequence[Entry]) -> Iterator[str]:
+    """Yield the schedules of jobs and backups. The controller can have no systemd, another version, or no time zones."""
+    for entry in entries:
+        found = [value for option, value in entry.options.items() if option.endswith("schedule")]
+        found.append(entry.options.get("labels", {}).get(SCHEDULE_LABEL))
+        for schedule in filter(None, found):
+            yield located(entry.place(), f"{entry.name}: only systemd on a host can read the schedule {schedule}.")

@@ -142,6 +142,11 @@ def test_entries_without_a_name_keep_their_numbers(check: Check) -> None:
     assert_messages(report.problems, ("swarm.yml:2", "swarm_published[0].port"), ("swarm.yml:3", "swarm_published[1].sources"))
 
 
+def test_a_warning_of_a_planner_has_its_line(check: Check) -> None:
+    report = check("swarm_services:", "  - {name: bad, image: A B}", "  - {name: git, image: app, publish: ['22:22']}")
+    assert_messages(report.warnings, ("swarm.yml:3", "SSH"))
+
+
 def test_a_swarm_needs_a_manager(check: Check, tmp_path: Path) -> None:
     (tmp_path / "hosts.yml").write_text("swarm: {hosts: {node1: }}")
     (problem,) = check().problems
@@ -177,6 +182,8 @@ def test_two_containers_cannot_have_one_port(check: Check) -> None:
         ("no attachable network a", "swarm_containers: [{name: db, image: app, networks: [a]}]\nswarm_networks: [{name: a}]"),
         ("no network proxy", "swarm_services: [{name: web, image: app, networks: [proxy]}]"),
         ("no secret key", "swarm_services: [{name: web, image: app, secrets: [key]}]"),
+        ("25:00", "swarm_services: [{name: a, image: app, mode: replicated-job, labels: {meshwork.swarm.schedule: '25:00'}}]"),
+        ("dayly", "swarm_backups: [{name: a, service: a, volumes: [a], repository: /srv, password: long-enough, schedule: dayly}]"),
         ("no content", "swarm_secrets: [{name: key}]"),
         ("on the manager", "swarm_configs: [{name: conf, src: /only/on/the/manager}]"),
     ],
