@@ -24,6 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_rele
     read_release,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import NOTHING_TO_DO, with_phase
 
@@ -39,6 +40,9 @@ class ActionModule(ActionBase):
         """Run the module, with or without progress, and return its result."""
         super().run(tmp, task_vars)
         end_with_ansible()
+        problems = limit_problems(self, task_vars or {}, self._task.args.get("services") or ())
+        if problems:
+            return {"failed": True, "changed": False, "msg": "\n".join(problems)}
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
         modules = ModuleRuns(self, task_vars or {}, in_background)
         options = dict(self._task.args)

@@ -23,6 +23,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.messages i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import COMMON, ModuleRun, apply_stacks, load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, with_phase
 
@@ -82,6 +83,8 @@ class ActionModule(ActionBase):
             return {"failed": True, "msg": planned.get("msg", "")}
         plans = planned["plans"]
         problems = [*request.problems, *_of_all(plans, "problems")]
+        services = [service for stack in request.stacks for service in stack.services]
+        problems += limit_problems(self, task_vars or {}, services)
         result = _planned_result(plans, request.warnings)
         if problems:
             return {"failed": True, "changed": False, "msg": "\n".join(map(without_positions, problems)), "warnings": result["warnings"]}

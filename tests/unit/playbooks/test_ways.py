@@ -138,7 +138,7 @@ TABLE = {
     "the application still answers: its checks": (sends_the_checks, NO_VARIABLES),
     "the application still answers: all ports": (compares_all_ports, NO_WHOLE_RUN),
     "encrypted stays encrypted": (encrypts, NO_ENTRIES),
-    "closed stays closed": (limits_the_port_first, NO_ENTRIES | NO_VARIABLES),
+    "closed stays closed": (limits_the_port_first, NO_ENTRIES | {"modules": Says("a module sets no limit")}),
     "data stays with its service": (keeps_the_data, {}),
     "nothing is replaced by accident": (keeps_a_network, NO_ENTRIES),
     "SSH stays open on other hosts": (keeps_ssh, NO_ENTRIES | {"modules": "A module sees only its own host."}),

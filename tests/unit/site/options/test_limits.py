@@ -6,11 +6,13 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limits, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
 from fakes.site import report, run_of
 
 NODES = [{"id": f"n{number}", "address": f"10.0.0.{number}", "hostname": "", "role": "worker", "state": "ready"} for number in (1, 2)]
@@ -140,3 +142,26 @@ def test_a_deploy_sets_only_its_own_ports_of_a_range() -> None:
     variables = {"swarm_published": [{**LIMIT, "port": "8990-9010"}]}
     assert [request["limits"] for request in run_with({}, variables, **DEPLOY).hosts.limits] == [[LIMIT], [LIMIT]]
     assert run_with({**OPEN, "_limits": [LIMIT]}, variables, **DEPLOY).hosts.limits == []
+
+
+@pytest.mark.parametrize(
+    ("reports", "check_mode", "outcome"),
+    [
+        ([{"_limits": []}], False, "refusal"),
+        ([{"_limits": []}], True, "warning"),
+        ([{"_limits": None}], False, "warning"),
+        ([{"_limits": []}, {"_limits": [LIMIT]}], False, ""),
+        ([{"_limits": [], **OPEN}], False, ""),
+    ],
+)
+def test_a_module_does_not_open_a_limited_port(monkeypatch: pytest.MonkeyPatch, reports: Any, check_mode: bool, outcome: str) -> None:
+    run = run_with({}, {}, caller="m1", check_mode=check_mode)
+    answers = iter(reports)
+    warnings: list[str] = []
+    action = SimpleNamespace(_task=SimpleNamespace(args={}), _execute_module=lambda *_call, **_named: {"_published": {}, **next(answers)})
+    monkeypatch.setattr(module_limits, "current_run", lambda *_task: run)
+    monkeypatch.setattr(module_limits, "Display", lambda: SimpleNamespace(warning=warnings.append))
+    monkeypatch.setattr(module_limits, "GUARD_SECONDS", 0 if outcome == "refusal" else 600)
+    problems = module_limits.limit_problems(action, INVENTORY, run.own.services_list)
+    assert (bool(problems), bool(warnings)) == (outcome == "refusal", outcome == "warning")
+    assert all("role firewall" in text for text in problems + warnings)

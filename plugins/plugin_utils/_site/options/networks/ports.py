@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
@@ -21,8 +21,13 @@ from .networks import present
 
 def requested_ports(own: Variables) -> dict[str, Port]:
     """Return the fixed ports of all services and stacks, by names such as "80/tcp"."""
+    return ports_of([*own.services_list, *own.stack_services])
+
+
+def ports_of(services: Sequence[Json]) -> dict[str, Port]:
+    """Return the same for these entries."""
     ports: list[Port] = []
-    for service in present([*own.services_list, *own.stack_services]):
+    for service in present(services):
         # the plan of the services reports a port that is not valid
         with suppress(Unfit, KeyError):
             ports += parse_ports(service.get("publish") or ())

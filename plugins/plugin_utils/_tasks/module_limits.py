@@ -1,0 +1,74 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A user's task with the module services or stacks cannot set the limits of swarm_published. So it checks those of its manager."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ansible.utils.display import Display
+
+from ...module_utils._base.core.table import Document, Json
+from ...module_utils._base.core.waiting import look_until
+from ...module_utils._firewall.limits import is_enforced
+from ...module_utils._firewall.rules.model import Published, parse_published
+from ...module_utils._networks.definitions.address_plan import list_names
+from ...module_utils._services.spec.ports import Port
+from .._runtime.ansible_internals import COLLECTION
+from .._site.options.networks.limits import WAY_AROUND, cut_to, requested_limits
+from .._site.options.networks.ports import ports_of
+from .task import current_run
+
+GUARD_SECONDS = 10.0
+"""The guard reports the limits of an earlier task only after its next check."""
+
+
+def _lacking(limits: Sequence[Published], ports: Mapping[str, Port], report: Document) -> list[str]:
+    """Return the limits of new ports that the report of a manager does not show."""
+    # without a live manager, the module has the better message
+    published = report.get("_published", ports)
+    new = [port for name, port in ports.items() if name not in published]
+    current = parse_published(report.get("_limits") or ())
+    return [limit.subject for limit in cut_to(limits, new) if not is_enforced(limit, current)]
+
+
+def _valid_ports(services: Sequence[Json]) -> dict[str, Port]:
+    """The module has not validated its entries yet, and reports their mistakes."""
+    try:
+        return ports_of(services)
+    except (AttributeError, TypeError):
+        return {}
+
+
+def limit_problems(action: Any, variables: Mapping[str, Any], services: Sequence[Json]) -> list[str]:
+    """Return a problem if these entries would open a port without its limit. Warns if that is not certain."""
+    has_limits = "swarm_published" in variables or "firewall_published" in variables
+    if not has_limits or variables.get("ansible_role_name", "").startswith(COLLECTION):
+        return []
+    run = current_run(action, variables)
+    limits = requested_limits(run.site[run.caller])
+    ports = _valid_ports(services)
+    if "firewall" in run.skipped_tags or not cut_to(limits, list(ports.values())):
+        return []
+    engine = {name: value for name, value in action._task.args.items() if name in ("docker_host", "timeout")}
+
+    def read() -> Any:
+        return action._execute_module(f"{COLLECTION}cluster_info", {**engine, "gather": ["_ports"]}, task_vars=variables)
+
+    def is_certain(report: Document) -> bool:
+        # in check mode, an earlier task can have planned the limit
+        return report.get("_limits") is not None and not run.check_mode
+
+    report = look_until(read, lambda found: not (is_certain(found) and _lacking(limits, ports, found)), GUARD_SECONDS)
+    lacking = _lacking(limits, ports, report)
+    if not lacking:
+        return []
+    reason = f"swarm_published limits {list_names(lacking)}, but a module sets no limit"
+    fix = "First run the role firewall on all nodes, or use the role services or stacks."
+    if is_certain(report):
+        return [f"{reason}, and {run.host} lacks it. {fix} {WAY_AROUND}"]
+    Display().warning(f"{reason}, and cannot tell whether the nodes have it. {fix}")
+    return []
