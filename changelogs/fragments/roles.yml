@@ -6,5 +6,6 @@ minor_changes:
     are also found in the calling role and beside the playbook.
 bugfixes:
   - The roles services, stacks, networks and ingress did nothing in a play without a manager. They now use a live manager.
-  - The roles now install the timers of jobs, warn about misspelled variables, and print what they remove. With ``site_approved_plan`` or
+  - The roles now compare the ports of the services that they update, install the timers of jobs,
+    warn about misspelled variables, and print what they remove. With ``site_approved_plan`` or
     ``site_fail_on_changes``, they no longer change anything.

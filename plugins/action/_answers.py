@@ -54,6 +54,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.servi
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.services.failed_checks import (
     compared_services,
     end_with_failed_checks,
+    release_of_role,
     released_services,
     services_to_verify,
     unchecked_services,
@@ -97,7 +98,10 @@ class ActionModule(ActionBase):
             return self._show_health(self._task.args["task"])
         self._scope = READ if self._step == READ else self._task.args["scope"]
         self._notes = dict(self._run.result("__checks_notes").get("notes", {}))
-        self._judges_release = self._run.in_site and self._scope == WHOLE_RUN
+        self._is_role = rules.is_role_release(self._run)
+        if self._is_role and not rules.role_services(self._run):
+            return {"changed": False, "errands": [], "notes": {}}
+        self._judges_release = (self._run.in_site or self._is_role) and self._scope == WHOLE_RUN
         problems = rules.settings(self._run).problems_of(*rules.VARIABLES)
         if problems:
             return refusal(self, problems)
@@ -138,7 +142,7 @@ class ActionModule(ActionBase):
             return {}
         if self._step == COMPARE and self._scope not in self._notes:
             return {}
-        if self._step == COMPARE and self._judges_release and is_settled(self._run, self._baseline()):
+        if self._step == COMPARE and self._judges_release and not self._is_role and is_settled(self._run, self._baseline()):
             return {}
         request = self._request()
         if options.get("errand"):
@@ -153,7 +157,7 @@ class ActionModule(ActionBase):
         """Return whether the run changes more than single hosts."""
         if not self._run.live_manager:
             return False
-        if not self._judges_release:
+        if self._is_role or not self._judges_release:
             return True
         roles = {file["role"] for file in self._run.result("site_plan")["_includes"] if file["tasks"] != "await"}
         return any(phase.manager and phase.role in roles for phase in PHASES)
@@ -163,6 +167,9 @@ class ActionModule(ActionBase):
             return rules.first_request(self._run, ports=self._step == NOTE)
         baseline = self._baseline()
         request = rules.comparing_request(self._run, baseline, bool(self._task.args.get("removes_nodes")))
+        if self._is_role:
+            release = release_of_role(self._run)
+            return replace(request, only_services=[*release.updated, *release.created, *release.resumed])
         if request.only_services is not None:
             return request
         return replace(request, only_services=compared_services(self._run, baseline), ports=not unchecked_services(self._run))
@@ -211,7 +218,7 @@ class ActionModule(ActionBase):
 
     def _early_results(self, request: Request) -> CheckResults | None:
         """Return what the manager has answered together with the plan, or with the last change."""
-        if not self._judges_release:
+        if self._is_role or not self._judges_release:
             return None
         return kept_baseline(request) if self._step == NOTE else kept_comparison()
 

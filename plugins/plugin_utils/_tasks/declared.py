@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .._inventory.variables import Parsed
 from .._runtime.output import recall, remember
 from .._runtime.role_calls import role_calls
 from .._site.model.call_variables import with_own_entries
@@ -35,16 +34,16 @@ def find_declared(action: Any, run: Run, role: str) -> Declared:
     found = set(recall(f"declared-{role}"))
     if len(calls) < 2:
         return Declared(found)
-    complete = True
+    unknown_teams = set()
     for readings, call in calls:
-        lists = [_read_list(action, with_own_entries(variables, call), role) for variables in readings]
+        variables = [_variables(action, with_own_entries(raw, call)) for raw in readings]
+        lists = [partial_entries(own, f"{role}_list", ("name", "state")) for own in variables]
         for parsed in lists:
             found.update(entry["name"] for entry in present(parsed.value or ()) if "name" in entry)
         if all(parsed.problems for parsed in lists):
-            complete = False
-    return Declared(found, complete)
+            unknown_teams.add(variables[-1].services_exclusive_team)
+    return Declared(found, unknown_teams)
 
 
-def _read_list(action: Any, raw: Mapping[str, Any], role: str) -> Parsed:
-    templar = action._templar.copy_with_new_env(available_variables=raw)
-    return partial_entries(Variables(raw, templar.template), f"{role}_list", ("name", "state"))
+def _variables(action: Any, raw: Mapping[str, Any]) -> Variables:
+    return Variables(raw, action._templar.copy_with_new_env(available_variables=raw).template)

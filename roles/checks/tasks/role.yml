@@ -10,6 +10,12 @@
 - name: Send the checks
   ansible.builtin.import_tasks: read.yml
 
+- name: Report that there is no check
+  meshwork.swarm._show:
+    msg: No check was sent. Define checks in swarm_checks, or in the label meshwork.swarm.check of a service.
+  run_once: true
+  when: __checks_notes.found | length == 0 and __checks_notes.failing | length == 0
+
 - name: Fail if a check fails
   meshwork.swarm._show:
     error: "{{ __checks_notes.failing | join('; ') }}. Run the playbook doctor to find the cause."

@@ -20,6 +20,11 @@
       tags: [always]
   when: __live_manager_hosts.hosts.limits | default([]) | length > 0
 
+- name: Record which ports of the services answer
+  ansible.builtin.import_role:
+    name: meshwork.swarm.checks
+    tasks_from: note
+
 - name: Manage secrets, configs and services
   ansible.builtin.import_tasks: services.yml
 
@@ -36,3 +41,11 @@
   vars:
     __services_removed: "{{ __services_result._release.removed | default([]) }}"
   when: __services_removed | length > 0
+
+- name: Check that the updated services answer as before
+  ansible.builtin.include_role:
+    name: meshwork.swarm.checks
+    tasks_from: compare
+    apply:
+      tags: [always]
+  when: __services_result._release is defined

@@ -30,6 +30,11 @@
       tags: [always]
   when: __live_manager_hosts.hosts.limits | default([]) | length > 0
 
+- name: Record which ports of the services answer
+  ansible.builtin.import_role:
+    name: meshwork.swarm.checks
+    tasks_from: note
+
 - name: Deploy the stacks
   ansible.builtin.import_tasks: stacks.yml
 
@@ -50,3 +55,11 @@
   vars:
     __services_removed: "{{ __stacks_result._release.removed | default([]) }}"
   when: __services_removed | length > 0
+
+- name: Check that the updated services answer as before
+  ansible.builtin.include_role:
+    name: meshwork.swarm.checks
+    tasks_from: compare
+    apply:
+      tags: [always]
+  when: __stacks_result._release is defined

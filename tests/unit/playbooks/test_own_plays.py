@@ -120,11 +120,13 @@ def test_exclusive_keeps_the_services_of_earlier_and_later_calls(play: Play) -> 
     assert (shop["exclusive"], shop["_declared"]) == (True, ["blog", "chat", "mail", "module", "news", "wiki"])
 
 
-def test_only_a_team_is_exclusive_while_later_names_are_unknown(play: Play) -> None:
-    shop = {"role": SERVICES, "services_exclusive": True, "services_list": entries("shop")}
-    later = {**include(SERVICES, swarm_services="{{ found.json }}"), "when": False}
-    done = play(playbook({"roles": [shop, {**shop, "services_exclusive_team": "shop"}], "tasks": [later]}), ONE)
-    assert [(options["exclusive"], options.get("exclusive_team")) for options in options_of(done)] == [(False, None), (True, "shop")]
+@pytest.mark.parametrize(("of_later", "removes"), [({}, False), ({"services_exclusive_team": "blog"}, True)])
+def test_only_another_team_is_exclusive_while_later_names_are_unknown(play: Play, of_later: Any, removes: bool) -> None:
+    call = {"role": SERVICES, "services_exclusive": True, "services_list": entries("shop")}
+    calls = [call, *({**call, "services_exclusive_team": team} for team in ("blog", "shop"))]
+    later = {**include(SERVICES, swarm_services="{{ found.json }}", **of_later), "when": False}
+    done = play(playbook({"roles": calls, "tasks": [later]}), ONE)
+    assert [options["exclusive"] for options in options_of(done)] == [False, False, removes]
     assert "the names in another call of the role services are not known yet" in done.text
 
 
@@ -158,3 +160,17 @@ def test_a_module_warns_that_its_change_is_not_in_the_approved_plan(play: Play, 
     done = play(playbook({"tasks": [{SERVICES: {"services": entries("web")}}]}), ONE, site_approved_plan="plan.json")
     assert deployed(done) == ["web"]
     assert "site_approved_plan does not cover the changes of a task" in done.text
+
+
+@pytest.mark.parametrize("at_start", ["passed", "failed"], ids=["this run", "an earlier run"])
+def test_a_release_that_has_closed_its_port_is_rolled_back(play: Play, monkeypatch: pytest.MonkeyPatch, at_start: str) -> None:
+    answers = conftest.answers
+    baseline = {"service": "web", "before": {"port 80/tcp of service web": True}}
+    result = {"changed": True, "_release": {"updated": ["web"], "baselines": [baseline]}}
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "services": result})
+    services = [{**entry, "on_failure": "rollback"} for entry in entries("web", "api")]
+    hosts = {"m1": Node("manager", answers=(at_start, "failed"))}
+    done = play(playbook({"roles": [SERVICES]}), hosts, swarm_services=services, swarm_compare_timeout=1)
+    assert done.returncode == 2, done.output
+    assert done.of("services")["m1"]["_roll_back"] == ["web"]
+    assert done.of("_answers")["m1"]["request"]["only_services"] == ["web"]

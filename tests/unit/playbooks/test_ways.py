@@ -51,7 +51,7 @@ def sends_the_checks(trip: Trip) -> bool:
     return any(check["path"] == "/ready" for call in trip.done.calls for check in call.options.get("_checks", ()))
 
 
-def compares_all_ports(trip: Trip) -> bool:
+def compares_ports(trip: Trip) -> bool:
     return any(options["request"]["before"] for options in trip.done.of("_answers").values())
 
 
@@ -126,7 +126,6 @@ def reports_a_typo(trip: Trip) -> bool:
 NO_ENTRIES = dict.fromkeys(("restart", "rollback"), "It applies no entry of the inventory.")
 NOT_SELECTED = dict.fromkeys(("service", "stack"), "It applies only what the chosen services use.")
 NO_VARIABLES = {"modules": "A module has only the options of its task."}
-NO_WHOLE_RUN = dict.fromkeys(("roles", "roles on a worker", "modules"), "It sees neither the start nor the end of the run.")
 TABLE = {
     "a service in short forms": (lambda trip: web(trip).get("Command") == ["/serve", "80"], NO_ENTRIES),
     "a secret": (lambda trip: bool(web(trip).get("Secrets")), NO_ENTRIES),
@@ -136,7 +135,7 @@ TABLE = {
     "the ingress network": (sends("ingress_network", "1400", "m1"), NO_ENTRIES | NOT_SELECTED),
     "a job with a schedule": (sends("_job_timers", "03:00", "m1"), NO_ENTRIES | {"modules": Says("a module installs no timer")}),
     "the application still answers: its checks": (sends_the_checks, NO_VARIABLES),
-    "the application still answers: all ports": (compares_all_ports, NO_WHOLE_RUN),
+    "the application still answers: its ports": (compares_ports, {"modules": "It sends only the checks in labels."}),
     "encrypted stays encrypted": (encrypts, NO_ENTRIES),
     "closed stays closed": (limits_the_port_first, NO_ENTRIES | {"modules": Says("a module sets no limit")}),
     "data stays with its service": (keeps_the_data, {}),

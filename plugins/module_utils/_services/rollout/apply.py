@@ -439,6 +439,8 @@ class ServicesWork(ManagerWork[Services]):
         failed = [service.name for service in undone]
         release = replace(self.release, returned=[*returned, *self.rolled_back], failed=failed)
         release.unverified = self._verification.remaining()
+        records = self._verification.records
+        release.baselines = [{"service": name, "before": dict(records[name].before)} for name in release.unverified]
         return results if release == Release() else {**results, "_release": asdict(release)}
 
     def show(self, state: Services) -> Mapping[str, Any]:

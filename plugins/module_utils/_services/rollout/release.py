@@ -7,12 +7,20 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, fields
+from typing import TypedDict
 
 from ..._base.core.plan import Step
 from ..registries.logins import NewCredentials
 from ..spec.model import is_job
 from ..spec.schedule import schedule_of
 from .old_objects import ContentRemoval
+
+
+class ReleaseBaseline(TypedDict):
+    """Which ports and checks of a `service` have passed `before` its unverified release."""
+
+    service: str
+    before: dict[str, bool]
 
 
 @dataclass
@@ -37,6 +45,8 @@ class Release:
     scheduled: list[str] = field(default_factory=list)
     need_timers: list[str] = field(default_factory=list)
     resumed: list[str] = field(default_factory=list)
+    baselines: list[ReleaseBaseline] = field(default_factory=list)
+    """For the comparison in a role, which has no plan to take them from."""
 
     def note(self, step: Step) -> None:
         """Add the service that a step creates, updates or removes."""

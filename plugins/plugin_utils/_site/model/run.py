@@ -84,10 +84,13 @@ class OwnPlay:
 
 @dataclass(frozen=True)
 class Declared:
-    """The services or networks of all roles of a run. They are not `complete` if a name depends on a later task."""
+    """The services or networks of all roles of a run.
+
+    `unknown_teams` has the team of each call whose names depend on a later task. None stands for any team.
+    """
 
     names: Collection[str] = ()
-    complete: bool = True
+    unknown_teams: Collection[str | None] = ()
 
 
 @dataclass(frozen=True)

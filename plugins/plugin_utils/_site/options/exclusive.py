@@ -47,7 +47,8 @@ def _obstacle(run: Run, role: str) -> str:
         return ""
     if {run.live_manager, *run.site.groups.managers}.isdisjoint(run.own_play.hosts):
         return "a play without a manager can lack entries of the managers. Add a manager to its hosts."
-    if _team(run, role) is None and not run.declared(role).complete:
+    team, unknown = _team(run, role), run.declared(role).unknown_teams
+    if unknown and (team is None or team in unknown or None in unknown):
         fix = "Define them before the play, or use `state: absent`."
         return f"the names in another call of the role {role} are not known yet. {fix}"
     return ""

@@ -11,6 +11,8 @@ from dataclasses import replace
 from ....module_utils._services.http_checks.check_results import CheckResults
 from ....module_utils._services.rollout.unverified import Unverified, before_releases
 from ..model.run import Run
+from ..options.services.answers import is_role_release
+from ..options.services.failed_checks import release_of_role
 from .across_hosts import host_results
 
 
@@ -25,6 +27,8 @@ def resumed_note(run: Run, note: CheckResults) -> CheckResults:
 
 
 def _planned_records(run: Run) -> dict[str, Unverified]:
+    if is_role_release(run):
+        return {record["service"]: Unverified(before=record["before"]) for record in release_of_role(run).baselines}
     if not run.in_site:
         return {}
     records = {}

@@ -53,11 +53,10 @@ def restart_option(run: Run) -> Json:
 
 def first_bridge_option(run: Run) -> Json:
     """Return what a host that enters the swarm must know for its docker_gwbridge."""
+    # in check mode, the role host has not created the bridge
+    follows_host = run.check_mode and bool(run.own.result("host_gwbridge_result"))
     if run.planning:
         follows_host = run.selects("host")
-    else:
-        # in check mode, the role host has not created the bridge
-        follows_host = run.check_mode and bool(run.own.result("host_gwbridge_result"))
     is_planned = follows_host and gwbridge(run) is not None
     return {**bridge_option(run), "gwbridge_is_planned": is_planned}
 

@@ -46,6 +46,19 @@ def compares(run: Run) -> bool:
     return not run.check_mode and settings(run).value("swarm_compare") is not False
 
 
+def is_role_release(run: Run) -> bool:
+    """Return whether a play of the user has called the role services or stacks. Each compares only what it updates."""
+    return run.own_play is not None and run.own_play.role in ("services", "stacks")
+
+
+def role_services(run: Run) -> list[str]:
+    """Return the services that such a role deploys in this batch."""
+    if not (is_role_release(run) and run.live_manager and run.changes_swarm):
+        return []
+    entries = settings(run).stack_services if "stacks" in run.roles else settings(run).services_list
+    return [entry["name"] for entry in entries]
+
+
 def has_checks(run: Run) -> bool:
     """Return whether the run sends any check of the user: from the inventory, or from a label that its note found."""
     if not compares(run):
@@ -61,6 +74,9 @@ def service_checks(run: Run) -> list[Json]:
 
 def url_checks(run: Run) -> Mapping[str, Check]:
     """Return the checks that the controller sends, by name."""
+    if is_role_release(run):
+        # a later role can deploy the proxy of a URL
+        return {}
     return collect_checks([entry for entry in settings(run).value("swarm_checks") or () if entry.get("url")], {}).by_name
 
 
@@ -73,6 +89,8 @@ def limited_ports(published: Iterable[Document] | None) -> list[int]:
 def first_request(run: Run, ports: bool) -> Request:
     """Return the request that compares nothing."""
     request = whole_request(run, ports)
+    if is_role_release(run):
+        return replace(request, deployed=role_services(run), only_services=role_services(run))
     if run.selection and only_waits(run.result("site_plan").get("_includes", ())):
         return request.without_changes()
     return request

@@ -20,7 +20,7 @@ from ...._stacks.failed_release import (
     read_release,
 )
 from ...model.run import Run
-from .answers import compares, settings
+from .answers import compares, is_role_release, settings
 
 SERVICES = {"role": "services", "tasks": "update"}
 STACKS = {"role": "stacks", "tasks": "stacks"}
@@ -87,10 +87,17 @@ def end_with_failed_checks(run: Run, message: str, failing: Collection[str], run
 
 def _release_of(run: Run) -> Release:
     """Return what this run did to services. The results of an earlier play do not count."""
+    if is_role_release(run):
+        return release_of_role(run)
     unchecked = unchecked_services(run)
     if unchecked:
         return Release(updated=unchecked)
     return release_of_files(run, run.result("site_plan")["_includes"])
+
+
+def release_of_role(run: Run) -> Release:
+    """Return what the role services or stacks did in a play of the user."""
+    return release_of_files(run, [STACKS if "stacks" in run.roles else SERVICES])
 
 
 def release_of_files(run: Run, files: Sequence[Document]) -> Release:
