@@ -42,7 +42,7 @@ def _find_file(name: str, folders: Sequence[Path], warn: Callable[[str], None]) 
 def _outside_of_our_role(name: str) -> Path:
     """Return a path without our role in front. Ansible renders a user's `role_path` in our task."""
     real = Path(os.path.realpath(name))
-    if real.is_relative_to(ROLES):
+    if os.path.isabs(name) and real.is_relative_to(ROLES):
         return Path(*real.relative_to(ROLES).parts[1:])
     return Path(name)
 
