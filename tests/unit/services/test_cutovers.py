@@ -262,3 +262,19 @@ def test_a_later_task_rolls_a_complete_change_back(swarm, run_module, old, new, 
     assert impacts(run_module("services", swarm.engine, options)) == [DOWNTIME]
     assert impacts(run_module("services", swarm.engine, {"services": [{"name": "web"}], "_roll_back": ["web"]}))
     swarm.assert_runs(old)
+
+
+@pytest.mark.parametrize(
+    ("old", "shape", "texts"),
+    [
+        (MESH, {"replicas": 1}, ["answers on 1 of 2 suitable nodes"]),
+        (HOST, {"replicas": 1}, ["answers on 1 of 2 suitable nodes"]),
+        (MESH, {"placement": {"constraints": ["node.role == manager"]}}, ["stops answering on node2"]),
+        (HOST, {"placement": {"constraints": ["node.role == manager"]}}, []),
+        (MESH, GLOBAL, []),
+    ],
+)
+def test_the_plan_says_where_a_port_in_host_mode_stops_answering(swarm, run_module, old, shape, texts):
+    swarm.deploy(old | shape)
+    swarm.deploy(HOST | {"image": "web:2"}, check=True)
+    assert all(text in warning for text, warning in zip(texts, run_module.warnings, strict=True))

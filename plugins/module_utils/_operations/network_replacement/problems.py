@@ -163,6 +163,8 @@ def lost_request_warnings(stage: Stage, current: UsedNetworks) -> tuple[str, ...
                 f"service {service.name}: it publishes a port in host mode, so each old task stops before the new one starts. "
                 "Requests to this port fail in the meantime."
             )
+            if "Replicated" in spec["Mode"] and current.services[service.name].progress.requested < current.nodes:
+                warnings[-1] += " Unless constraints prevent it, the port can then be on other nodes."
         if data := exclusive_data(spec):
             fix = "" if must_stop_first(spec) else " If two tasks may write there at once, set `update_config.order: start-first`."
             warnings.append(

@@ -16,9 +16,11 @@ from ..._base.core.plan import Call, Plan, Problem, Step
 from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import node_name, paused
 from ..spec.model import forced_updates, with_forced
+from ..spec.scheduling import Candidates
 from ..spec.spec import with_placement
 from ..spec.tasks import is_global, of_template
 from .conflicts import Conflict, Update, find_conflicts, starts_first
+from .host_mode import host_mode_warnings
 from .stopped import IS_STOPPED, WAS_STOPPED, replicas_of
 
 CONSENT = "set `swarm_allow_interruption=true` (in a module: `allow_interruption: true`)"
@@ -42,6 +44,8 @@ def with_cutovers(plan: Plan[Any], updates: Mapping[str, Update], allowed: bool)
         if step.action != "update" or step.name not in updates:
             continue
         update = updates[step.name]
+        if step.impact:
+            warnings += host_mode_warnings(update.service["Spec"], update.spec, Candidates(update.nodes))
         if IS_STOPPED in update.service:
             steps[index] = _cutover(step, update, "starts its tasks")
             continue
