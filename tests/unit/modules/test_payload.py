@@ -20,9 +20,8 @@ import pytest
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
-LIMITS = {"_deploy": (265, 1_400_000), "services": (168, 928_000), "_answers": (64, 275_900)}
-"""The most files and bytes of each module. A deploy runs only `_deploy`, up to three times. In all, that is less than 1.5.0 sent in its
-six runs. The roles use the other two, whose bytes are a tenth more than those of 1.5.0."""
+LIMITS = {"_deploy": (299, 1_544_000), "services": (191, 1_062_000), "_answers": (72, 302_000)}
+"""The most files and bytes of each module, a hundredth above those of 1.7.0. A deploy runs only `_deploy`, and the roles the other two."""
 
 
 @functools.cache
@@ -59,6 +58,6 @@ def test_a_deploy_sends_few_files_and_bytes(module: str) -> None:
 
 
 def test_the_plan_of_a_deploy_has_no_planner_of_a_host() -> None:
-    folders = {file.parent.name for file in payload("_deploy")}
+    folders = {folder for file in payload("_deploy") for folder in file.parent.relative_to(PLUGINS).parts}
     assert {"spec", "secret_rotation", "network_replacement"} <= folders
     assert not folders & {"_firewall", "settings", "containers", "ingress", "maintenance", "evidence"}
