@@ -22,11 +22,11 @@ from .._base.kernel.namespaces import DOCKER_NAMESPACES
 from .._base.kernel.netfilter import RulesWatch
 from .._base.kernel.nf_tables import is_supported
 from .._base.system.host import Host
+from .._base.system.port_limits import LIMITS_FILE
 from .backends.iptables_chain import SETS
 from .guard_service.apply_guard_cleartext import block_cleartext, remove_block
 from .guard_service.apply_guard_encryption import Encryption
 from .guard_service.read_guard_tables import OF_HOST, OF_NETWORK
-from .guard_service.read_limits import LIMITS_FILE
 from .guard_service.read_lost_rules import StoredRules, stored_limits
 from .guard_service.read_overlays import read_ends
 from .rules import guard

@@ -13,10 +13,10 @@ from typing import Any
 
 from .._base.core.plan import Plan, Problem
 from .._base.system.host import Host
+from .._base.system.port_limits import read_limits
 from .apply import FirewallWork
 from .apply_guard_setup import pause_guard
 from .backends.apply_firewalld import RELOAD
-from .guard_service.read_limits import read_limits
 from .guard_service.read_lost_rules import read_backends, stored_limits
 from .limits import is_enforced, without
 from .read_published_ports import GWBRIDGE

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.port_limits import LIMITS_FILE, read_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import NEEDS_ROOT, LimitsWork, check_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import read_overlays
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_limits import LIMITS_FILE, read_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import is_enforced
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import GWBRIDGE
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import OPTIONS, parse_published

@@ -14,8 +14,8 @@ from ..._base.core.read_masking import mask_in_output
 from ..._base.engine import client
 from ..._base.engine.plain import reading_engine
 from ..._base.system.host import Host
+from ..._base.system.port_limits import read_limits
 from ..._cluster.membership.read_interfaces import interfaces
-from ..._firewall.guard_service.read_limits import read_limits
 from ..._networks.definitions.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ..._networks.definitions.read_overlays import overlays, with_services
 from ..._services.spec.read_listeners import read_listeners, read_published

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import json
 
-from ..._base.core.errors import SwarmError
-from ..._base.core.table import Json
-from ..._base.system.host import Host
+from ..core.errors import SwarmError
+from ..core.table import Json
+from .host import Host
 
 LIMITS_FILE = "/run/meshwork-swarm-guard/limits.json"
 """The guard writes it with each check. systemd removes it when the guard ends, so it is never stale."""
