@@ -65,5 +65,6 @@ def test_molecule_creates_the_hosts_tests_the_role_and_destroys_them(home: Path)
     (console,) = re.findall(r"^```console\n(.*?)^```", PAGE, flags=re.MULTILINE | re.DOTALL)
     output = shell(home, re.sub(r"^# ", "", console, flags=re.MULTILINE))
     assert " 4 passed" in output
-    assert "actions=6  successful=6" in output
+    actions = re.findall(r"^INFO .*> (\w+)\] .*Executed: Successful", output, flags=re.MULTILINE)
+    assert actions == ["create", "converge", "idempotence", "verify", "cleanup", "destroy"]
     assert run([str(LAB), "--name", OWN_LAB, "status"], check=False).returncode == NOT_UP
