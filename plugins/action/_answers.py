@@ -98,7 +98,6 @@ class ActionModule(ActionBase):
             return self._show_health(self._task.args["task"])
         self._scope = READ if self._step == READ else self._task.args["scope"]
         self._notes = dict(self._run.result("__checks_notes").get("notes", {}))
-        self._is_role = rules.is_role_release(self._run)
         if self._is_role and not rules.role_services(self._run):
             return {"changed": False, "errands": [], "notes": {}}
         self._judges_release = (self._run.in_site or self._is_role) and self._scope == WHOLE_RUN
@@ -114,6 +113,10 @@ class ActionModule(ActionBase):
         if result.get("failed"):
             return result
         return {"changed": False, "errands": [], "notes": self._notes, **result, "_ansible_verbose_override": True}
+
+    @property
+    def _is_role(self) -> bool:
+        return rules.is_role_release(self._run)
 
     def _after_failure(self) -> Json:
         """Return what a failed release left to check, and the unhealthy tasks on other hosts of the inventory."""

@@ -175,5 +175,5 @@ def test_a_way_keeps_each_row(way: str, play: Play, run_module: Runner, tmp_path
     assert all(kept.values()), "\n".join(row for row in kept if not kept[row])
 
 
-def test_site_keeps_each_row_and_the_other_cells_name_ways() -> None:
-    assert {way for _judge, other_cells in TABLE.values() for way in other_cells} == set(WAYS) - {"site"}
+def test_site_and_the_roles_have_no_exception() -> None:
+    assert {way for _judge, other_cells in TABLE.values() for way in other_cells} == set(WAYS) - {"site", "roles", "roles on a worker"}
