@@ -13,7 +13,7 @@ from typing import Any, Callable, Protocol
 
 from .._base.core.commands import Commands
 from .._base.core.errors import SwarmError
-from .._base.core.plan import Plan, Step
+from .._base.core.plan import Plan, Problem, Step
 from .._base.core.work import Reconciliation
 from .._base.system.host import Host
 from . import apply_rollback
@@ -37,6 +37,7 @@ from .rules.plan import (
     Observed,
     Requires,
     current_published,
+    last_options,
     plan,
     replace_previous,
     with_current,
@@ -56,6 +57,11 @@ REMOVED_LIMIT = (
     "The list of limits is exact. To keep this one, add it to the list."
 )
 KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
+EDGE_ON_NODE = Problem(
+    "role",
+    "this host is a node of a swarm, and edge would remove the rules for its ports",
+    "use manager or worker. To only limit a port, set swarm_published and use the role firewall",
+)
 BACKENDS: Mapping[str, Callable[[Host], HostBackend]] = {
     "firewalld": Firewalld,
     "ufw": lambda host: Iptables(host, "ufw"),
@@ -108,8 +114,12 @@ class FirewallWork(Reconciliation[Observed]):
         others = {name: BACKENDS[name](self._host).read() for name in previous}
         installed = read_guard(self._host, bool(self._guard))
         found = replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
-        if self._desired.present and None in (self._options["encrypted"], self._options["data_path_port"]):
-            return replace(found, in_use=read_options_in_use())
+        is_edge = self._options.get("role") == "edge" and not self._options.get("_only_limits")
+        has_unset = None in (self._options["encrypted"], self._options["data_path_port"])
+        if self._desired.present and (is_edge or has_unset):
+            found = replace(found, in_use=read_options_in_use())
+        if is_edge and found.in_use and last_options(found).get("data_path_port"):
+            return replace(found, problems=(EDGE_ON_NODE,))
         return found
 
     def plan(self, found: Observed) -> Plan[Observed]:

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.port_limits import LIMITS_FILE, read_limits
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import EDGE_ON_NODE, FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import NEEDS_ROOT, LimitsWork, check_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import read_overlays
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import is_enforced
@@ -41,7 +42,7 @@ def backend(request: pytest.FixtureRequest, host: Any) -> str:
 
 
 def deploy(host: Any, *limits: dict[str, Any]) -> Any:
-    work = LimitsWork({**DEFAULTS, "role": "edge", "peers": ["10.9.0.99"], "published": list(limits)}, host)
+    work = LimitsWork({**DEFAULTS, "role": "edge", "peers": ["10.9.0.99"], "published": list(limits), "_only_limits": True}, host)
     plan = work.plan(work.read())
     for step in plan.steps:
         host.do(step.call)
@@ -130,3 +131,12 @@ def test_a_limit_stays_until_its_service_has_left_the_port(host: Any, options: d
     apply(host, options, published=[limit(8401, "peers"), limit(8402)])
     apply(host, options, published=[limit(8403)], _leaving=[{"port": port, "protocol": "tcp"} for port in (80, 8401)])
     assert planned(host, options, published=[limit(8401, "peers"), limit(8403)]).steps == ()
+
+
+def test_a_node_does_not_become_an_edge_host(host: Any, options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
+    apply(host, options)
+    assert planned(host, options, role="edge").steps
+    monkeypatch.setattr(read_overlays, "read_overlays", lambda: [BACK._replace(port=4789)])
+    work = FirewallWork({**options, "role": "edge"}, host)
+    assert work.plan(work.read()).problems == (EDGE_ON_NODE,)
+    assert deploy(host, limit(9000)).problems == ()
