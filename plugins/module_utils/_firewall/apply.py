@@ -23,7 +23,7 @@ from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
 from .guard_service.read_overlays import read_options_in_use
-from .limits import limit_of, without
+from .limits import limit_of, removal_warning, without
 from .read_backend import choose, nftables_file_warnings, previous_backends, read_active
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
 from .rules import guard
@@ -52,10 +52,6 @@ class HostBackend(Backend, Protocol):
         """Read the current rules. Raises CommandFailed."""
 
 
-REMOVED_LIMIT = (
-    "Port {}: the run removes its limit, so any client can reach a service that publishes it. "
-    "The list of limits is exact. To keep this one, add it to the list."
-)
 KEPT_LIMIT = "Port {}: its limit stays until its service has left it. Then the next run of the role firewall removes it."
 EDGE_ON_NODE = Problem(
     "role",
@@ -139,7 +135,9 @@ class FirewallWork(Reconciliation[Observed]):
         self._pending |= len(complete.steps) > len(planned.steps)
         complete = self._with_guard(self._with_corrections(complete))
         in_vain = [correction.describe() for correction in found.corrections if self._desired.present and not correction.lines]
-        opened = [] if complete.problems else [REMOVED_LIMIT.format(limit.subject) for limit in self._removed_limits]
+        docker = self._docker or DockerRules()
+        published = docker.published | docker.published_in_ipv6
+        opened = [] if complete.problems else [removal_warning(limit, published) for limit in self._removed_limits]
         kept = [KEPT_LIMIT.format(limit.subject) for limit in self._kept_limits]
         return replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *self._warnings(found)))
 

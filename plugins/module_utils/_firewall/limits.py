@@ -12,6 +12,11 @@ from dataclasses import replace
 from .backends.nftables_parse import format_addresses, subnet_ranges
 from .rules.model import FAMILIES, Published
 
+OPENS_PORT = (
+    "Port {}: it is published, and the run removes its limit, so any client can reach its service. "
+    "The list of limits is exact. To keep this one, add it to the list."
+)
+
 
 def limit_of(limits: Iterable[Published], port: int, protocol: str) -> Published | None:
     """Return the limit that applies to a port."""
@@ -30,6 +35,13 @@ def is_enforced(limit: Published, rules: Iterable[Published]) -> bool:
     """Return whether the rules limit each port of a limit, and admit no other client."""
     strict = [rule for rule in rules if _overlap(limit, rule) and _is_within(rule, limit)]
     return not without([limit], strict)
+
+
+def removal_warning(limit: Published, published: Iterable[tuple[int, str]]) -> str:
+    """Return the warning for a limit that a run removes. `published` are the ports of the host."""
+    if any(limit_of([limit], port, protocol) for port, protocol in published):
+        return OPENS_PORT.format(limit.subject)
+    return f"Port {limit.subject}: the run removes its limit. Docker forwards no such port on this host now."
 
 
 def _overlap(limit: Published, other: Published) -> bool:

@@ -10,6 +10,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import removal_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limits, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
@@ -165,3 +166,20 @@ def test_a_module_does_not_open_a_limited_port(monkeypatch: pytest.MonkeyPatch, 
     problems = module_limits.limit_problems(action, INVENTORY, run.own.services_list)
     assert (bool(problems), bool(warnings)) == (outcome == "refusal", outcome == "warning")
     assert all("role firewall" in text for text in problems + warnings)
+
+
+def test_a_rollback_warns_of_a_limit_that_the_inventory_lacks() -> None:
+    run = run_with({"_limits": [OLD, LIMIT]}, {"swarm_services": [], "swarm_published": [OLD]}, selection={"action": "rollback"})
+    (warning,) = moved_ports.plan_limits(run, {"m1": plans_of_a_move()})["warnings"]
+    assert warning.startswith("service admin: add 9000/tcp to swarm_published")
+
+
+def test_site_warns_only_of_a_port_that_stays_published() -> None:
+    staying, moving = limits.parse_published([{**OLD, "port": 80}, OLD])
+    warnings = [removal_warning(limit, [(limit.port, "tcp")]) for limit in (staying, moving)]
+    plans = plans_of_a_move()
+    plans["firewall"]["warnings"] = warnings
+    moved_ports.plan_limits(run_with({}, {"site_host_plan": {"plans": plans}}), {"m1": plans})
+    assert plans["firewall"]["warnings"] == warnings[:1]
+    assert "any client" in warnings[0]
+    assert "any client" not in removal_warning(staying, [])

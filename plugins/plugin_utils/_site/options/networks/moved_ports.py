@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from .....module_utils._base.core.plan import planned
 from .....module_utils._base.core.table import Document, Json, Unfit
-from .....module_utils._firewall.limits import is_enforced, limit_of
+from .....module_utils._firewall.limits import OPENS_PORT, is_enforced, limit_of, without
 from .....module_utils._firewall.rules.model import parse_published
 from .....module_utils._services.spec.ports import Port, parse_ports
 from ...model.partial_entries import partial_entries
@@ -65,11 +65,31 @@ def _unlimited(run: Run, move: Move, is_rollback: bool) -> Iterator[str]:
             )
 
 
+def _unlisted(run: Run, move: Move) -> Iterator[str]:
+    """Yield a warning for each new port whose limit the next run of the role firewall would remove."""
+    own = run.site[run.hosts.manager]
+    if not own.source("firewall_published"):
+        return
+    current = parse_published(run.info_of(run.hosts.manager).get("_limits") or ())
+    for limit in without(cut_to(current, move.opened), requested_limits(own)):
+        yield f"service {move.service}: add {limit.subject} to swarm_published. Otherwise, site removes the limit of this port."
+
+
+def _drop_warnings_of_moves(run: Run, plans: Mapping[str, dict[str, Json]]) -> None:
+    """A host does not know that its port closes before the limit ends."""
+    for host, of_host in plans.items():
+        harmless = [OPENS_PORT.format(limit.subject) for limit in parse_published(old_limits(run, host)) if limit.count == 1]
+        if harmless and "firewall" in of_host:
+            warnings = [text for text in of_host["firewall"]["warnings"] if text not in harmless]
+            of_host["firewall"] = {**of_host["firewall"], "warnings": warnings}
+
+
 def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     """Add the missing limits to the plans of the manager. Return the problems and warnings."""
     of_manager = plans.get(run.hosts.manager)
     if of_manager is None or "firewall" in run.skipped_tags:
         return {}
+    _drop_warnings_of_moves(run, plans)
     found = verdict(run)
     if found["steps"]:
         of_manager["limits"] = planned([("update", step) for step in found["steps"]])
@@ -78,6 +98,7 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     for move in _moves(of_manager):
         if move.opened:
             messages += _unlimited(run, move, is_rollback)
+            found["warnings"] += _unlisted(run, move)
     # The user has written the ports of a deploy, but not those of a rollback.
     if is_rollback:
         found["problems"] += [f"{message} {WAY_AROUND}" for message in messages]
