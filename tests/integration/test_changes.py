@@ -106,7 +106,8 @@ def test_the_fixes_of_doctor_repair_what_the_docker_cli_leaves(machines: Machine
     changed = [{**hung, "publish": [port(9500, "host")]}, {**lost, "endpoint_mode": "vip"}, {**stale, "endpoint_mode": "dnsrr"}]
     site(inventory([{"swarm_services": [hung, lost, stale]}])).succeeded()
     updates = (
-        "--publish-rm 8080 --publish-add published=9500,target=8080,mode=host hung",
+        # without the delay, Docker can replace the second task before it sees that the first one has failed
+        "--update-delay 10s --publish-rm 8080 --publish-add published=9500,target=8080,mode=host hung",
         "--endpoint-mode vip lost",
         "--endpoint-mode dnsrr stale",
     )
