@@ -15,6 +15,13 @@ from testinfra.host import Host
 Inspect = Callable[[str, str], Mapping[str, Any]]
 VNI_OPTION = "com.docker.network.driver.overlay.vxlanid_list"
 
+# the nodes have no program nft
+LIST_INET_TABLES = """
+from pyroute2.nftables.main import NFTables
+for table in NFTables(nfgen_family=1).get_tables():
+    print(table.get_attr("NFTA_TABLE_NAME"))
+"""
+
 
 SERVICES = {"front": ("web", "agent"), "back": ("web", "api")}
 
@@ -56,7 +63,10 @@ def test_ipsec_between_the_hosts_of_the_encrypted_network(node: Host, manager: H
     assert len(states) == 4 * len(peers)
     assert len(policies) == len(peers)
     if peers:
-        assert node.check_output("ip xfrm policy list action block"), "the policy of the guard"
+        # a kernel without nf_tables for inet, such as Debian's for the lab, gets the policy
+        has_table = "meshwork_encryption" in node.run("python3 -c %s", LIST_INET_TABLES).stdout.split()
+        has_policy = bool(node.check_output("ip xfrm policy list action block"))
+        assert has_table != has_policy, "exactly one rule of the guard drops cleartext"
 
 
 def test_routing_mesh_answers_on_every_node(node: Host, addresses: Mapping[str, str]) -> None:
