@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import pin_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.auto_pin import pin_of, without_auto_pin
 
 from .test_data_rule import ABANDON, FREE_DB, NEW_ENV, NFS, mount, on
 from .test_shared_volumes import APP, Stacks
@@ -132,3 +132,23 @@ def test_no_run_drives_a_database_from_a_paused_node(swarm):
     swarm.run("nodes", nodes=[{"id": swarm.node("node2"), "availability": "pause"}])
     for outcome in (swarm.deploy(RESTART), swarm.run("secrets", secrets=[{"name": "pw", "content": "new"}])):
         assert outcome.startswith("refused: service db: its volume db is on node2, where it cannot run")
+
+
+def test_a_database_with_this_pin_waits_for_a_drained_node_and_blocks_its_removal(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    swarm.create(RESTART)
+    node = {"id": swarm.node("node2")}
+    assert "move_volume" in swarm.run("nodes", nodes=[node | {"state": "absent", "force": True}])
+    planned = swarm.run_module("nodes", swarm.engine, {"nodes": [node | {"availability": "drain"}]}, check=True)
+    assert "service db is down until the node is back" in planned["steps"][0]["impact"]
+
+
+def test_the_pin_that_docker_stack_deploy_has_removed_returns_with_the_next_update(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    swarm.create(RESTART)
+    stored = swarm.engine.managed().services[service(swarm)["ID"]]
+    stored["Spec"] = without_auto_pin(stored["Spec"])
+    swarm.deploy(FREE_DB)
+    assert (swarm.engine.done, pin(swarm)) == ([], "")
+    swarm.deploy(FREE_DB | NEW_ENV)
+    assert (swarm.homes(), pin(swarm)) == ({"db": "node2"}, "node2")

@@ -137,6 +137,7 @@ class AutoPins(Pins):
             return ""
         self.warnings.append(
             f"service {change.name}: its database is in {databases[0]} on {node_name(home)}, so this run pins it there. "
+            "The pin stays, so the service is down while this node is down or drained. "
             f"If it may start on other nodes, name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}."
         )
         return self.constraint(home)
