@@ -260,8 +260,12 @@ def test_a_paused_update_is_retried_by_the_next_run(run_module: Runner) -> None:
     again = run_module("networks", engine, {"networks": [REQUESTED]})
     assert again["msg"] == (
         "Docker paused an update. service web: 0 of 1 tasks running, update paused, task preparing on node1. "
-        "Fix this service (`site --tags services`), and run again to continue the replacement."
+        "`docker service ps --no-trunc web` shows the cause. Run the same command again to retry the update and continue the replacement. "
+        "If the service needs a change, deploy it first with `site --tags services` or the role services."
     )
+    engine.swarm.services[web["ID"]]["Spec"]["Labels"]["com.docker.stack.namespace"] = "shop"
+    in_stack = run_module("networks", engine, {"networks": [REQUESTED]})
+    assert in_stack["msg"].endswith("make it in the Compose file, and first with `docker service update web`.")
 
 
 def test_after_a_rollback_the_service_stays_on_its_network(run_module: Runner) -> None:

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..._base.core.errors import NotReady
 from ..._base.core.formats import read_json, write_json
-from ..._base.core.item import JOURNAL, OWNER_LABEL, Item, owner_label
+from ..._base.core.item import JOURNAL, OWNER_LABEL, STACK_LABEL, Item, owner_label
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Json, read, write
 from ..._networks.definitions.address_plan import HostAddresses
@@ -363,12 +363,25 @@ def is_settled(awaited: str, current: Networks) -> bool:
         service = _awaited_service(awaited, current)
         if service and (service.progress.stopped or service.progress.updating in ROLLED_BACK):
             verb = "rolled back" if service.progress.updating in ROLLED_BACK else "paused"
-            fix = "Fix this service (`site --tags services`), and run again to continue the replacement."
-            raise NotReady(f"Docker {verb} an update. {service}. {fix}")
+            raise NotReady(f"Docker {verb} an update. {service}. {_advice(service)}")
         return service is None or (service.settled and service.progress.done)
     if kind + ":" == ALLOCATED:
         return any(item.name == name and item.values["scope"] == "swarm" and is_allocated(item) for item in current.items)
     return all(name not in (item.id, item.name) for item in current.items)
+
+
+def _advice(service: NetworkService) -> str:
+    """Return how to continue after a failed update. Its cause can be on a node, so the entry can be right."""
+    name = service.progress.name
+    change = "deploy it first with `site --tags services` or the role services"
+    if STACK_LABEL in (service.spec.get("Labels") or {}):
+        # a deploy of the stack would continue the replacement before it updates any service
+        change = f"make it in the Compose file, and first with `docker service update {name}`"
+    return (
+        f"`docker service ps --no-trunc {name}` shows the cause. "
+        "Run the same command again to retry the update and continue the replacement. "
+        f"If the service needs a change, {change}."
+    )
 
 
 def describe_wait(awaited: str, current: Networks) -> str:
