@@ -21,6 +21,7 @@ TEXT = [
 ]
 UNCLEAR = {
     "told": "reported, shown",
+    "tells": "reports, shows",
     "anew": "again",
     "nobody": "no host, no client",
     "somebody": "another user",

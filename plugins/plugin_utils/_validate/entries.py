@@ -20,7 +20,7 @@ from .places import mentions, typed_value
 
 _SUBJECT = re.compile(r"(?P<list>\w+)\[(?P<index>\d+)\](?: \([^)]+\))?(?P<path>(?:\.\w+)*)")
 IDENTITY = ("name", "path", "port", "container")
-"""The first of these options that an entry has tells it apart from the others."""
+"""The first of these options that an entry has identifies it."""
 
 
 @dataclass(eq=False)

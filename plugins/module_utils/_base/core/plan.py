@@ -76,7 +76,7 @@ class Problem:
     reason: str
     fix: str
     planned_option: str = ""
-    """The option that tells check mode about the missing object."""
+    """The option that declares the missing object for check mode."""
 
     def __str__(self) -> str:
         return f"{self.item}: {sentence(self.reason, capital=False)} {sentence(self.fix)}"

@@ -2,7 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Writes small tables of nftables. Many hosts have nf_tables, but not the program nft.
+"""Writes small tables of nftables for the guard, over netlink. No library or program can do that there:
+
+- The guard runs with the standard library alone (`python -S`), so that no change of a package stops it. The role firewall also runs
+  on hosts without pyroute2.
+- Many hosts have nf_tables, but not the program nft.
+- iptables writes only to its shared tables, which other programs flush.
 
 The numbers are those of linux/netfilter/nf_tables.h. A rule is the sum of its expressions.
 """

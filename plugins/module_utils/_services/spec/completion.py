@@ -16,7 +16,7 @@ from .model import is_job
 from .tasks import created, last_created, of_iteration, of_template, slot, slots, stays_ended
 
 ONE_SHOT_SECONDS = {"none": 3600, "command": 60, "image": 15}
-"""A server also exits with 0 when it gets SIGTERM, so only its time tells it from a one-shot service. The more its spec looks like one,
+"""A server also exits with 0 when it gets SIGTERM, so it differs from a one-shot service only in time. The more its spec looks like one,
 the longer a task can take: with `condition: none`, with `on-failure` and a command of its own, or with the command of its image."""
 SERVER_DELAY = 10 * 10**9
 """A restart delay of up to so many nanoseconds is usual for a server, for which an exit with 0 is a failure."""
