@@ -175,8 +175,9 @@ class NetworksWork(ManagerWork[Networks]):
         return {item.name: show(NETWORK, item.values) for item in self._in_scope(state)}
 
     def results(self, state: Networks) -> Mapping[str, Any]:
-        requested = {item.name for item in self.requested.items}
-        return {"networks": [{"name": item.name, **show(NETWORK, item.values)} for item in self._in_scope(state) if item.name in requested]}
+        by_name = {item.name: item for item in self._in_scope(state)}
+        networks = [by_name[entry.name] for entry in self.requested.items if entry.name in by_name]
+        return {"networks": [{"name": item.name, **show(NETWORK, item.values)} for item in networks]}
 
     def final_results(self, found: Networks) -> Mapping[str, Any]:
         return self.results(found)

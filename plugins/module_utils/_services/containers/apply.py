@@ -77,7 +77,9 @@ class ContainersWork(Reconciliation[Containers]):
         return {name: {**show(CONTAINER, item.values), "running": is_running(item)} for name, item in state.items.items()}
 
     def results(self, state: Containers) -> Mapping[str, Any]:
-        return {"containers": [{"name": name, **shown} for name, shown in self.show(state).items()]}
+        shown = self.show(state)
+        names = [item.name for item in self.requested.items if item.name in shown]
+        return {"containers": [{"name": name, **shown[name]} for name in names]}
 
     def final_results(self, found: Containers) -> Mapping[str, Any]:
         return self.results(found)

@@ -455,5 +455,4 @@ class ServicesWork(ManagerWork[Services]):
         return {"ports": {name: show_ports(published) for name, published in ports.items()}}
 
     def _requested(self, state: Services) -> list[Item]:
-        names = {item.name for item in self.requested.items}
-        return [item for item in state.items if item.name in names]
+        return [item for entry in self.requested.items for item in state.items if item.name == entry.name]
