@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import cache, partial
 from typing import Any
 
 from ...module_utils._base.core.table import Json
@@ -16,6 +17,7 @@ from .._site.model.call_variables import hidden_entries
 from .._site.model.run import SWARM_ROLES, OwnPlay, Run
 from .._site.options import exclusive
 from .._site.plan.across_hosts import no_manager_warning
+from .conditions import meets_conditions
 
 CALL_RESULT = "__live_manager_call"
 REMOVALS = ("remove", "disconnect")
@@ -49,7 +51,8 @@ def read_own_play(task: Any, variables: Mapping[str, Any]) -> OwnPlay | None:
     if not roles or in_our_playbook(variables):
         return None
     limit = hosts_in_limit(task) if variables.get("ansible_limit") else None
-    return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit)
+    runs_role = cache(partial(meets_conditions, task, variables=variables))
+    return OwnPlay(roles[-1], variables["ansible_play_hosts_all"], sorted(skipping_hosts(variables)), limit, runs_role)
 
 
 def play_warnings(task: Any, run: Run, phase: str) -> list[str]:

@@ -76,6 +76,8 @@ class OwnPlay:
     hosts: Collection[str] = ()
     skipping: Collection[str] = ()
     limit: Collection[str] | None = None
+    runs_role: Callable[[str], bool] = lambda _host: True
+    """Returns whether the conditions of the role are true for a host of another batch."""
 
     def allows(self, host: str) -> bool:
         """Return whether the run may change a host."""
@@ -156,8 +158,10 @@ class Run:
         manager = self.live_manager or self.hosts.manager
         if manager in ("", *self.targeted, *play.skipping):
             return True
-        # with `serial`, the batch of the manager changes the swarm
-        return manager not in play.hosts and any(map(play.allows, self.site.groups.managers))
+        # with `serial`, the batch of the manager changes the swarm, unless it skips the role
+        if manager in play.hosts:
+            return not play.runs_role(manager)
+        return any(map(play.allows, self.site.groups.managers))
 
     @property
     def known_hosts(self) -> list[str]:
