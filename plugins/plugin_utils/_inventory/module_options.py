@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from ansible.utils.display import Display
@@ -16,6 +16,8 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._cluster.nodes import apply as nodes
 from . import entry_rules, short_forms
+from .reader import AMOUNTS
+from .source import Sources
 from .variables import VARIABLES, Spec
 
 LISTS = ("services", "containers", "networks", "volumes", "secrets", "configs", "attachments", "stacks")
@@ -49,6 +51,7 @@ def long_forms(module: str, options: Mapping[str, Any], warn: Callable[[str], No
 class _Expansion:
     module: str
     warn: Callable[[str], None]
+    sources: Sources = field(default_factory=Sources)
 
     def mapping(self, entry: Mapping[str, Any], options: Mapping[str, Spec], place: str) -> dict[str, Any]:
         found = dict(entry_rules.without_status(entry, options))
@@ -73,7 +76,27 @@ class _Expansion:
             return self._words(value, option, place)
         if kind == "str" and not spec.get("choices"):
             self._check_text(value, place)
+        if option not in AMOUNTS:
+            self._check_numbers(value, kind, option, place)
         return value
+
+    def _typed(self, value: Any) -> str:
+        """Return a single value as the user typed it. YAML reads 80:22 as 4822."""
+        is_number = isinstance(value, (int, float)) and not isinstance(value, bool)
+        typed = self.sources.number(value) if is_number else None
+        return typed or str(value)
+
+    def _check_numbers(self, value: Any, kind: str | None, option: str, place: str) -> None:
+        if kind == "str":
+            self._check_number(value, place)
+        elif isinstance(value, Mapping) and short_forms.is_pairs(option):
+            for name, inner in value.items():
+                self._check_number(inner, f"{place}.{name}")
+
+    def _check_number(self, value: Any, place: str) -> None:
+        """Only warn, since a running service can depend on the text that the module has always got."""
+        if isinstance(value, (int, float)) and self._typed(value) != str(value):
+            self.warn(f"{place}: YAML reads this value as a number, so the module gets a different text. Put it in quotes.")
 
     def _pairs(self, texts: list[Any], option: str, place: str) -> dict[str, str]:
         if self.module == "nodes":
@@ -95,7 +118,7 @@ class _Expansion:
             if isinstance(entry, Mapping):
                 found.append(self.mapping(entry, suboptions, f"{place}[{index}]"))
             elif _is_short(entry):
-                found += _long_entries(str(entry), suboptions, option, f"{place}[{index}]")
+                found += _long_entries(self._typed(entry), suboptions, option, f"{place}[{index}]")
             else:
                 found.append(entry)
         return found
@@ -113,6 +136,7 @@ class _Expansion:
             if isinstance(word, NESTED) and option not in short_forms.WORDS:
                 raise SwarmError(f"{place}[{index}]: {NOT_SINGLE} Write one entry for each value.")
             self._check_text(word, f"{place}[{index}]")
+            self._check_number(word, f"{place}[{index}]")
         return value
 
     def _check_text(self, value: Any, place: str) -> None:

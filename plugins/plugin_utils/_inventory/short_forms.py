@@ -19,6 +19,7 @@ from .._compose.mounts import VOLUMES
 from .._compose.ports import PORTS
 
 Json = dict[str, Any]
+LAST_PORT = 65535
 SUBNET = ("subnet", "gateway", "ip_range")
 """The options of a network's only subnet, which can be options of the network."""
 _LONG_OPTION = re.compile(r"--[\w.-]+(?:\s+\S|=\S*\s+-)")
@@ -33,15 +34,26 @@ def _compose(kind: Kind, text: str) -> Any:
     return found
 
 
+def _compose_ports(text: str) -> Any:
+    """Parse a port. If a template or a filter has passed an unquoted 8410:53 on, only the number 504653 is left of it."""
+    if text.isdecimal():
+        published, target = divmod(int(text), 60)
+        if target and published <= LAST_PORT < int(text):
+            raise ValueError(
+                f"{text} is above {LAST_PORT}, the last port. YAML reads {published}:{target} as this number, so put it in quotes."
+            )
+    return _compose(PORTS, text)
+
+
 def container_ports(text: str) -> list[Json]:
     """Return the entries of `publish` of a standalone container for "127.0.0.1:8080:80/udp"."""
     names = {"target": "target_port", "published": "published_port", "protocol": "protocol", "host_ip": "host_ip"}
-    return [{ours: str(port[name]) for name, ours in names.items() if name in port} for port in _compose(PORTS, text)]
+    return [{ours: str(port[name]) for name, ours in names.items() if name in port} for port in _compose_ports(text)]
 
 
 def ports(text: str) -> list[Json]:
     """Return the entries of `publish` of a service for "8080:80/udp"."""
-    found = _compose(PORTS, text)
+    found = _compose_ports(text)
     if found[0].get("host_ip", "0.0.0.0") != "0.0.0.0":
         raise ValueError("a swarm publishes a port on all addresses. Remove the address, and limit the clients with swarm_published.")
     names = {"target": "target_port", "published": "published_port", "protocol": "protocol", "mode": "mode"}
