@@ -47,7 +47,7 @@ options:
       state:
         description:
           - V(absent) drains and demotes the node, waits until it has no tasks and its host has left the swarm, and removes it.
-          - An unknown node counts as removed. Prefer the ID here, since a new machine can take the hostname.
+          - An unknown node counts as removed, with a warning for a hostname. Prefer the ID, which no new machine can take.
         type: str
         choices: [present, absent]
         default: present

@@ -13,6 +13,7 @@ from typing import Any
 from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item, parse_items
 from ..._base.core.plan import Plan, Step
+from ..._base.core.read_inventory import HOSTS
 from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import argument_spec, show
 from ..._base.engine import client
@@ -37,6 +38,7 @@ class NodesWork(ManagerWork[Nodes]):
     def __init__(self, module: Any) -> None:
         super().__init__(module, "nodes")
         entries: list[dict[str, Any]] = module.params["nodes"]
+        hostnames = {entry["id"] or entry["name"] for entry in entries if not entry["id"] or entry["id"] in HOSTS}
         self._first_list = self._identify(entries)
         joining = [entry for entry in entries if module.check_mode and not entry["id"]]
         for entry in joining:
@@ -52,6 +54,7 @@ class NodesWork(ManagerWork[Nodes]):
             forced,
             zone_label=module.params["zone_label"],
             removed_labels={entry["id"]: _null_labels(entry) for entry in entries},
+            unmatched=frozenset(hostnames.intersection(entry["id"] for entry in entries)),
         )
         self.drained = [item.name for item in items if item.state == "absent" or item.values.get("availability") == "drain"]
 

@@ -44,6 +44,8 @@ class RequestedNodes:
     zone_label: str = "zone"
     removed_labels: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """The names of the labels that each node must not have."""
+    unmatched: frozenset[str] = frozenset()
+    """The requested hostnames that no node had before the first step."""
 
 
 @dataclass(frozen=True)
@@ -131,6 +133,7 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     if demoting and len(managers) == 1 and len(after) > 1:
         warnings.append(LAST_MANAGER)
     warnings += _lost_data(removed)
+    warnings += _unknown_hostnames(requested, found)
     return Plan(found, after, tuple(steps), tuple(problems), tuple(warnings))
 
 
@@ -148,12 +151,32 @@ def _lost_data(removed: Sequence[Item]) -> Iterator[str]:
 def find_id(name: str, found: Nodes, where: str) -> str:
     """Return the ID for an ID or a hostname, and an unknown name as it is. Raises SwarmError."""
     named = [node for node in found if hostname(node) == name]
-    if not named or any(node.id == name for node in found):
+    if any(node.id == name for node in found):
+        return name
+    if not named:
+        _refuse_inventory_name(name, found, where)
         return name
     if len(named) > 1:
         ids = ", ".join(f"{node.id} ({node.document['Status']['State']})" for node in named)
         raise SwarmError(f"{where}: {len(named)} nodes have the hostname {name}. Set `id` to one of {ids}.")
     return named[0].id
+
+
+def _refuse_inventory_name(name: str, found: Nodes, where: str) -> None:
+    """Raise SwarmError if a node has this name in the inventory. It can be matched by its address alone, which is too weak to change it."""
+    for node in found:
+        if node_name(node) == name:
+            raise SwarmError(
+                f"{where}: {name} is a name in the inventory. Set `name` to its hostname {hostname(node)}, or `id` to {node.id}."
+            )
+
+
+def _unknown_hostnames(requested: RequestedNodes, found: Nodes) -> Iterator[str]:
+    """Warn about removals that match no node. Unlike an ID, a hostname can be a mistake."""
+    for item in requested.items:
+        if item.state == "absent" and item.name in requested.unmatched:
+            known = ", ".join(sorted(map(hostname, found)))
+            yield f"{item.where}: no node has this hostname, so the module removes nothing. The hostnames are {known}."
 
 
 def joining_node(entry: Mapping[str, Any]) -> Item:
