@@ -1,7 +1,7 @@
 ---
 security_fixes:
   - >-
-    stack, service and their roles - a new port was open to any client although ``swarm_published`` limits it. They now set the limit first, or stop.
+    Runs without the role firewall opened a new port to any client although ``swarm_published`` limits it. They now set the limit first, or stop.
     ``rollback`` refuses to move a service from a limited port to an open one.
   - >-
     firewall - encrypted networks sent cleartext after ``ip xfrm policy flush``, or if a rule replaced Docker's mark. The guard now drops what would leave

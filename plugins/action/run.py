@@ -10,6 +10,8 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible, this_run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_nodes import inventory_option
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import with_phase
 
 
@@ -24,8 +26,15 @@ class ActionModule(ActionBase):
         """Return the module's result."""
         super().run(tmp, task_vars)
         end_with_ansible()
+        module = self._task.action.rpartition(".")[2]
+        if module == "containers":
+            problems = limit_problems(self, task_vars or {}, self._task.args.get(module) or (), role=module)
+            if problems:
+                return {"failed": True, "changed": False, "msg": "\n".join(problems)}
         in_background = bool(self._task.async_val) and not self._connection.has_native_async
         arguments = {**self._task.args, **this_run(self, task_vars)}
+        if module == "nodes":
+            arguments.update(inventory_option(self, task_vars or {}))
         result: dict[str, Any] = self._execute_module(module_args=arguments, task_vars=task_vars, wrap_async=in_background)
         if not in_background:
             self._remove_tmp_path(self._connection._shell.tmpdir)

@@ -185,6 +185,11 @@ options:
     type: bool
     default: false
     version_added: 1.7.0
+  _without_swarm:
+    description: Private. Add these limits also on a host that is in no swarm.
+    type: bool
+    default: false
+    version_added: 1.7.0
   keep_rules:
     description:
       - Whether the host runs C(meshwork-swarm-guard.service). It keeps encrypted networks encrypted when another program reloads or flushes
@@ -359,7 +364,7 @@ def main() -> None:
         run(module, lambda _module: Confirmation(Host()))
     elif not module.params["_only_limits"]:
         run(module, build)
-    elif can_limit(Host()):
+    elif can_limit(module.params, Host()):
         run(module, build_limits)
     else:
         run_reading(module, lambda module: check_limits(module.params, Host()))

@@ -62,14 +62,19 @@ def _refused(found: Observed, reason: str) -> Plan[Observed]:
     return Plan(before=found, after=found, problems=(problem,))
 
 
-def can_limit(host: Host) -> bool:
-    """Return whether this user can change the rules, and the host is a node."""
-    return os.geteuid() == 0 and host.exists(GWBRIDGE)
+def _opens_ports(options: Mapping[str, Any], host: Host) -> bool:
+    """Return whether the ports open on this host. Those of services open only on a node."""
+    return bool(options.get("_without_swarm")) or host.exists(GWBRIDGE)
+
+
+def can_limit(options: Mapping[str, Any], host: Host) -> bool:
+    """Return whether this user can change the rules, and the host needs the limits."""
+    return os.geteuid() == 0 and _opens_ports(options, host)
 
 
 def check_limits(options: Mapping[str, Any], host: Host) -> dict[str, Any]:
     """Return the result of a run that cannot change the rules. Raises SwarmError."""
-    if not host.exists(GWBRIDGE):
+    if not _opens_ports(options, host):
         return {"_lacks": []}
     # only root can read the files of firewalld
     stored = parse_published(read_limits(host) or stored_limits(dict(read_backends(host))))

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A user's task with the module services or stacks cannot set the limits of swarm_published. So it checks those of its manager."""
+"""A user's task that publishes ports cannot set the limits of swarm_published. So it checks those of its host."""
 
 from __future__ import annotations
 
@@ -19,38 +19,40 @@ from ...module_utils._networks.definitions.address_plan import list_names
 from ...module_utils._services.spec.ports import Port
 from .._runtime.ansible_internals import COLLECTION
 from .._site.options.networks.limits import WAY_AROUND, cut_to, requested_limits
-from .._site.options.networks.ports import ports_of
+from .._site.options.networks.ports import container_ports, listening_ports, ports_of
 from .task import current_run
 
 GUARD_SECONDS = 10.0
 """The guard reports the limits of an earlier task only after its next check."""
 
 
-def _lacking(limits: Sequence[Published], ports: Mapping[str, Port], report: Document) -> list[str]:
-    """Return the limits of new ports that the report of a manager does not show."""
+def _lacking(limits: Sequence[Published], ports: Mapping[str, Port], report: Document, role: str) -> list[str]:
+    """Return the limits of new ports that the report of a host does not show."""
     # without a live manager, the module has the better message
     published = report.get("_published", ports)
+    if role == "containers":
+        published = listening_ports(report)
     new = [port for name, port in ports.items() if name not in published]
     current = parse_published(report.get("_limits") or ())
     return [limit.subject for limit in cut_to(limits, new) if not is_enforced(limit, current)]
 
 
-def _valid_ports(services: Sequence[Json]) -> dict[str, Port]:
+def _valid_ports(entries: Sequence[Json], role: str) -> dict[str, Port]:
     """The module has not validated its entries yet, and reports their mistakes."""
     try:
-        return ports_of(services)
+        return container_ports(entries) if role == "containers" else ports_of(entries)
     except (AttributeError, TypeError):
         return {}
 
 
-def limit_problems(action: Any, variables: Mapping[str, Any], services: Sequence[Json]) -> list[str]:
-    """Return a problem if these entries would open a port without its limit. Warns if that is not certain."""
+def limit_problems(action: Any, variables: Mapping[str, Any], entries: Sequence[Json], role: str = "services or stacks") -> list[str]:
+    """Return a problem if these entries would open a port without its limit. Warns if that is not certain. The `role` would set it."""
     has_limits = "swarm_published" in variables or "firewall_published" in variables
     if not has_limits or variables.get("ansible_role_name", "").startswith(COLLECTION):
         return []
     run = current_run(action, variables)
     limits = requested_limits(run.site[run.caller])
-    ports = _valid_ports(services)
+    ports = _valid_ports(entries, role)
     if "firewall" in run.skipped_tags or not cut_to(limits, list(ports.values())):
         return []
     engine = {name: value for name, value in action._task.args.items() if name in ("docker_host", "timeout")}
@@ -62,12 +64,12 @@ def limit_problems(action: Any, variables: Mapping[str, Any], services: Sequence
         # in check mode, an earlier task can have planned the limit
         return report.get("_limits") is not None and not run.check_mode
 
-    report = look_until(read, lambda found: not (is_certain(found) and _lacking(limits, ports, found)), GUARD_SECONDS)
-    lacking = _lacking(limits, ports, report)
+    report = look_until(read, lambda found: not (is_certain(found) and _lacking(limits, ports, found, role)), GUARD_SECONDS)
+    lacking = _lacking(limits, ports, report, role)
     if not lacking:
         return []
     reason = f"swarm_published limits {list_names(lacking)}, but a module sets no limit"
-    fix = "First run the role firewall on all nodes, or use the role services or stacks."
+    fix = f"First run the role firewall on all nodes, or use the role {role}."
     if is_certain(report):
         return [f"{reason}, and {run.host} lacks it. {fix} {WAY_AROUND}"]
     Display().warning(f"{reason}, and cannot tell whether the nodes have it. {fix}")

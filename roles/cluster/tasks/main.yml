@@ -7,5 +7,13 @@
     name: meshwork.swarm.live_manager
     tasks_from: once
 
+- name: Limit the clients on new nodes
+  ansible.builtin.include_role:
+    name: meshwork.swarm.firewall
+    tasks_from: limits
+    apply:
+      tags: [always]
+  when: __live_manager_hosts.hosts.limits | default([]) | length > 0
+
 - name: Create the swarm, and join the hosts
   ansible.builtin.import_tasks: apply.yml

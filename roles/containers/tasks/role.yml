@@ -7,6 +7,14 @@
     name: meshwork.swarm.live_manager
     tasks_from: call
 
+- name: Limit the clients of new ports
+  ansible.builtin.include_role:
+    name: meshwork.swarm.firewall
+    tasks_from: limits
+    apply:
+      tags: [always]
+  when: __live_manager_hosts.hosts.limits | default([]) | length > 0
+
 - name: Manage the containers of this host
   ansible.builtin.import_tasks: containers.yml
 

@@ -140,3 +140,9 @@ def test_a_node_does_not_become_an_edge_host(host: Any, options: dict[str, Any],
     work = FirewallWork({**options, "role": "edge"}, host)
     assert work.plan(work.read()).problems == (EDGE_ON_NODE,)
     assert deploy(host, limit(9000)).problems == ()
+
+
+def test_a_host_in_no_swarm_needs_only_the_limits_of_its_own_ports(host: Any) -> None:
+    options = {"published": [limit(9000)]}
+    assert check_limits(options, host)["_lacks"] == []
+    assert check_limits({**options, "_without_swarm": True}, host)["_lacks"] == ["9000/tcp"]

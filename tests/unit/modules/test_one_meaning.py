@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
@@ -14,8 +15,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.extra_va
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.ignored_limits import Scope
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.module_options import long_forms
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import parse_variable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line import describe_command
 from fakes.engine import FakeEngine
+from fakes.site import run_of
 
 WEB = {
     "name": "web",
@@ -175,3 +178,32 @@ def test_the_variables_of_an_awx_job_count_as_the_command_line(job, playbook, na
     scope = Scope(["m1", "w1"], {"all": ["m1", "w1"], "workers": ["w1"]}, False, "")
     (found,) = find_mistyped(describe_command(playbook, extras, scope))
     assert found.certain and found.widens_run
+
+
+@pytest.mark.parametrize("option", ["id", "name"])
+def test_a_removal_by_the_name_in_the_inventory_is_not_silent(run_module, engine, monkeypatch, option):
+    join(run_module, engine, 12, "vm-7")
+    removal = {"nodes": [{option: "w1", "state": "absent", "force": True}]}
+    monkeypatch.setattr(module_nodes, "current_run", lambda *_task: run_of({"m1": {}, "w1": {"ansible_host": "10.0.0.12"}}))
+    hosts = module_nodes.inventory_option(SimpleNamespace(_task=SimpleNamespace(args=removal)), {"groups": {"all": ["m1", "w1"]}})
+    refused = run_module("nodes", engine, {**removal, **hosts})
+    assert "w1 is a name in the inventory. Set `name` to its hostname vm-7" in refused["msg"]
+    run_module("nodes", engine, {**removal, "_inventory": {"w1": ["", "", "192.0.2.1"]}})
+    assert "removes nothing. The hostnames are node1, vm-7." in str(run_module.warnings)
+    assert len(engine.swarm.nodes) == 2
+
+
+@pytest.mark.parametrize("module", ["services", "containers"])
+def test_a_port_that_yaml_has_read_as_a_number_needs_quotes(module):
+    advice = "YAML reads 8410:53 as this number, so put it in quotes"
+    assert advice in in_inventory({"publish": [504653]}, module).problems[0]
+    with pytest.raises(SwarmError, match=advice):
+        long_forms(module, {module: [{"name": "web", "publish": [504653]}]})
+
+
+@pytest.mark.parametrize("module", sorted(set(ENTRIES) - {"nodes"}))
+def test_the_result_has_the_order_of_the_entries(task, module):
+    entry = {name: value for name, value in ENTRIES[module].items() if name != "publish"}
+    for names in (["bb"], ["cc", "aa", "bb"], ["aa", "cc", "bb"]):
+        result = task(module, *({**entry, "name": name} for name in names))
+        assert [returned["name"] for returned in result[module]] == names

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -174,3 +175,54 @@ def test_a_release_that_has_closed_its_port_is_rolled_back(play: Play, monkeypat
     assert done.returncode == 2, done.output
     assert done.of("services")["m1"]["_roll_back"] == ["web"]
     assert done.of("_answers")["m1"]["request"]["only_services"] == ["web"]
+
+
+@pytest.mark.parametrize(
+    ("hosts", "call"),
+    [
+        ("m1,w1", {"roles": [{"role": SERVICES, "when": "inventory_hostname == 'w1'"}]}),
+        ("w1,m1", {"tasks": [{"block": [include(SERVICES)], "when": "inventory_hostname == 'w1'"}]}),
+        ("w1,m1", {"roles": [{"role": SERVICES, "when": "swarm_services is defined"}]}),
+    ],
+)
+def test_batches_with_a_condition_deploy_once(play: Play, hosts: str, call: Any) -> None:
+    done = play(playbook({"hosts": hosts, "serial": 1, **call}), HOSTS, swarm_services=entries("web"))
+    assert (deployed(done), done.changes) == (["web"], [("m1", "services")])
+
+
+LIMITED = {
+    "swarm_containers": [{"name": "admin", "image": "admin:1", "publish": ["9000:80"]}],
+    "swarm_published": [{"port": 9000, "sources": ["peers"]}],
+}
+
+
+@pytest.mark.parametrize("in_site", [True, False])
+@pytest.mark.parametrize(("area", "module"), [("containers", "containers"), ("cluster", "membership")])
+def test_a_host_has_the_limit_before_its_port_opens(
+    play: Play, monkeypatch: pytest.MonkeyPatch, in_site: bool, area: str, module: str
+) -> None:
+    answers = conftest.answers
+    monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), "firewall": {"_lacks": ["9000/tcp"]}})
+    hosts, limit = HOSTS, "w1"
+    if area == "cluster":
+        hosts, limit = {**HOSTS, "w1": Node(swarm="")}, "all"
+    name = "site" if in_site else playbook({"roles": [{"role": f"meshwork.swarm.{area}", "tags": [area]}]})
+    listing = {"_published": {"9000/tcp": "ingress"}, "networks": [], "attachments": []}
+    done = play(name, hosts, "--tags", area, "--limit", limit, listing=listing, **LIMITED)
+    assert done.returncode == 0, done.output
+    changes = [(call.host, call.module) for call in done.calls if call.module in ("firewall", module) and not call.check_mode]
+    assert changes == [("w1", "firewall"), ("w1", module)]
+
+
+def test_a_module_task_gets_its_typed_ports_and_follows_the_limits(play: Play) -> None:
+    Path("tasks.yml").write_text("""
+        - meshwork.swarm.services: {services: [{name: dns, publish: [8410:53, 80:22], user: 1000:50, env: {TAG: 1.10, COUNT: 3}}]}
+        - meshwork.swarm.containers: {containers: "{{ swarm_containers }}"}
+        - meshwork.swarm.nodes: {nodes: [{name: w1, state: absent}]}
+    """)
+    done = play(playbook({"hosts": "m1", "tasks": [{"import_tasks": "tasks.yml"}]}), HOSTS, **LIMITED)
+    ports = options_of(done)[0]["services"][0]["publish"]
+    assert [(port["published_port"], port["target_port"]) for port in ports] == [("8410", "53"), ("80", "22")]
+    assert re.findall(r"(\w+): YAML reads this value as a number", done.text) == ["user", "TAG"]
+    assert "swarm_published limits 9000/tcp, but a module sets no limit" in done.text
+    assert done.of("nodes")["m1"]["nodes"] == [{"name": "w1", "state": "absent"}]

@@ -34,6 +34,7 @@ OPTIONS: dict[str, Any] = {
     "block_local_vxlan": {"type": "bool"},
     "_leaving": {"type": "list", "elements": "dict", "default": []},
     "_only_limits": {"type": "bool", "default": False},
+    "_without_swarm": {"type": "bool", "default": False},
     "confirm_within": {"type": "int", "default": 0},
     "published": {
         "type": "list",

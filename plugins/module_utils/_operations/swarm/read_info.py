@@ -78,6 +78,7 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
         cluster[DATA] = read_bound_services(engine)
     if PORTS in gather and cluster["membership"]["live_manager"]:
         cluster.update(read_published(engine))
+    if PORTS in gather:
         cluster["_limits"] = read_limits(Host())
     if RELEASES in gather and cluster["membership"]["live_manager"]:
         from .read_releases import read_releases

@@ -142,7 +142,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         attachable=[str(network["name"]) for network in present(networks) if network.get("attachable")],
         defined={str(network["name"]): defined_network(network) for network in networks if network.get("attachable")},
         new_udp_ports=[port.published for port in added if (port.protocol, port.mode) == ("udp", "ingress")],
-        limits=limit_requests(run, live) if deploys else [],
+        limits=limit_requests(run, live, deploys),
         leaving_ports=leaving_ports(run, live),
         newly_encrypted=newly_encrypted(run, live),
         of_stacks=names(stack_networks(acting)),

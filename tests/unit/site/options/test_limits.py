@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits import removal_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hosts import after_firewall
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limits, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
 from fakes.site import report, run_of
@@ -183,3 +184,57 @@ def test_site_warns_only_of_a_port_that_stays_published() -> None:
     assert plans["firewall"]["warnings"] == warnings[:1]
     assert "any client" in warnings[0]
     assert "any client" not in removal_warning(staying, [])
+
+
+def containers(*publish: str) -> dict[str, Any]:
+    return {"swarm_services": [], "swarm_containers": [{"name": "admin", "image": "admin:1", "publish": list(publish)}]}
+
+
+def role(name: str) -> dict[str, Any]:
+    return {"roles": ["live_manager", name], "own_play": OwnPlay(name)}
+
+
+@pytest.mark.parametrize(
+    ("port", "options", "asked"),
+    [
+        ("9000:80", {"tags": ["containers"]}, ["w1", "m1"]),
+        ("9000:80", {"tags": ["containers"], "targeted": ["w1"], "active": ["w1"]}, ["w1"]),
+        ("9000:80", role("containers"), ["w1", "m1"]),
+        ("9000:80", role("networks"), []),
+        ("9000:80", {}, []),
+        ("9000:80", {"skipped_tags": ["firewall"]}, []),
+        ("9001:80", {"tags": ["containers"]}, []),
+        ("127.0.0.1:9000:80", {"tags": ["containers"]}, []),
+    ],
+)
+def test_a_container_gets_the_limit_on_its_host(port: str, options: Any, asked: list[str]) -> None:
+    requests = run_with({}, containers(port), **options).hosts.limits
+    assert requests == [{"host": host, "limits": [LIMIT], "opens": ["9000/tcp"], "without_swarm": True} for host in asked]
+
+
+def test_the_port_of_a_running_container_is_not_new() -> None:
+    run = run_with({"_listeners": {"programs": {"9000/tcp": "docker-proxy"}}}, containers("9000:80"), **role("containers"))
+    assert {request["host"]: request["opens"] for request in run.hosts.limits} == {"w1": ["9000/tcp"], "m1": []}
+
+
+@pytest.mark.parametrize(
+    ("has_swarm", "options", "asked"),
+    [
+        (True, {"tags": ["cluster"]}, ["w1"]),
+        (True, role("cluster"), ["w1"]),
+        (True, {}, []),
+        (False, {"tags": ["cluster", "services"]}, ["m1", "w1"]),
+        (False, {"tags": ["cluster"]}, []),
+    ],
+)
+def test_a_host_gets_the_limits_before_it_joins(has_swarm: bool, options: Any, asked: list[str]) -> None:
+    manager = {**report(1, "manager", live_manager=True), "nodes": NODES[:1], **OPEN} if has_swarm else report(1)
+    run = run_of({"m1": {"live_manager_info": manager}, "w1": {"live_manager_info": report(2)}}, common=INVENTORY, **options)
+    assert [(request["host"], request["limits"]) for request in run.hosts.limits] == [(host, [LIMIT]) for host in asked]
+
+
+@pytest.mark.parametrize(("published", "listed"), [([], "80/tcp, 9000/tcp"), ([LIMIT], "80/tcp")])
+def test_site_lists_the_ports_that_are_open_after_the_run(published: Any, listed: str) -> None:
+    run = run_with({}, {"swarm_published": published, "site_host_plan": {"plans": plans_of_a_move()}, "site_phase": {}})
+    (note,) = after_firewall(run, {"open_ports": ["80/tcp", "9001/tcp"]})["notes"]
+    assert note.startswith(f"Any client can reach {listed}. ")

@@ -19,7 +19,9 @@ from ...._preflight.checks import site_messages
 from ...._preflight.hosts import check_hosts
 from ...model.run import Run
 from ..networks.encryption import member_options, unrelated_checks, untested_hosts
+from ..networks.limits import limits_for, requested_limits
 from ..networks.networks import preflight_networks
+from ..networks.ports import HOST_PLAN, planned_ports
 from .bridges import bridge_option
 from .gwbridge_mtu import fitted_mtu
 from .start_order import start_needs
@@ -168,11 +170,25 @@ def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: boo
     if run.check_mode and result.get("starts_firewalld"):
         notes.append("firewalld starts, and Docker restarts. The role changes one host at a time.")
     dropped = {port for drop in drops for port in drop.ports}
-    open_ports = [port for port in result.get("open_ports") or () if port not in dropped]
+    open_ports = [port for port in _open_after_run(run, result.get("open_ports") or ()) if port not in dropped]
     if open_ports:
         notes.append(f"Any client can reach {', '.join(open_ports)}. To limit the clients, set swarm_published.")
     notes += dict.fromkeys(f"In DOCKER-USER, {drop}." for drop in drops)
     return notes
+
+
+def _open_after_run(run: Run, open_now: Sequence[str]) -> Sequence[str]:
+    """Correct the open ports by those that later phases of `site` publish or close."""
+    if not run.in_site or not open_now:
+        return open_now
+    own_plans = run.own.result(HOST_PLAN).get("plans", {})
+    of_manager = run.site[run.hosts.manager or run.host].result(HOST_PLAN).get("plans", {})
+    plans = [*own_plans.values(), *(plan for plan in of_manager.values() if plan.get("phase") in ("services", "stacks"))]
+    before, after = planned_ports(plans, "before"), planned_ports(plans, "after")
+    limits = requested_limits(run.own)
+    staying = [name for name in open_now if name in after or name not in before]
+    opened = [name for name, port in after.items() if name not in before and not limits_for(limits, [port])]
+    return list(dict.fromkeys([*staying, *opened]))
 
 
 def _user_drops(run: Run, rules: str, docker_rules: Sequence[str]) -> list[Drop]:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A port of swarm_published gets its limit on each node before a service publishes it, also in a run without the role firewall.
+"""A port of swarm_published gets its limit on each node before it opens there, also in a run without the role firewall.
 
 The run asks all nodes first, and changes none unless each one can get its limits.
 """
@@ -10,7 +10,7 @@ The run asks all nodes first, and changes none unless each one can get its limit
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, TypedDict
+from typing import Any, NamedTuple, TypedDict
 
 from .....module_utils._base.core.errors import InvalidOption, sentence
 from .....module_utils._base.core.table import Json
@@ -19,9 +19,10 @@ from .....module_utils._firewall.rules.model import Published, parse_published
 from .....module_utils._networks.definitions.address_plan import list_names
 from .....module_utils._services.spec.ports import Port
 from ...._runtime.messages import with_variables
+from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ...model.variables import Variables
-from .ports import requested_ports
+from .ports import container_ports, listening_ports, requested_ports, swarm_ports
 
 CHECKED = "__firewall_limits"
 """The result of the task that asks the nodes."""
@@ -30,11 +31,20 @@ WAY_AROUND = "To continue without the limit, add `--skip-tags firewall`."
 
 
 class Request(TypedDict):
-    """The `limits` that a `host` needs. The run `opens` those of them whose port the swarm does not publish yet."""
+    """The `limits` that a `host` needs. The run `opens` those of them whose port is not published yet."""
 
     host: str
     limits: list[Json]
     opens: list[str]
+    without_swarm: bool
+    """Whether the host needs them even if it is no node now."""
+
+
+class Need(NamedTuple):
+    """The `ports` whose limits a host can lack. The run must not open the `new` ones without them."""
+
+    ports: Sequence[Port] = ()
+    new: Sequence[Port] = ()
 
 
 def _mistakes(own: Variables) -> list[str]:
@@ -94,25 +104,82 @@ def _is_outdated(run: Run, manager: str, ports: Sequence[Port]) -> bool:
     return not all(is_enforced(limit, current) for limit in needed)
 
 
-def limit_requests(run: Run, manager: str) -> list[Request]:
-    """Return what to ask of each node. Empty if no limited port is new, and the live `manager` lacks no limit."""
+def _needs_of_services(run: Run, manager: str) -> dict[str, Need]:
+    """Return the needs by host. A host has none if no limited port is new, and the live `manager` lacks no limit."""
     published = run.info_of(manager).get("_published") if manager else None
     hosts = _hosts_without_role(run, manager)
     if published is None or not hosts:
-        return []
+        return {}
     requested = requested_ports(run.site[manager])
     ports = list(requested.values())
     new = [port for name, port in requested.items() if name not in published]
     is_outdated = bool(ports) and _is_outdated(run, manager, ports)
     if not new and not is_outdated:
+        return {}
+    needs = {}
+    for host in hosts:
+        own = run.site[host]
+        if is_outdated or _mistakes(own) or limits_for(requested_limits(own), new):
+            needs[host] = Need(ports, new)
+    return needs
+
+
+def _limited_hosts(run: Run, role: str) -> list[str]:
+    """Return the hosts with limits on which this role runs, unless `site` runs the role firewall first."""
+    if run.selection or "firewall" in run.skipped_tags:
         return []
+    in_site = run.selects(role) and not run.selects("firewall")
+    runs_alone = run.own_play.role == role if run.own_play else in_site
+    if not runs_alone:
+        return []
+    return [host for host in run.active if run.site[host].source("firewall_published")]
+
+
+def _needs_of_containers(run: Run) -> dict[str, Need]:
+    needs = {}
+    for host in _limited_hosts(run, "containers"):
+        entries = partial_entries(run.site[host], "containers_list", ("name", "state", "publish")).value
+        ports = container_ports(entries or ())
+        in_use = listening_ports(run.info_of(host))
+        if ports:
+            needs[host] = Need(list(ports.values()), [port for name, port in ports.items() if name not in in_use])
+    return needs
+
+
+def _needs_of_new_nodes(run: Run, manager: str) -> dict[str, Need]:
+    """Return the needs of the hosts that join. The ports of the swarm open there at once."""
+    hosts = [host for host in _limited_hosts(run, "cluster") if not run.info_of(host).get("membership", {}).get("node_id")]
+    if not hosts:
+        return {}
+    manager = manager or next(iter(run.site.groups.managers), run.host)
+    ports = list(swarm_ports(run.info_of(manager)).values())
+    if run.own_play:
+        # the role firewall can follow, so an obstacle is only a warning
+        return dict.fromkeys(hosts, Need(ports))
+    if run.selects("services") or run.selects("stacks"):
+        ports += requested_ports(run.site[manager]).values()
+    return dict.fromkeys(hosts, Need(ports, ports))
+
+
+def limit_requests(run: Run, manager: str, deploys: bool) -> list[Request]:
+    """Return what to ask of each host. `manager` is the live one. Only a run that `deploys` can read the entries of the services."""
+    of_services = _needs_of_services(run, manager) if deploys else {}
+    of_containers = _needs_of_containers(run)
+    of_new_nodes = _needs_of_new_nodes(run, manager)
     requests = []
     # The next run judges by the manager, so it comes last.
-    for host in sorted(hosts, key=lambda name: name == manager):
-        limits = cut_to(requested_limits(run.site[host]), ports)
-        opens = [limit.subject for limit in limits_for(limits, new)]
-        if opens or (limits and is_outdated) or (new and _mistakes(run.site[host])):
-            requests.append(Request(host=host, limits=[limit.shown() for limit in limits], opens=opens))
+    for host in sorted({**of_services, **of_containers, **of_new_nodes}, key=lambda name: name == manager):
+        needs = [by_host.get(host, Need()) for by_host in (of_services, of_containers, of_new_nodes)]
+        new = [port for need in needs for port in need.new]
+        limits = cut_to(requested_limits(run.site[host]), [port for need in needs for port in need.ports])
+        if limits or (new and _mistakes(run.site[host])):
+            request = Request(
+                host=host,
+                limits=[limit.shown() for limit in limits],
+                opens=[limit.subject for limit in limits_for(limits, new)],
+                without_swarm=host in of_containers or host in of_new_nodes,
+            )
+            requests.append(request)
     return requests
 
 
@@ -124,7 +191,8 @@ def limit_options(run: Run) -> Json | None:
         return None
     peers = [*(run.own.firewall_peers or run.hosts.peers), *run.hosts.node_addresses]
     given = run.own.options("firewall", "backend", "persistent", "confirm_within")
-    return {**given, "role": "edge", "peers": peers, "published": request["limits"], "_only_limits": True}
+    private = {"_only_limits": True, "_without_swarm": request["without_swarm"]}
+    return {**given, "role": "edge", "peers": peers, "published": request["limits"], **private}
 
 
 def after_check(_run: Run, result: Json) -> Json:
@@ -160,7 +228,8 @@ def verdict(run: Run) -> Json:
         obstacle = _obstacle(run, answer)
         if obstacle:
             # A node that does not answer probably has the limits that all others have.
-            missing = lacks or (lacked if read else limits)
+            is_like_others = read and not request["without_swarm"]
+            missing = lacks or (lacked if is_like_others else limits)
             messages = problems if set(request["opens"]).intersection(missing) else warnings
             text = f"swarm_published limits {list_names(lacks or list(limits))}, but this run cannot set the limit: {obstacle}"
             messages.setdefault(sentence(text, capital=False), []).append(request["host"])

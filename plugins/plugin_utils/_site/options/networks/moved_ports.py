@@ -19,8 +19,8 @@ from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ..hosts.hosts import firewall
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits, verdict
+from .ports import HOST_PLAN
 
-HOST_PLAN = "site_host_plan"
 REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
 
 
@@ -86,9 +86,10 @@ def _drop_warnings_of_moves(run: Run, plans: Mapping[str, dict[str, Json]]) -> N
 
 def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     """Add the missing limits to the plans of the manager. Return the problems and warnings."""
-    of_manager = plans.get(run.hosts.manager)
-    if of_manager is None or "firewall" in run.skipped_tags:
+    if not plans or "firewall" in run.skipped_tags:
         return {}
+    # a run without a manager can still start containers
+    of_manager = plans.get(run.hosts.manager, next(iter(plans.values())))
     _drop_warnings_of_moves(run, plans)
     found = verdict(run)
     if found["steps"]:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
@@ -17,6 +17,9 @@ from .....module_utils._services.spec.ports import Port, parse_ports
 from ...model.run import Run
 from ...model.variables import Variables
 from .networks import present
+
+HOST_PLAN = "site_host_plan"
+PUBLISHING = ("services", "stacks", "containers", "stack_containers")
 
 
 def requested_ports(own: Variables) -> dict[str, Port]:
@@ -32,6 +35,41 @@ def ports_of(services: Sequence[Json]) -> dict[str, Port]:
         with suppress(Unfit, KeyError):
             ports += parse_ports(service.get("publish") or ())
     return {f"{port.published}/{port.protocol}": port for port in ports if port.published}
+
+
+def container_ports(containers: Sequence[Json]) -> dict[str, Port]:
+    """Return the fixed ports of standalone containers that other hosts can reach."""
+    entries = []
+    for container in containers:
+        reachable = [port for port in container.get("publish") or () if not _is_local(str(port.get("host_ip")))]
+        entries.append({**container, "publish": reachable})
+    return ports_of(entries)
+
+
+def _is_local(address: str) -> bool:
+    return address == "::1" or address.startswith("127.")
+
+
+def swarm_ports(info: Mapping[str, Any]) -> dict[str, Port]:
+    """Return the ports of the swarm in the report of a manager. A port in host mode opens wherever its task starts."""
+    publish = []
+    for name in info.get("_published", ()):
+        number, _slash, protocol = name.partition("/")
+        if number.isdigit():
+            publish.append({"published_port": number, "target_port": number, "protocol": protocol})
+    return ports_of([{"publish": publish}])
+
+
+def listening_ports(info: Mapping[str, Any]) -> Collection[str]:
+    """Return the ports in use on a host. Docker listens on each one that it publishes."""
+    programs: Mapping[str, str] = info.get("_listeners", {}).get("programs", {})
+    return programs
+
+
+def planned_ports(plans: Iterable[Json], side: str) -> dict[str, Port]:
+    """Return the fixed ports of the services and containers that these plans change, "before" or "after" the run."""
+    diffs = [diff for plan in plans if plan.get("phase") in PUBLISHING for diff in plan.get("diff", ())]
+    return container_ports([entry for diff in diffs for entry in diff.get(side, {}).values()])
 
 
 def new_ports(own: Variables, info: Mapping[str, Any]) -> list[Port]:
