@@ -24,7 +24,7 @@ from ansible.parsing.vault import EncryptedString, VaultHelper
 
 from ...module_utils._base.core.private import PRIVATE
 from ...module_utils._base.core.sensitive import FREE_TEXTS, KNOWN, OPTION, READ_LABELS, SHORT, secrets_in, texts_in
-from ...module_utils._base.core.sensitive_results import censored
+from ...module_utils._base.core.sensitive_results import WITH_LABELS, censored
 from ...module_utils._base.core.table import Json, dig
 from .ansible_internals import origin
 from .vault import is_vault_file
@@ -146,7 +146,8 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
     def execute_censored(module_name: str | None = None, module_args: Any = None, **options: Any) -> Json:
         given = action._task.args if module_args is None else module_args
         module = (module_name or action._task.action).rpartition(".")[2]
-        if module not in MODULES and "services" not in (given.get("gather") or ()):
+        with_texts = ("services", *WITH_LABELS) if is_for_user else ("services",)
+        if module not in MODULES and not any(part in (given.get("gather") or ()) for part in with_texts):
             return dict(execute(module_name, module_args, **options))
         learn_once()
         # a host gets no secret that it does not get anyway

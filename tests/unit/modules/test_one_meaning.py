@@ -207,3 +207,14 @@ def test_the_result_has_the_order_of_the_entries(task, module):
     for names in (["bb"], ["cc", "aa", "bb"], ["aa", "cc", "bb"]):
         result = task(module, *({**entry, "name": name} for name in names))
         assert [returned["name"] for returned in result[module]] == names
+
+
+@pytest.mark.parametrize("module", ENTRIES)
+def test_a_label_from_the_vault_is_hidden_and_can_be_given_back(task, run_module, engine, module):
+    token = "Zx9-planted-77"
+    options = long_forms(module, {module: [{**ENTRIES[module], "labels": {"token": token, "zone": "a"}}]})
+    created = run_module(module, engine, {**options, "_sensitive": [token]})
+    assert token not in json.dumps(created)
+    assert created[module][0]["labels"] == {"token": "(hidden)", "zone": "a"}
+    again = task(module, *created[module])
+    assert (again.get("msg"), again.get("steps")) == (None, [])

@@ -18,7 +18,7 @@ from .work import Reconciliation
 
 SINGLES = ("ingress", "gwbridge", "cluster")
 """The results of the modules that manage one object."""
-LISTED = ("services", "containers", "networks", "volumes", "secrets", "configs", "attachments")
+LISTED = ("services", "containers", "networks", "volumes", "secrets", "configs", "attachments", "nodes")
 """The lists that a module takes and returns."""
 OPTIONS = (*LISTED, "driver_opts", "labels", "external_cas")
 KEYS = ("name", "path", "container", "network")
@@ -89,4 +89,6 @@ def _key(entry: Any, index: int) -> Any:
     """Return what identifies an entry. A word of a command has only its position."""
     if not isinstance(entry, Mapping):
         return index
+    if entry.get("id"):
+        return entry["id"]
     return tuple(entry[key] for key in KEYS if entry.get(key)) or entry_name(entry) or index

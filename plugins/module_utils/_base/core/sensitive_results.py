@@ -19,6 +19,7 @@ from .wording import describe_change
 
 MESSAGES = ("msg", "problems", "warnings", "failures", "_summaries", "logs")
 WORKLOADS = ("services", "containers")
+WITH_LABELS = ("networks", "volumes", "secrets", "configs", "nodes")
 NAMES = ("name", "id", "stack", "network", "team")
 """Later tasks need them."""
 
@@ -28,13 +29,16 @@ def censored(result: Document, is_for_user: bool = False) -> Json:
     found = dict(result)
     if not KNOWN:
         return found
+    is_shown = is_for_user or "steps" in result
     for name, value in result.items():
         if name in MESSAGES:
             found[name] = _each_text(value, without_secrets)
         elif name == "invocation":
             found[name] = logged_options(value)
         elif name in WORKLOADS and isinstance(value, list):
-            found[name] = [_entry(entry, is_for_user or "steps" in result) for entry in value]
+            found[name] = [_entry(entry, is_shown) for entry in value]
+        elif name in WITH_LABELS and isinstance(value, list) and is_shown:
+            found[name] = [_with_hidden_labels(entry) for entry in value]
         elif name == "outcomes":
             found[name] = [censored(outcome) for outcome in value]
         elif name == "plans":
@@ -68,8 +72,18 @@ def _entry(entry: Any, in_all_options: bool) -> Any:
     shown = hide(_with_marks(entry))
     if not in_all_options or not isinstance(entry, Mapping):
         return shown
-    # only a whole placeholder can be given back
-    return _each_text(shown, lambda text: HIDDEN if rare_secrets_in(text) else text)
+    return _each_text(shown, _hidden_as_whole)
+
+
+def _with_hidden_labels(entry: Any) -> Any:
+    if not isinstance(entry, Mapping) or "labels" not in entry:
+        return entry
+    return {**entry, "labels": _each_text(entry["labels"], _hidden_as_whole)}
+
+
+def _hidden_as_whole(text: str) -> str:
+    """Hide a text that has a secret. Only a whole placeholder can be given back."""
+    return HIDDEN if rare_secrets_in(text) else text
 
 
 def _with_marks(entry: Any, prefix: str = "") -> Any:
