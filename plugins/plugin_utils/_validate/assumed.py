@@ -10,8 +10,10 @@ from collections.abc import Mapping
 from dataclasses import asdict, replace
 from typing import Any
 
+from ...module_utils._base.core.bridge_subnets import GWBRIDGE, ipv4
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.membership.model import Membership, show_membership
 from .._site.model.run import HOSTS_RESULT, Hosts, Run
 from .._site.model.site import Site
@@ -43,6 +45,19 @@ def assumed_run(site: Site, templar: Any, report: Report) -> Run:
     for raw in variables:
         raw.update(results)
     return replace(run, host=site.groups.managers[0])
+
+
+def used_subnets(run: Run) -> list[Json]:
+    """Return the option of the same name, with what the inventory alone says about the hosts."""
+    used: dict[str, str] = {}
+    for name in run.active:
+        own = run.site[name]
+        for address in ipv4([host_part(run.configured_address(name)), own.cluster_data_path_addr or ""]):
+            used.setdefault(str(address), f"address of {name}")
+        gwbridge = own.host_gwbridge or {}
+        for subnet in ipv4(pool["subnet"] for pool in gwbridge.get("subnets", ())):
+            used.setdefault(str(subnet), f"network {GWBRIDGE} of {name}")
+    return [{"subnet": subnet, "used_by": user} for subnet, user in used.items()]
 
 
 def _new_host() -> Json:

@@ -31,7 +31,7 @@ from .._site.options.networks.ports import listeners_option
 from .._site.options.services.answers import plan_warnings
 from .._site.plan.on_each_host import LISTS
 from .._site.plan.phases import PHASES, TASKS, Phase
-from .assumed import assumed_run
+from .assumed import assumed_run, used_subnets
 from .entries import Entry, entries_of, find_problems, names_placeholder, place_of
 from .existing import assume_existing, schedules, undefined_networks, undefined_objects
 from .places import has_place, typed_value, variable_place
@@ -142,6 +142,8 @@ class _PhaseCheck:
             requested = options.get(LIST_OPTIONS.get(module, module)) or ()
             self._check_list(module, options, entries_of(run.own, LISTS[name], requested))
             return
+        if name == "ingress" and (run.own.ingress_network or {}).get("subnets"):
+            options = {**options, "used_subnets": used_subnets(run)}
         problems, warnings = module_messages(module, options)
         self._report.warn(self._located("", message) for message in warnings)
         for message in problems:
@@ -165,6 +167,8 @@ class _PhaseCheck:
             reason = assume_existing(module, entry)
             if reason:
                 self._report.skip(located(entry.place(), f"{module.removesuffix('s')} {entry.name}: {reason}"))
+        if module == "networks" and self._phase.manager:
+            options = {**options, "used_subnets": used_subnets(self._run)}
         others = []
         if self._phase.manager:
             # all objects of the swarm share its ports and subnets

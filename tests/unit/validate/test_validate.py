@@ -113,6 +113,10 @@ MISTAKES = {
     "overlap": "swarm_networks: [{name: a, subnet: 10.1.0.0/24}]\nswarm_ingress: {subnet: 10.1.0.0/16}",
     "does not encrypt": "swarm_networks: [{name: a, encrypted: true}]\nswarm_data_path_addr: '10.0.0.{{ ansible_host[-1] }}'",
     "ranges of network lan": "swarm_local_networks: [{name: lan, config_only: true, subnet: 10.9.0.0/24, driver_opts: {parent: eth1}}]",
+    "address of node2": "swarm_networks: [{name: a, subnet: 10.7.0.0/24}]\nswarm_address: '10.{{ 5 + ansible_host[-1] | int }}.0.9'",
+    "address of node1": "swarm_ingress: {subnet: 10.6.0.0/24}\nswarm_address: '10.{{ 5 + ansible_host[-1] | int }}.0.9'",
+    "docker_gwbridge": "swarm_networks: [{name: a, subnet: 10.1.0.0/24}]\nswarm_gwbridge: {subnet: 10.1.0.0/16}",
+    "'Sun 05:00'": "swarm_services: [{name: a, image: app, mode: replicated-job, labels: {meshwork.swarm.schedule: '0 3 * * *'}}]",
     "live-restore": "engine_daemon: {live-restore: true}",
     "prune_days": "host_prune_days: -1",
     "subnet_size": "swarm_settings: {subnet_size: 31}",
@@ -135,6 +139,11 @@ MISTAKES = {
 @pytest.mark.parametrize("words", MISTAKES)
 def test_a_mistake_is_reported_once_with_its_line(check: Check, words: str) -> None:
     assert_messages(check("---", MISTAKES[words]).problems, ("swarm.yml:2", words))
+
+
+def test_hosts_in_the_default_address_pool_are_no_mistake(check: Check) -> None:
+    report = check("swarm_address: '10.0.{{ ansible_host[-1] | int - 1 }}.9'", "swarm_networks: [{name: a}]", "swarm_ingress: {mtu: 1400}")
+    assert report.problems == []
 
 
 def test_entries_without_a_name_keep_their_numbers(check: Check) -> None:
