@@ -13,4 +13,6 @@ galaxy_info:
     - name: Ubuntu
       versions: [jammy, noble]
   galaxy_tags: [docker, swarm]
+# each role that depends on this one can have its own entries
+allow_duplicates: true
 dependencies: []

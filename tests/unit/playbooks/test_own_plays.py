@@ -226,3 +226,18 @@ def test_a_module_task_gets_its_typed_ports_and_follows_the_limits(play: Play) -
     assert re.findall(r"(\w+): YAML reads this value as a number", done.text) == ["user", "TAG"]
     assert "swarm_published limits 9000/tcp, but a module sets no limit" in done.text
     assert done.of("nodes")["m1"]["nodes"] == [{"name": "w1", "state": "absent"}]
+
+
+def test_entries_that_the_other_name_hides_are_reported(play: Play) -> None:
+    tasks = [include(SERVICES, swarm_services=entries("chat"))]
+    done = play(playbook({"vars": {"services_list": entries("wiki")}, "tasks": tasks}), ONE)
+    assert deployed(done) == ["wiki"]
+    assert "services_list is set, so the role services ignores swarm_services" in done.text
+
+
+def test_each_application_role_brings_its_backups(play: Play) -> None:
+    backup = {"folders": ["/srv/data"], "repository": "/srv/restic", "password": "long-enough"}
+    meta = {"dependencies": ["meshwork.swarm.volume_backups"]}
+    roles = [role(name, meta=meta, defaults={"swarm_backups": [{"name": name, **backup}]}) for name in ("shop", "blog")]
+    done = play(playbook({"roles": roles}), ONE)
+    assert {options["backups"][0]["name"] for options in options_of(done, "_volume_backups")} == {"shop", "blog"}

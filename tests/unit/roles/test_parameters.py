@@ -27,3 +27,8 @@ def test_the_specs_follow_the_schema_of_ansible_lint_apart_from_aliases() -> Non
     for path in ROLES.glob("*/meta/argument_specs.yml"):
         errors = Draft7Validator(schema).iter_errors(yaml.load(path.read_bytes(), yaml.CSafeLoader))
         assert [error.message for error in errors] == [], path
+
+
+@pytest.mark.parametrize("role", [name.removesuffix("_list") for name in OF_INVENTORY if name.endswith("_list")])
+def test_a_role_with_entries_runs_for_each_role_that_depends_on_it(role: str) -> None:
+    assert yaml.safe_load((ROLES / role / "meta" / "main.yml").read_text())["allow_duplicates"]
