@@ -36,7 +36,7 @@ def _compose(kind: Kind, text: str) -> Any:
 
 def _compose_ports(text: str) -> Any:
     """Parse a port. If a template or a filter has passed an unquoted 8410:53 on, only the number 504653 is left of it."""
-    if text.isdecimal():
+    if re.fullmatch(r"\d{5,7}", text):
         published, target = divmod(int(text), 60)
         if target and published <= LAST_PORT < int(text):
             raise ValueError(

@@ -259,6 +259,13 @@ def test_esp_that_the_firewall_of_a_member_drops(facts: Facts) -> None:
     assert "the firewall on node2 drops ESP" in refusals_for_members(facts, "esp")
 
 
+def test_rules_that_would_drop_the_esp_of_untested_nodes(facts: Facts) -> None:
+    facts["node1"]["_drops_esp"] = True
+    refusal = refusals_for_members(facts, "esp")
+    assert "the firewall on node1 drops ESP" in refusal
+    assert "the role firewall with `firewall_encrypted: true`" in refusal
+
+
 @pytest.mark.parametrize("peers", [MEMBERS, PEERS[:1], tuple(replace(peer, data_path="fd00::1") for peer in PEERS)])
 def test_a_path_without_test_packets_is_not_ok(facts: Facts, peers: tuple[Peer, ...]) -> None:
     states = {result.name: result.state for result in run_checks(Preflight(peers, facts, networks=NETWORKS))}

@@ -14,6 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.limits im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts.hosts import after_firewall
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks import encryption, limits, moved_ports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.networks.ports import listeners_option
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks import module_limits
 from fakes.site import report, run_of
 
@@ -238,3 +239,9 @@ def test_site_lists_the_ports_that_are_open_after_the_run(published: Any, listed
     run = run_with({}, {"swarm_published": published, "site_host_plan": {"plans": plans_of_a_move()}, "site_phase": {}})
     (note,) = after_firewall(run, {"open_ports": ["80/tcp", "9001/tcp"]})["notes"]
     assert note.startswith(f"Any client can reach {listed}. ")
+
+
+def test_a_role_does_not_take_the_port_of_a_service_for_that_of_another_program() -> None:
+    listeners = {"ssh": [], "programs": {"9000/tcp": "dockerd", "25/tcp": "exim"}}
+    run = run_with({**OPEN, "_listeners": listeners}, {}, **role("services"))
+    assert listeners_option(run)["_listeners"][0]["programs"] == {"25/tcp": "exim"}

@@ -21,7 +21,7 @@ from ...model.run import Run
 from ..networks.encryption import member_options, unrelated_checks, untested_hosts
 from ..networks.limits import limits_for, requested_limits
 from ..networks.networks import preflight_networks
-from ..networks.ports import HOST_PLAN, planned_ports
+from ..networks.ports import HOST_PLAN_RESULT, planned_ports
 from .bridges import bridge_option
 from .gwbridge_mtu import fitted_mtu
 from .start_order import start_needs
@@ -181,8 +181,8 @@ def _open_after_run(run: Run, open_now: Sequence[str]) -> Sequence[str]:
     """Correct the open ports by those that later phases of `site` publish or close."""
     if not run.in_site or not open_now:
         return open_now
-    own_plans = run.own.result(HOST_PLAN).get("plans", {})
-    of_manager = run.site[run.hosts.manager or run.host].result(HOST_PLAN).get("plans", {})
+    own_plans = run.own.result(HOST_PLAN_RESULT).get("plans", {})
+    of_manager = run.site[run.hosts.manager or run.host].result(HOST_PLAN_RESULT).get("plans", {})
     plans = [*own_plans.values(), *(plan for plan in of_manager.values() if plan.get("phase") in ("services", "stacks"))]
     before, after = planned_ports(plans, "before"), planned_ports(plans, "after")
     limits = requested_limits(run.own)

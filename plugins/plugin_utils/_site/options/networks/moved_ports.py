@@ -19,7 +19,7 @@ from ...model.partial_entries import partial_entries
 from ...model.run import Run
 from ..hosts.hosts import firewall
 from .limits import RUN_THE_ROLE, WAY_AROUND, cut_to, limits_for, requested_limits, verdict
-from .ports import HOST_PLAN
+from .ports import HOST_PLAN_RESULT
 
 REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
 
@@ -110,11 +110,11 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
 
 def old_limits(run: Run, host: str) -> list[Json]:
     """Return the limits that the plan of `site` removes from a host, and whose ports it closes."""
-    plan = run.site[host].result(HOST_PLAN).get("plans", {}).get("firewall", {})
+    plan = run.site[host].result(HOST_PLAN_RESULT).get("plans", {}).get("firewall", {})
     removed = parse_published(plan.get("results", {}).get("_removed_limits", ()))
     if not removed or not run.hosts.manager:
         return []
-    moves = _moves(run.site[run.hosts.manager].result(HOST_PLAN).get("plans", {}))
+    moves = _moves(run.site[run.hosts.manager].result(HOST_PLAN_RESULT).get("plans", {}))
     closed = [port for move in moves for port in move.closed]
     return [limit.shown() for limit in limits_for(removed, closed)]
 

@@ -18,7 +18,7 @@ from ...model.run import Run
 from ...model.variables import Variables
 from .networks import present
 
-HOST_PLAN = "site_host_plan"
+HOST_PLAN_RESULT = "site_host_plan"
 PUBLISHING = ("services", "stacks", "containers", "stack_containers")
 
 
