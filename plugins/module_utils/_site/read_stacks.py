@@ -13,7 +13,7 @@ from .._base.core.item import STACK_LABEL
 from .._base.core.table import Json
 from .._base.engine.client import Engine
 from .._base.engine.releases import is_record
-from .._services.rollout.way_back import needed_for_rollback
+from .._services.rollout.old_objects import needed_for_rollback
 from .._services.secrets.model import NAME_LABEL
 
 

@@ -6,18 +6,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict
 from functools import partial
 from typing import Any
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
 from ...module_utils._services.rollout.release import Release
 from .._compose.convert import Stack
 from .._runtime.results import merge_results
 from .failed_release import end_failed_release, read_release
-from .waves import continues, independent
+from .waves import changed_services, continues, independent, rolls_back_all
 
 
 class StackDeploy:
@@ -32,7 +31,7 @@ class StackDeploy:
         self._run_module = run_module
         self._release = Release()
         self._periodic = services_plan.get("periodic", ())
-        self._unfinished = {step["item"] for step in services_plan.get("steps", ())}
+        self._unfinished = changed_services(services_plan)
         self._continuing: list[Stack] = []
 
     def add(self, outcome: Json) -> None:
@@ -44,8 +43,7 @@ class StackDeploy:
             self.errors.append(str(outcome.get("msg") or "The release has failed"))
         # if a run fails before its wait, no service of it is known to work
         if not outcome.get("failed") or release.failed:
-            failed = {f"service {name}" for name in release.failed}
-            self._unfinished -= {step["item"] for step in outcome.get("steps", ())} - failed
+            self._unfinished -= changed_services(outcome).difference(release.failed)
         else:
             self._continuing = []
 
@@ -59,8 +57,8 @@ class StackDeploy:
             services = [service for service in options["services"] if service["name"] in names]
             if services and not self.result.get("unreachable"):
                 # the last wave must neither mark a failed service as verified, nor end the record before its dependents
-                blocked = self._unfinished.difference(f"service {name}" for name in (*names, *self._release.failed))
-                unfinished = [stack.name for stack in stacks if any(f"service {entry['name']}" in blocked for entry in stack.services)]
+                blocked = self._unfinished.difference(names, self._release.failed)
+                unfinished = [stack.name for stack in stacks if any(entry["name"] in blocked for entry in stack.services)]
                 continued = [*options.get("_continued", ()), *unfinished]
                 self.add(self._run_module("services", {**options, "services": services, "_proved": [], "_continued": continued}))
                 self._continuing = self._of_continuing(self._continuing)
@@ -71,30 +69,18 @@ class StackDeploy:
     def end(self) -> Json:
         """Apply `rollback_all`, and return the failure with all that the run has done and has not reached."""
         release = self._release
-        members = [[service["name"] for service in stack.services] for stack in self._stacks]
-        returning = [stack for stack in self._stacks if stack not in self._continuing]
+        members = {stack.name: [service["name"] for service in stack.services] for stack in self._stacks}
+        returning = [stack.name for stack in self._stacks if rolls_back_all(stack.services) and stack not in self._continuing]
         failure = {**self.result, "failed": True, "msg": "\n".join(self.errors)}
         # without a failing service, the message does not advise the earlier release, which has the old secret
         failing = () if self._continuing else None
-        groups = _to_roll_back(returning, self._unfinished)
-        result = end_failed_release(failure, groups, partial(self._run_module, "services"), members, failing)
+        groups = {stack: members[stack] for stack in returning if self._unfinished.intersection(members[stack])}
+        result = end_failed_release(failure, groups, partial(self._run_module, "services"), list(members.values()), failing)
         reached = {*release.updated, *release.created, *release.jobs, *release.removed, *release.failed}
-        unfinished = [name for names in members for name in names if f"service {name}" in self._unfinished]
-        unreached = sorted(name for name in unfinished if name not in reached)
+        unreached = sorted(name for names in members.values() for name in names if name in self._unfinished - reached)
         lines = [result["msg"]]
         if unreached:
             lines.append(f"The run has not reached these services: {', '.join(unreached)}.")
         if self._continuing:
             lines.append("The run has kept the new secrets, because the old ones can be invalid. Correct the cause, and run it again.")
         return {**result, "msg": "\n".join(lines)}
-
-
-def _to_roll_back(stacks: Sequence[Stack], unfinished: Collection[str]) -> dict[str, list[str]]:
-    """Return the services of each stack with `rollback_all` for which the plan has `unfinished` items."""
-    groups = {}
-    for stack in stacks:
-        names = [service["name"] for service in stack.services]
-        returns = any(service.get("on_failure") == ROLLBACK_ALL for service in stack.services)
-        if returns and any(f"service {name}" in unfinished for name in names):
-            groups[stack.name] = names
-    return groups

@@ -30,7 +30,7 @@ from .._inventory.source import WORDS, Sources
 from .deploy import StackDeploy
 from .kept_env import LAST_DEPLOY, load_with_kept
 from .search_path import find_files
-from .waves import as_one_release, periodic_jobs_last, with_replaced_secret
+from .waves import as_one_release, periodic_jobs_last, waits_last, with_replaced_secret
 
 COMMON = ("docker_host", "timeout", "wait_timeout")
 """Options of the module `stacks` that all modules have."""
@@ -98,30 +98,6 @@ def _with_common_options(entry: Json, options: Mapping[str, Any]) -> Json:
         if options.get("_noted") is not None:
             common["_noted"] = options["_noted"]
     return {**entry, "options": {**entry["options"], **common}}
-
-
-def waits_last(stacks: Sequence[Stack], plan: Mapping[str, Any], waits: bool) -> list[Stack]:
-    """Return the stacks with waves in which a service that does not run and does not change stops only those that depend on it.
-
-    `plan` is that of all their services. The others of these services come in a last wave, if the task `waits` for them.
-    """
-    broken = set(plan.get("awaited", ()))
-    changed = {step["item"].partition(" ")[2] for step in plan.get("steps", ())}
-    if not broken or (waits and not changed):
-        return list(stacks)
-    longest = max(len(stack.waves) for stack in stacks)
-    found = []
-    for stack in stacks:
-        blocking = broken & {name for service in changed for name in stack.dependencies.get(service, ())}
-        later = broken - blocking
-        # a stack that waits for a broken service comes after all waves of the others
-        waves: list[tuple[str, ...]] = [()] * longest if blocking else []
-        for wave in stack.waves:
-            waves.append(tuple(name for name in wave if name not in later))
-        waves += [()] * (2 * longest - len(waves))
-        last = tuple(name for wave in stack.waves for name in wave if name in later and waits)
-        found.append(replace(stack, waves=(*waves, last)))
-    return found
 
 
 def apply_stacks(
@@ -206,13 +182,7 @@ def _load_files(
 
 def _with_option(objects: Sequence[Mapping[str, Any]], entry: Mapping[str, Any], option: str) -> tuple[dict[str, Any], ...]:
     """Return the objects with an option of the stack. Jobs have no updates, so `on_failure` is not valid for them."""
-    found = []
-    for options in objects:
-        if option in entry and options.get("mode") not in JOBS:
-            found.append({**options, option: entry[option]})
-        else:
-            found.append(dict(options))
-    return tuple(found)
+    return tuple(dict(options) if options.get("mode") in JOBS else {**options, option: entry[option]} for options in objects)
 
 
 def _variables(env: Mapping[Any, Any], where: str, tally: Tally) -> dict[str, str]:

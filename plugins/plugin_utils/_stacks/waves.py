@@ -16,38 +16,63 @@ from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 
 
+def changed_services(result: Mapping[str, Any]) -> set[str]:
+    """Return the services that have a step in a plan, or in the result of a module."""
+    return {step["item"].removeprefix("service ") for step in result.get("steps", ()) if step["item"].startswith("service ")}
+
+
 def periodic_jobs_last(stacks: Sequence[Stack], plan: Mapping[str, Any]) -> list[Stack]:
     """Return the stacks with a last wave for the periodic jobs that the plan of their services updates, and that no service waits for.
 
     An update runs such a job at once. In an earlier wave, it would meet a database that restarts.
     """
-    changed = {step["item"] for step in plan.get("steps", ())}
-    late = {name for name in plan.get("periodic", ()) if f"service {name}" in changed}
+    late = changed_services(plan).intersection(plan.get("periodic", ()))
     for stack in stacks:
         late -= _awaited(stack)
     if not late:
         return list(stacks)
     longest = max(len(stack.waves) for stack in stacks)
-    reordered = []
+    return [_postponed(stack, late, longest) for stack in stacks]
+
+
+def waits_last(stacks: Sequence[Stack], plan: Mapping[str, Any], waits: bool) -> list[Stack]:
+    """Return the stacks with waves in which a service that does not run and does not change stops only those that depend on it.
+
+    `plan` is that of all their services. The others of these services come in a last wave, if the task `waits` for them.
+    """
+    broken = set(plan.get("awaited", ()))
+    changed = changed_services(plan)
+    if not broken or (waits and not changed):
+        return list(stacks)
+    longest = max(len(stack.waves) for stack in stacks)
+    found = []
     for stack in stacks:
-        waves = [tuple(name for name in wave if name not in late) for wave in stack.waves]
-        padding = [()] * (longest - len(waves))
-        jobs = tuple(service["name"] for service in stack.services if service["name"] in late)
-        reordered.append(replace(stack, waves=(*waves, *padding, jobs)))
-    return reordered
+        blocking = broken & {name for service in changed for name in stack.dependencies.get(service, ())}
+        # a stack that waits for a broken service comes after all waves of the others
+        delay = [()] * longest if blocking else []
+        found.append(_postponed(replace(stack, waves=(*delay, *stack.waves)), broken - blocking, 2 * longest, waits))
+    return found
+
+
+def _postponed(stack: Stack, late: Collection[str], index: int, keeps_them: bool = True) -> Stack:
+    """Return the stack with its `late` services in a last wave, which has this index."""
+    waves = [tuple(name for name in wave if name not in late) for wave in stack.waves]
+    padding = [()] * (index - len(waves))
+    last = tuple(name for wave in stack.waves for name in wave if name in late and keeps_them)
+    return replace(stack, waves=(*waves, *padding, last))
 
 
 def as_one_release(runs: Sequence[tuple[str, Json]], stacks: Sequence[Stack], plan: Mapping[str, Any]) -> list[tuple[str, Json]]:
     """Return the runs of modules so that the waves of each stack share one record."""
     joined = [(module, dict(options)) for module, options in runs]
     waves = [options for module, options in joined if module == "services"]
-    changed = {step["item"] for step in plan.get("steps", ())}
-    stack_of = {f"service {service['name']}": stack.name for stack in stacks for service in stack.services}
+    changed = changed_services(plan)
+    stack_of = {service["name"]: stack.name for stack in stacks for service in stack.services}
     for number, wave in enumerate(waves[:-1], 1):
-        later = [f"service {service['name']}" for other in waves[number:] for service in other["services"]]
-        wave["_continued"] = sorted({stack_of[item] for item in changed.intersection(later)})
+        later = [service["name"] for other in waves[number:] for service in other["services"]]
+        wave["_continued"] = sorted({stack_of[name] for name in changed.intersection(later)})
         # `rollback_all` can still roll these back, so the last wave verifies them
-        if any(service.get("on_failure") == ROLLBACK_ALL for service in wave["services"]):
+        if rolls_back_all(wave["services"]):
             wave["_keep_unproved"] = True
             waves[-1].setdefault("_proved", []).extend(service["name"] for service in wave["services"])
     return joined
@@ -69,7 +94,7 @@ def continues(stack: Stack, failed: Collection[str], periodic: Collection[str]) 
 
     The old content can be a password that no longer works. So `rollback_all` ignores a job that no service waits for.
     """
-    if not any(service.get("on_failure") == ROLLBACK_ALL for service in stack.services):
+    if not rolls_back_all(stack.services):
         return True
     for service in stack.services:
         name = service["name"]
@@ -88,6 +113,10 @@ def independent(stack: Stack, failed: Collection[str]) -> set[str]:
         if blocked.intersection(stack.dependencies.get(name, ())):
             blocked.add(name)
     return set(names) - blocked
+
+
+def rolls_back_all(services: Sequence[Mapping[str, Any]]) -> bool:
+    return any(service.get("on_failure") == ROLLBACK_ALL for service in services)
 
 
 def _awaited(stack: Stack) -> set[str]:

@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import parse_items
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import joining_node
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import RequestedServices, Services, plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.listeners import Listeners
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.taken_ports import with_taken_ports

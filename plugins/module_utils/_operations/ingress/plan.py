@@ -31,7 +31,7 @@ from ..._networks.definitions.steps import create_step, network_body, predicted_
 from ..._networks.definitions.subnets import Pool
 from ..._services.local_data.data_change import Change
 from ..._services.local_data.data_rule import DataReport, judge
-from ..._services.rollout.impact import tasks_text
+from ..._services.rollout.descriptions import tasks_text
 from ..._services.rollout.service_progress import Progress
 from ..._services.spec.model import is_job, stopping_seconds, update_parts
 from ..._services.spec.ports import PUBLISH, Port, port_text

@@ -16,7 +16,7 @@ from time import monotonic
 from typing import Any
 
 from ..._base.core.errors import NotReady, SwarmError
-from ..._base.core.item import Item, parse_items
+from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Step, Wait
 from ..._base.core.progress import Watch
 from ..._base.core.table import Document, check_api, dig, show
@@ -26,14 +26,10 @@ from ..endpoints.plan import Cutover
 from ..endpoints.port_order import PortRelease
 from ..http_checks.answers import Answer
 from ..registries.image_references import with_references
-from ..registries.logins import Logins, NewCredentials
+from ..registries.logins import NewCredentials
 from ..registries.pulls import deployed_digest
-from ..registries.registry import credentials
 from ..secrets.digest import SALT_BYTES
-from ..secrets.use import CAN_ROLL_BACK
-from ..spec.check import check_service
 from ..spec.completion import is_periodic
-from ..spec.image_names import host
 from ..spec.model import SERVICE, forced_updates
 from ..spec.mounts import without_defaults
 from ..spec.ports import read_ports, show_ports
@@ -42,33 +38,25 @@ from ..spec.suspended_ports import mesh_ports
 from ..spec.taken_ports import with_taken_ports
 from .apply_cutovers import Cutovers
 from .apply_history import Recording
-from .apply_ports import VirtualIP
-from .apply_update import Preparation
+from .apply_ports import renew_virtual_ip
+from .apply_update import with_credentials, with_safe_previous
 from .apply_verification import Verification
 from .apply_wait import Waiting
-from .exclusive import Reach
-from .health import overdue_warning
-from .impact import tasks_text
+from .descriptions import tasks_text
+from .model import Services, updating
 from .old_objects import ContentRemoval
-from .on_failure import (
-    ROLLBACKS,
-    awaited_rollbacks,
-    found_paused,
-    open_rollbacks,
-    plan_rollback,
-    requested_rollbacks,
-    with_on_failure,
-)
-from .plan import RequestedServices, Services, plan_services, updating
+from .on_failure import ROLLBACKS, awaited_rollbacks, found_paused, open_rollbacks, plan_rollback, requested_rollbacks
+from .plan import plan_services
 from .port_change import PortChange
 from .read import ServiceList, tasks_held
 from .read_data import DataReader
 from .read_history import Records
-from .read_options import failure_timeouts, options, planned_objects
+from .read_options import failure_timeouts, options, requested_services
 from .read_pulls import PullTests
 from .release import Release
 from .service_progress import Progress, not_started, unfinished
-from .unverified import CHECK, before_releases, was_rolled_back
+from .stuck import overdue_warning
+from .unverified import CHECK, was_rolled_back
 
 __all__ = ["ServicesWork", "options"]
 
@@ -83,39 +71,16 @@ class ServicesWork(ManagerWork[Services]):
     def __init__(self, module: Any) -> None:
         entries = with_references(module.params["services"], module.params["image_references"])
         self.on_failure = {entry["name"]: str(entry["on_failure"]) for entry in entries}
-        items = tuple(with_on_failure(item, self.on_failure[item.name]) for item in parse_items(SERVICE, entries, "services"))
-        for item in items:
-            check_service(item)
-        self._credentials = credentials(module.params["registries"])
         self._module = module
-        self.waits = bool(module.params["wait"])
-        self.only_possible = bool(module.params["only_possible"])
-        self.awaited: list[str] = [item.name for item in items if item.state == "present"] if self.waits else []
-        self.listed: ServiceList | None = None
         self.watch = Watch.read(module.params["_progress"])
+        kept = self.watch.kept if self.watch else {}
+        self._continue(kept)
+        self.requested = replace(requested_services(module.params, entries, module.check_mode), force=self.counts)
+        items = self.requested.items
+        self.waiting = Waiting(kept, failure_timeouts(items, entries), bool(module.params["logs"]), module.params["_checks"])
+        self.waits = bool(module.params["wait"])
+        self.awaited: list[str] = [item.name for item in items if item.state == "present"] if self.waits else []
         continued = bool(self.watch and self.watch.until is not None)
-        self._continue(self.watch.kept if self.watch else {}, failure_timeouts(items, entries))
-        resent_hosts = {host(registry["server"]) for registry in module.params["registries"] if registry["resend"]}
-        planned = module.params["planned"] if module.check_mode else {}
-        stacks = {entry["name"]: entry["stack"] for entry in entries if entry["stack"]}
-        exact = frozenset(entry["name"] for entry in entries if entry["exact"])
-        recreate = frozenset(entry["name"] for entry in entries if entry["recreate"])
-        self.requested = RequestedServices(
-            items,
-            module.params["exclusive"],
-            reach=Reach(module.params["exclusive_team"], module.params["_declared"]),
-            exact=exact,
-            recreate=recreate,
-            stacks=stacks,
-            supersede=module.params["supersede_updates"],
-            force=self.counts,
-            pins=module.params["_pins"],
-            only_possible=self.only_possible,
-            wait_timeout=float(module.params["wait_timeout"]) if self.waits else None,
-            timeout_name=module.params["_timeout_name"],
-            logins=Logins(self._credentials, resent_hosts),
-            **planned_objects(planned),
-        )
         # after the removal of a service, the module must create it again
         self.uninterruptible = bool(self.requested.recreate)
         # a run that continues a wait does not force another update
@@ -123,17 +88,17 @@ class ServicesWork(ManagerWork[Services]):
         self._looks_for_overdue = self.waits and not continued
         self._overdue: list[str] = []
         self._announced: dict[str, Sequence[str] | None] = {}
-        self._ids: dict[str, str] = {}
         self._specs: dict[str, Document] = {}
         self._broken: frozenset[str] = frozenset()
         self._pulls: PullTests | None = None
         self._tests_images = not (self.watch and self.watch.applied)
         self._untested = {entry["name"] for entry in entries if entry["check_image"] is False}
         super().__init__(module, "services")
-        self._cutovers = Cutovers(self.engine, module.params, self.watch.kept if self.watch else {})
+        self.listed = ServiceList(self.engine, has_swarm=False)
+        self._cutovers = Cutovers(self.engine, module.params, kept)
         self._listeners = cache(partial(known_listeners, self.engine, module.params["_listeners"]))
         self.timeout_name = module.params["_timeout_name"]
-        self._verification = Verification(module.params, items, self.watch.kept if self.watch else {})
+        self._verification = Verification(module.params, items, kept, self._progress)
         self._history = Recording(entries, module.params)
         self._unrecorded: Sequence[Step] = ()
         self._recording = Lock()
@@ -143,7 +108,7 @@ class ServicesWork(ManagerWork[Services]):
         for item in items:
             check_api(SERVICE, {**item.values, "mounts": without_defaults(item.values.get("mounts") or ())}, api, item.where)
 
-    def _continue(self, kept: dict[str, Any], timeouts: Mapping[str, int | None]) -> None:
+    def _continue(self, kept: dict[str, Any]) -> None:
         """Restore the state that the runs of one wait share."""
         self.removed: list[str] = kept.setdefault("removed", [])
         self.updated: list[str] = kept.setdefault("updated", [])
@@ -151,7 +116,6 @@ class ServicesWork(ManagerWork[Services]):
         # the unverified releases of earlier runs that this run cannot roll back. The others count as updated
         self.resumed: list[str] = kept.setdefault("resumed", [])
         self.replacing: dict[str, float | None] = kept.setdefault("replacing", {})
-        self.waiting = Waiting(kept, timeouts, bool(self._module.params["logs"]), self._module.params["_checks"])
         self.release = Release(**kept.setdefault("release", asdict(Release())))
         self.rolled_back: list[str] = kept.setdefault("rolled_back", [])
         self.counts: dict[str, int] = kept.setdefault("forced", {})
@@ -163,7 +127,6 @@ class ServicesWork(ManagerWork[Services]):
         self.listed = ServiceList(self.engine)
         records = Records(self.engine, self.listed, self.clock)
         self.requested, services = self._history.read(self.listed, records, self.requested)
-        self._ids.update({item.name: item.id for item in services.items})
         self._specs = {item.name: item.document["Spec"] for item in services.items}
         self._broken = services.broken
         former = {item.name: item for item in services.items if item.name in self.requested.recreate}
@@ -188,14 +151,15 @@ class ServicesWork(ManagerWork[Services]):
     def plan(self, found: Services) -> Plan[Services]:
         self.requested = self._history.with_reruns(self.requested, found)
         plan = self.with_assumption(plan_services(self.requested, found, self.assumed))
-        plan = self._cutovers.planned(plan, self.listed)
+        if not self.assumed:
+            plan = self._cutovers.planned(plan, self.listed)
         plan = self._history.explained(plan, found, has_begun=bool(self.updated))
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
         warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
         plan = replace(plan, warnings=() if self._module.params["_warned"] else warnings)
         plan = with_taken_ports(plan, self.requested.items, self._listeners)
-        if self.listed and self._tests_images and not plan.problems and not self.assumed:
-            plan = self._with_tested_images(plan, self.listed)
+        if self._tests_images and not plan.problems and not self.assumed:
+            plan = self._with_tested_images(plan)
         changed = {step.name for step in plan.steps}
         changed.update(self.updated, self.created, self.rolled_back)
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
@@ -213,19 +177,17 @@ class ServicesWork(ManagerWork[Services]):
         self._unrecorded = (*plan.steps, *checks)
         return replace(plan, steps=(*steps, *checks))
 
-    def _with_tested_images(self, plan: Plan[Services], listed: ServiceList) -> Plan[Services]:
+    def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
         """Return the plan with what the registries say about its images and credentials."""
         if self._pulls is None:
-            self._pulls = PullTests(self.engine, listed, self.requested.logins, self.here)
+            self._pulls = PullTests(self.engine, self.listed, self.requested.logins, self.here)
         entries = [item for item in self.requested.items if item.state == "present" and item.name not in self._untested]
         return self._pulls.tested(plan, entries, self._module.params["_compare_tags"])
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
-        if self.listed is None:
-            return []
         return [
             self._verification.with_lost_nodes(self._cutovers.judged(service, self.listed), self.listed)
-            for service in self.listed.progress(names, self.clock, self.only_possible)
+            for service in self.listed.progress(names, self.clock, self.requested.only_possible)
         ]
 
     def await_unchanged(self, steps: Sequence[Step]) -> None:
@@ -236,7 +198,7 @@ class ServicesWork(ManagerWork[Services]):
     def for_later_tasks(self) -> dict[str, Any]:
         """Return what a playbook needs of the plan besides its steps."""
         awaited = [service.name for service in self.waiting.found if not service.done]
-        unverified = self._verification.unverified(self._progress)
+        unverified = self._verification.unverified()
         periodic = [name for name, spec in self._specs.items() if is_periodic(spec)]
         return {"awaited": awaited, "periodic": periodic, "unproved": {name: record.before for name, record in unverified.items()}}
 
@@ -260,12 +222,12 @@ class ServicesWork(ManagerWork[Services]):
         step = self._labeled(step)
         if step.action == "rollback" and step.name not in (*self.updated, *self._module.params["_roll_back"]):
             self.waiting.note_paused(self._progress([step.name])[0])
-        preparation = Preparation(self.engine, self.listed, self.requested.logins, self._credentials, self._ids, self._broken)
-        step_to_send = self._before_new_ports(preparation.with_safe_previous(step))
+        prepared = with_safe_previous(self.engine, step, self.listed, self.requested.logins, step.name in self._broken)
+        prepared = with_credentials(self._before_new_ports(prepared), self.requested.logins)
         if isinstance(step.call, Cutover):
-            self._cutovers.apply(preparation.with_credentials(step_to_send), self._ids[step.name])
+            self._cutovers.apply(prepared, self.listed.by_name[step.name]["ID"])
         else:
-            super().apply(preparation.with_credentials(step_to_send))
+            super().apply(prepared)
         self.waiting.restart()
         self._note_applied(step)
 
@@ -275,24 +237,17 @@ class ServicesWork(ManagerWork[Services]):
         if step.impact:
             self.updated.append(step.name)
             self.release.updated.append(step.name)
-        elif not was_rolled_back(self._history.records.services[step.name]):
+        elif not was_rolled_back(self.listed.by_name[step.name]):
             self.resumed.append(step.name)
             if step.name in self._verification.records:
                 self.release.resumed.append(step.name)
 
     def _note_checks(self) -> list[Answer]:
         """Return the answers of the checks before the first step."""
-        if self.listed is None or self._module.params["_skip_checks"]:
+        if self._module.params["_skip_checks"]:
             return []
-        adjust = partial(before_releases, records={**self._verification.records, **self._verification.unverified(self._progress)})
-        return self.waiting.checks.begin(self.engine, self.awaited, self.listed.documents, adjust)
-
-    def _runs(self, name: str) -> bool:
-        """Return False if the tasks of a service do not run, and its last release can be the reason."""
-        service = self.listed.by_id.get(self._ids.get(name, "")) if self.listed else None
-        if name not in self._verification.records and dig(service, ("UpdateStatus", "State")) not in CAN_ROLL_BACK:
-            return True
-        return all(progress.done for progress in self._progress([name]))
+        awaited = [service for name, service in self.listed.by_name.items() if name in self.awaited]
+        return self.waiting.checks.begin(self.engine, awaited, self._verification.unverified())
 
     def _write_records(self) -> None:
         """Record all steps of the plan before the first one. They run in parallel, and share records."""
@@ -300,12 +255,7 @@ class ServicesWork(ManagerWork[Services]):
         if not steps:
             return
         self._tests_images = False
-        answers = self._note_checks()
-        unverified = {}
-        for step in steps:
-            release = self._verification.release_of(step, answers, self._runs(step.name))
-            if release and not isinstance(step.call, NewCredentials):
-                unverified[step.name] = release
+        unverified = self._verification.releases_of(steps, self._note_checks())
         self._history.write(steps, unverified)
         self._verification.taken.extend(step.name for step in steps if step.name in unverified and step.action != CHECK)
         self._unrecorded = ()
@@ -325,9 +275,9 @@ class ServicesWork(ManagerWork[Services]):
     def _note_applied(self, step: Step) -> None:
         if step.action == "rollback":
             self.rolled_back.append(step.name)
-        if step.action == "remove":
-            self.removed.append(self._ids[step.name])
-        if step.action == "update" and step.impact:
+        if step.action == "remove" and step.name in self.listed.by_name:
+            self.removed.append(self.listed.by_name[step.name]["ID"])
+        if step.action == "update" and step.impact and self.waits:
             self.replacing[step.name] = None
         if step.action in ("update", "create") and step.name:
             (self.updated if step.action == "update" else self.created).append(step.name)
@@ -335,14 +285,14 @@ class ServicesWork(ManagerWork[Services]):
 
     def _before_new_ports(self, step: Step) -> Step:
         """If the step changes ports of the routing mesh: note which ones answer, and renew the virtual IP if necessary."""
-        if self.listed is None or step.action not in ("update", "rollback") or not step.name:
+        if step.action not in ("update", "rollback") or not step.name:
             return step
-        service, renews = self.listed.by_id[self._ids[step.name]], isinstance(step.call, PortChange)
+        service, renews = self.listed.by_name[step.name], isinstance(step.call, PortChange)
         old, new = (read_ports(mesh_ports(spec.get("EndpointSpec"))) for spec in (service["Spec"], step.call.body))
         # with a remote docker_host, the addresses of the nodes say nothing here
         if (renews or old != new) and step.action == "update" and self.waits and self.engine.on_this_host:
             self.waiting.ports.begin(service, self.listed.addresses())
-        return VirtualIP(self.engine, step, self.listed.mesh).renewed() if renews and self.listed.mesh else step
+        return renew_virtual_ip(self.engine, step, service["ID"], self.listed.mesh) if renews and self.listed.mesh else step
 
     def settled(self, awaited: str, found: Services) -> bool:
         names = awaited_rollbacks(awaited)
@@ -363,28 +313,21 @@ class ServicesWork(ManagerWork[Services]):
         running = tasks_held(self.engine, self.removed) if self.removed and self.waits else 0
         if running:
             return [f"{tasks_text(running)} of removed services still running"]
-        if self.listed is None:
-            return []
         changed = {*self.updated, *self.created, *self.rolled_back}
         names = [name for name in self.awaited if name in changed or not self._module.params.get("_only_changed")]
         # an old release that fails its checks must not stop the later changes of a playbook
         resumed = () if self._verification.is_compared else self.resumed
-        checked: tuple[str, ...] = ()
-        if not self._module.params["_skip_checks"]:
-            checked = (*self.updated, *self.created, *resumed)
+        checked = () if self._module.params["_skip_checks"] else (*self.updated, *self.created, *resumed)
         self.waiting.look(self.engine, self.listed, self._progress(names), checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)
-        since = {}
-        if self.waits:
-            since = {name: self.clock if seen is None else seen for name, seen in self.replacing.items()}
-        self.replacing.update(since)
+        self.replacing.update({name: self.clock for name, seen in self.replacing.items() if seen is None})
         try:
             left = unfinished(self.waiting.found, self._released)
         except NotReady:
             if not self._checking:
                 self.waiting.find_causes(self.engine, self.listed)
             left = unfinished(self.waiting.found, self._released)
-        left += not_started(found.items, since, self.clock)
+        left += not_started(found.items, self.replacing, self.clock)
         if not left and not self._checking:
             self._cutovers.complete(self.listed)
             self._verification.complete(names)
@@ -397,19 +340,12 @@ class ServicesWork(ManagerWork[Services]):
     def unchanged(self) -> bool:
         # the monitor time of a task ends without a change of the task
         monitored = max((service.monitor_left for service in self.waiting.found), default=0)
-        if self.listed is None or (monitored and monotonic() >= self._read_at + monitored):
+        if monitored and monotonic() >= self._read_at + monitored:
             return False
         return self.listed.still_starting({service.name for service in self.waiting.found if not service.done}, bool(monitored))
 
     def progress_lines(self) -> Mapping[str, str]:
-        shown = self.watch.lines if self.watch else {}
-        left = [service for service in self.waiting.found if not service.done]
-        # with the shortest pause, the user waits for a first line
-        can_be_silent = self.watch is not None and self.watch.pause > Watch.pause
-        # the next run of the module would start after the end of the wait
-        if can_be_silent and left and all(service.is_nearly_done for service in left):
-            return shown
-        return {service.name: service.line for service in self.waiting.found if not service.done or service.name in shown}
+        return self.waiting.lines(self.watch or Watch())
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
         policies = self._cutovers.policies(self.on_failure)
@@ -438,8 +374,8 @@ class ServicesWork(ManagerWork[Services]):
         returned = [service.name for service in undone if service.updating.startswith("rollback")]
         failed = [service.name for service in undone]
         release = replace(self.release, returned=[*returned, *self.rolled_back], failed=failed)
-        release.unverified = self._verification.remaining()
         records = self._verification.records
+        release.unverified = sorted(records.keys() & self._verification.taken)
         release.baselines = [{"service": name, "before": dict(records[name].before)} for name in release.unverified]
         return results if release == Release() else {**results, "_release": asdict(release)}
 

@@ -6,8 +6,7 @@
 
 from __future__ import annotations
 
-import threading
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -19,6 +18,7 @@ from ..http_checks.model import Check, check_labels, collect_checks, secrets_of
 from ..http_checks.rounds import has_passed
 from ..http_checks.targets import Swarm, check_targets, failing_task
 from .service_progress import Progress
+from .unverified import Unverified, before_releases
 
 
 class CheckTests:
@@ -33,24 +33,19 @@ class CheckTests:
         self._rounds: dict[str, list[bool]] = kept.setdefault("rounds", {})
         self._last_failure: dict[str, str] = kept.setdefault("last_failure", {})
         self._failing_since: dict[str, float] = kept.setdefault("failing_since", {})
-        self._lock = threading.Lock()
         self._swarm: Swarm | None = None
         self._worse: dict[str, list[Answer]] = {}
         self.warnings: list[str] = []
 
-    def begin(
-        self, engine: Engine, names: Collection[str], services: Sequence[Document], adjust: Callable[[list[Answer]], list[Answer]] = list
-    ) -> list[Answer]:
-        """Return the answers of the named services before the first step. The updates are compared with what `adjust` makes of them."""
-        with self._lock:
-            if "before" not in self._kept:
-                named = [service for service in services if service["Spec"]["Name"] in names]
-                answers = self._send(engine, named, None)
-                before = adjust(answers)
-                self._kept.update(noted=show_answers(answers), before=show_answers(before))
-                # these are failures of an unverified release, so a single pass does not end them
-                for answer in filter(Baseline(before).is_worse, answers):
-                    self._note_round(answer.service, [answer])
+    def begin(self, engine: Engine, services: Sequence[Document], unverified: Mapping[str, Unverified]) -> list[Answer]:
+        """Return the answers of the services before the first step. The updates are compared with those before `unverified` releases."""
+        if "before" not in self._kept:
+            answers = self._send(engine, services, None)
+            before = before_releases(answers, unverified)
+            self._kept.update(noted=show_answers(answers), before=show_answers(before))
+            # these are failures of an unverified release, so a single pass does not end them
+            for answer in filter(Baseline(before).is_worse, answers):
+                self._note_round(answer.service, [answer])
         return read_answers(self._kept["noted"])
 
     def judge_all(

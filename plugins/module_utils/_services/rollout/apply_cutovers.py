@@ -21,10 +21,11 @@ from ..endpoints.port_order import PortRelease
 from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.model import check_labels, collect_checks
 from ..spec.model import is_job
+from .model import Services
 from .on_failure import RUNS
-from .plan import Services
 from .read import ServiceList
 from .service_progress import Progress
+from .unverified import was_rolled_back
 
 
 class Cutovers:
@@ -39,9 +40,9 @@ class Cutovers:
         """The services that this run has started, and whether a failure rolls them back."""
         self._old_tasks: dict[str, list[Document]] = {}
 
-    def planned(self, plan: Plan[Services], listed: ServiceList | None) -> Plan[Services]:
+    def planned(self, plan: Plan[Services], listed: ServiceList) -> Plan[Services]:
         """Return the plan with its cutovers, and with the warnings about its new ports."""
-        if listed is None or not plan.steps:
+        if not plan.steps:
             return plan
         checks = collect_checks(self._checks, check_labels(item.document for item in plan.after.items))
         warnings = mesh_warnings(plan.before.items, plan.after.items, plan.before.nodes, checks.by_name.values())
@@ -50,10 +51,8 @@ class Cutovers:
         self._old_tasks = listed.tasks([service for release in releases for service in release.services])
         return with_cutovers(plan, _updates(plan.steps, "update", listed), self._allowed)
 
-    def rollbacks(self, steps: Sequence[Step], listed: ServiceList | None, updated: Sequence[str] = ()) -> list[Step]:
+    def rollbacks(self, steps: Sequence[Step], listed: ServiceList, updated: Sequence[str] = ()) -> list[Step]:
         """Return the rollbacks with their cutovers, and complete those that Docker has begun for `updated` services."""
-        if listed is None:
-            return list(steps)
         others = set(updated).difference(step.name for step in steps)
         steps = [*steps, *_blocked_rollbacks(sorted(others), listed)]
         updates = _updates(steps, "rollback", listed)
@@ -124,9 +123,7 @@ def _blocked_rollbacks(names: Sequence[str], listed: ServiceList) -> list[Step]:
     steps = []
     for name in names:
         service = listed.by_name.get(name, {})
-        if not str(dig(service, ("UpdateStatus", "State"))).startswith("rollback"):
-            continue
-        if blocking_tasks(service, listed.tasks([service["ID"]])[service["ID"]]):
+        if was_rolled_back(service) and blocking_tasks(service, listed.tasks([service["ID"]])[service["ID"]]):
             call = Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, service["Spec"])
             description = f"complete the rollback of service {name} to its ports in host mode"
             steps.append(Step("rollback", f"service {name}", description, call, awaits=f"{RUNS}{name}", name=name))

@@ -19,8 +19,9 @@ from ..spec.model import SERVICE
 from .earlier_release import Rollback, with_old_contents
 from .fingerprints import changed_options, differing, places, release_options
 from .history import Deploy, History, Record, parse_record
+from .model import RequestedServices, Services
 from .old_records import LABEL
-from .plan import RequestedServices, Services, plan_services
+from .plan import plan_services
 from .read import ServiceList
 from .read_history import Records
 from .unverified import CHECK, Unverified, was_rolled_back
@@ -29,7 +30,7 @@ from .unverified import CHECK, Unverified, was_rolled_back
 class Recording:
     """The deploys of the services in the options of the module."""
 
-    records: Records
+    _records: Records
 
     def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any]) -> None:
         self._params = params
@@ -40,8 +41,7 @@ class Recording:
 
     def read(self, listed: ServiceList, records: Records, requested: RequestedServices) -> tuple[RequestedServices, Services]:
         """Return the requested and the current services. The entries of a rollback get their options."""
-        self.records = records
-        requested = replace(requested, needs_contents=bool(self._returning))
+        self._records = records
         found = listed.services(requested)
         if not self._returning:
             return requested, found
@@ -86,7 +86,7 @@ class Recording:
         """Describe the variables that the record has with another value for a service."""
         deploy = self._deploys.get(name, Deploy())
         used = deploy.used_by(name)
-        recorded = self.records.of_service(name).state(name).values if used else {}
+        recorded = self._records.of_service(name).state(name).values if used else {}
         new = [variable for variable in used if recorded.get(variable) not in (None, deploy.values[variable])]
         return ", ".join(f"{variable}={deploy.values[variable]}" for variable in new)
 
@@ -95,7 +95,7 @@ class Recording:
         deploy = self._deploys[name]
         if not deploy.inherited or planned is None:
             return
-        history = self.records.of_service(name)
+        history = self._records.of_service(name)
         subject = subject_of(history.services[name])
         kept = history.kept_values
         current = places(release_options(history.spec(name)))
@@ -128,24 +128,21 @@ class Recording:
 
     def write(self, steps: Sequence[Step], unverified: Mapping[str, Unverified]) -> None:
         """Store the records for the steps of a plan, with the releases that are `unverified` from now on."""
-        groups: dict[str, dict[str, Step]] = {}
-        services: dict[str, Document] = {}
+        groups: dict[tuple[str, str], dict[str, Step]] = {}
         for step in steps:
-            service = self.records.services.get(step.name) or {"Spec": step.call.body}
-            services[subject_of(service)] = service
-            groups.setdefault(subject_of(service), {})[step.name] = step
-        for subject, own in groups.items():
-            history = self.records.history(subject)
-            stack = stack_of(services[subject])
+            service = self._records.services.get(step.name) or {"Spec": step.call.body}
+            groups.setdefault((subject_of(service), stack_of(service)), {})[step.name] = step
+        for (subject, stack), own in groups.items():
+            history = self._records.history(subject)
             if self._returning or all(step.action == "rollback" for step in own.values()):
                 record = self._after_rollback(history, own)
             else:
                 record = self._after_deploy(history, own, stack)
             releases = {name: unverified[name] for name in own if name in unverified}
             record = replace(record, stack=stack, unverified={**record.unverified, **releases})
-            if record != parse_record(self.records.configs.content(subject)):
-                self.records.histories.clear()
-                self.records.configs.store(subject, asdict(record))
+            if record != parse_record(self._records.configs.content(subject)):
+                self._records.histories.clear()
+                self._records.configs.store(subject, asdict(record))
 
     def _after_rollback(self, history: History, steps: Mapping[str, Step]) -> Record:
         """Return the record with each spec that a rollback has adapted, as with a schedule or a digest."""
@@ -153,7 +150,7 @@ class Recording:
         for name, step in steps.items():
             member = history.member(name)
             if member.before and step.action != CHECK:
-                fingerprint = history.fingerprint(self.records.comparable(step.call.body))
+                fingerprint = history.fingerprint(self._records.comparable(step.call.body))
                 if not any(fingerprint in state.fingerprints for state in member.states):
                     before = replace(member.before, fingerprints=[*member.before.fingerprints, fingerprint])
                     members[name] = replace(member, before=before)
@@ -166,7 +163,9 @@ class Recording:
         if (created and not stack) or (not created and removed.issuperset(history.services)):
             return Record()
         specs = {name: history.spec(name) for name in history.services if name in self._deploys}
-        specs.update({name: self.records.comparable(step.call.body) for name, step in steps.items() if step.action in ("create", "update")})
+        specs.update(
+            {name: self._records.comparable(step.call.body) for name, step in steps.items() if step.action in ("create", "update")}
+        )
         is_next_wave = history.record.is_open and not set(steps).isdisjoint(self._deploys)
         if not (created or removed or is_next_wave or any(self._is_release(history, name, specs[name]) for name in specs)):
             return history.record

@@ -31,35 +31,29 @@ MOST_NODES = 20
 MOST_PORTS = 10
 
 
-class VirtualIP:
-    """The virtual IP of a service on the ingress network `mesh`. Docker releases it with the last port, and then takes the next one."""
+def renew_virtual_ip(engine: Engine, step: Step, service_id: str, mesh: str) -> Step:
+    """Renew the address of a service on the ingress network `mesh`, and return the step for its new version.
 
-    def __init__(self, engine: Engine, step: Step, mesh: str) -> None:
-        self._updates = ServiceUpdates(engine, step.call.path.split("/")[2])
-        self._step, self._mesh = step, mesh
+    Docker releases the address with the last port, and then takes the next one. The tasks keep their ports in the meantime.
+    The ports are restored before the step, so that a rollback returns to them. Raises OutOfSequence and NotReady.
+    """
 
-    def renewed(self) -> Step:
-        """Renew the address, and return the step for the new version of the service. The tasks keep their ports in the meantime.
-
-        The ports are restored before the step, so that a rollback returns to them. Raises OutOfSequence and NotReady.
-        """
-        call = self._step.call
-        old = self._address(self._updates.read(call.query["version"]))
-        # a new leader begins with the first free address, which can be the old one
-        for _attempt in range(2):
-            self._updates.send(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec))
-            without_ports = look_until(self._updates.read, lambda current: not self._address(current), ALLOCATION_SECONDS)
-            released = not self._address(without_ports)
-            self._updates.send(restore_ports)
-            service = look_until(self._updates.read, lambda current: bool(self._address(current)), ALLOCATION_SECONDS)
-            if released and self._address(service) not in ("", old):
-                return replace(self._step, call=replace(call, query={"version": service["Version"]["Index"]}))
-        reason = "Docker gives it no new virtual IP, which its new ports need"
-        raise NotReady(f"{self._step.item}: {reason}. Check that the ingress network has free addresses.")
-
-    def _address(self, service: Document) -> str:
+    def address(service: Document) -> str:
         addresses = dig(service, ("Endpoint", "VirtualIPs")) or ()
-        return next((str(address.get("Addr") or "") for address in addresses if address["NetworkID"] == self._mesh), "")
+        return next((str(entry.get("Addr") or "") for entry in addresses if entry["NetworkID"] == mesh), "")
+
+    updates = ServiceUpdates(engine, service_id)
+    old = address(updates.read(step.call.query["version"]))
+    # a new leader begins with the first free address, which can be the old one
+    for _attempt in range(2):
+        updates.send(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec))
+        without_ports = look_until(updates.read, lambda current: not address(current), ALLOCATION_SECONDS)
+        updates.send(restore_ports)
+        service = look_until(updates.read, lambda current: bool(address(current)), ALLOCATION_SECONDS)
+        if not address(without_ports) and address(service) not in ("", old):
+            return replace(step, call=replace(step.call, query={"version": service["Version"]["Index"]}))
+    reason = "Docker gives it no new virtual IP, which its new ports need"
+    raise NotReady(f"{step.item}: {reason}. Check that the ingress network has free addresses.")
 
 
 class PortTests:

@@ -18,6 +18,8 @@ from ..endpoints.stopped import WAS_STOPPED
 from ..http_checks.answers import Answer, Baseline, read_answers
 from ..http_checks.model import check_labels
 from ..local_data.data_steps import correction_of_rollback
+from ..registries.logins import NewCredentials
+from ..secrets.use import CAN_ROLL_BACK
 from ..spec.model import is_job
 from ..spec.tasks import is_global
 from .fingerprints import Earlier, patch_to
@@ -38,6 +40,7 @@ from .unverified import (
     was_rolled_back,
 )
 
+ReadProgress = Callable[[Sequence[str]], Sequence[Progress]]
 ORPHAN_SECONDS = 600
 """A younger record without a service can belong to another deploy, which is about to create the service."""
 
@@ -47,7 +50,8 @@ class Verification:
 
     _swarm: Records
 
-    def __init__(self, params: Mapping[str, Any], items: Sequence[Item], kept: dict[str, Any]) -> None:
+    def __init__(self, params: Mapping[str, Any], items: Sequence[Item], kept: dict[str, Any], progress: ReadProgress) -> None:
+        self._progress = progress
         self._params = params
         self._policies = {entry["name"]: entry["on_failure"] for entry in params["services"]}
         # an entry that only scales a service, or waits for it, does not know its checks and its on_failure
@@ -90,7 +94,7 @@ class Verification:
             self.records[name] = release
 
     def _last_working(self, name: str) -> Document | None:
-        if name not in self.records or name not in self._services:
+        if name not in self.records:
             return None
         return self._swarm.of_service(name).restored(name, self.records[name].earlier)
 
@@ -132,8 +136,12 @@ class Verification:
             self.forget([name])
         self.taken.append(name)
 
-    def release_of(self, step: Step, answers: Sequence[Answer], runs: bool) -> Unverified | None:
-        """Return the unverified release of a step. `answers` are those of the checks that the module has sent."""
+    def releases_of(self, steps: Sequence[Step], answers: Sequence[Answer]) -> dict[str, Unverified]:
+        """Return the unverified releases of these steps. `answers` are those of the checks that the module has sent."""
+        releases = {step.name: self._release_of(step, answers) for step in steps if not isinstance(step.call, NewCredentials)}
+        return {name: release for name, release in releases.items() if release}
+
+    def _release_of(self, step: Step, answers: Sequence[Answer]) -> Unverified | None:
         name = step.name
         if step.action == CHECK:
             return self.records.get(name)
@@ -144,6 +152,9 @@ class Verification:
         replaced = self.records.get(name) if service else None
         own = [answer for answer in (*self._noted, *answers) if answer.service in (name, "")]
         own += taken_over(spec, self._baseline)
+        # tasks that do not run count only if the last release can be the reason
+        is_suspect = replaced or dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK
+        runs = not is_suspect or all(progress.done for progress in self._progress([name]))
         before, previous = baseline_of(service, replaced, self._last_working(name), own, runs)
         if not before and not self._needs_record(step, runs):
             return None
@@ -191,18 +202,16 @@ class Verification:
         service = self._services.get(name, {})
         if not service.get("PreviousSpec") or WAS_STOPPED in service or self.ways_back([name]):
             return False
-        correction_for_data = correction_of_rollback(service)
-        return correction_for_data is None
+        return correction_of_rollback(service) is None
 
-    def unverified(self, progress: Callable[[Sequence[str]], Sequence[Progress]]) -> dict[str, Unverified]:
+    def unverified(self) -> dict[str, Unverified]:
         """Return the unverified releases that the run judges.
 
         The unfinished update of another client has no record. It counts if it has left no task, so that this outage excuses no check.
         """
         unfinished = [name for name in self._judged.difference(self.records) if is_unfinished(self._services.get(name, {}))]
-        down = {service.name: Unverified() for service in progress(unfinished) if not service.running and not service.old}
-        recorded = {name: record for name, record in self.records.items() if name in self._judged}
-        return {**down, **recorded}
+        down = {service.name: Unverified() for service in self._progress(unfinished) if not service.running and not service.old}
+        return {**down, **self.records}
 
     def forget(self, names: Collection[str]) -> None:
         """End the unverified state of releases that are verified or rolled back."""
@@ -231,7 +240,3 @@ class Verification:
         for subject in set(configs.by_subject).difference(self._swarm.groups, self._services):
             if is_older(configs.by_subject[subject][-1].get("CreatedAt", ""), self._swarm.clock, ORPHAN_SECONDS):
                 configs.remove(subject)
-
-    def remaining(self) -> list[str]:
-        """Return the services of this run that are still unverified."""
-        return sorted(set(self.taken).intersection(self.records))

@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.private import HIDDEN
+from ..._base.core.progress import Watch
 from ..._base.core.sensitive import is_sensitive
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
@@ -56,13 +57,12 @@ class Waiting:
     def look(self, engine: Engine, listed: ServiceList, found: Sequence[Progress], changed: Collection[str], now: float) -> None:
         """Judge the progress of the awaited services, and test the ports and checks of the `changed` ones that run."""
         judged = with_repeats([with_attempts(service, self._attempts) for service in found], self._history, self._timeouts, now)
-        services = {document["Spec"]["Name"]: document for document in listed.documents}
-        self._services = services
+        self._services = listed.by_name
         running = [service for service in judged if service.done and service.running and not service.updating.startswith("rollback")]
         timeouts = {service.name: seconds_to_fail(self._timeouts[service.name]) for service in running}
-        with_ports = self.ports.judge_all(running, services, timeouts, now)
+        with_ports = self.ports.judge_all(running, self._services, timeouts, now)
         due = [service for service in with_ports if service.done and service.name in changed]
-        with_checks = self.checks.judge_all(due, engine, services, timeouts, now)
+        with_checks = self.checks.judge_all(due, engine, self._services, timeouts, now)
         latest = {service.name: service for service in (*judged, *with_ports, *with_checks)}
         for name in latest.keys() & self.paused.keys():
             latest[name] = Progress(**self.paused[name])
@@ -117,6 +117,16 @@ class Waiting:
         elif found.exited:
             self._logs[found.name] = read_log(engine, found.exited)
 
+    def lines(self, watch: Watch) -> Mapping[str, str]:
+        """Return the lines of the progress. The module ends to show them if they differ from those of `watch`."""
+        left = [service for service in self.found if not service.done]
+        # with the shortest pause, the user waits for a first line
+        can_be_silent = watch.pause > Watch.pause
+        # the next run of the module would start after the end of the wait
+        if can_be_silent and left and all(service.is_nearly_done for service in left):
+            return watch.lines
+        return {service.name: service.line for service in self.found if not service.done or service.name in watch.lines}
+
     def warnings(self) -> list[str]:
         """Return what the wait has seen that does not fail the run."""
         return [*self.ports.warnings, *self.checks.warnings, *restart_warnings(self.found, self._history)]
@@ -131,16 +141,16 @@ class Waiting:
         self, engine: Engine, here: str, updated: Collection[str], rolled_back: Mapping[str, Progress], can_roll_back: Callable[[str], bool]
     ) -> dict[str, Any]:
         """Return the results `logs` and `failures`. Only the node `here` shows the health checks of its containers."""
-        failed = sorted(self.undone(updated), key=lambda service: not service.failure)
+        failed = sorted(self.undone(updated), key=lambda service: not service.failure)[:SHOWN_FAILURES]
         reports = {}
-        for service in failed[:SHOWN_FAILURES]:
+        for service in failed:
             self._read_log(engine, service)
             health = self._health(engine, service, service.exited, here) if can_be_unhealthy(service) else None
             if service.health and not (health and health.output):
                 health = service.health
             offers_rollback = (service.name in updated or bool(service.old)) and not service.job and can_roll_back(service.name)
             reports[service.name] = failure_report(service, health, rolled_back.get(service.name), self._shows_logs, offers_rollback)
-        summaries = {str(service): service.summary for service in failed[:SHOWN_FAILURES] if not service.monitored}
+        summaries = {str(service): service.summary for service in failed if not service.monitored}
         # another node does not know what to hide
         unread = _unread_health([service for service in failed if not self._has_secret_check(service)], here)
         results = {"logs": self._logs, "failures": reports, "_summaries": summaries, "_unread_health": unread}
@@ -150,7 +160,7 @@ class Waiting:
 def _unread_health(failed: Sequence[Progress], here: str) -> list[dict[str, str]]:
     """Return one container of each failed service whose health check only another node can show."""
     containers = []
-    for service in failed[:SHOWN_FAILURES]:
+    for service in failed:
         tasks = [*service.starting, service.exited] if can_be_unhealthy(service) else service.starting
         if tasks and all(task.get("NodeID") != here for task in tasks) and container_of(tasks[0]):
             containers.append({"service": service.name, "node_id": tasks[0]["NodeID"], "container": container_of(tasks[0])})

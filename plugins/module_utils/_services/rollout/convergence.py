@@ -16,7 +16,7 @@ from ..._cluster.membership.model import instant
 from ..http_checks.docker_health import health_check
 from ..secrets.use import IN_PROGRESS
 from ..spec.completion import completed_tasks, is_periodic
-from ..spec.model import DEFAULT_UPDATE, is_job
+from ..spec.model import DEFAULT_UPDATE, SECOND, is_job
 from ..spec.suspended_ports import mesh_ports
 from ..spec.tasks import (
     FAILED_STATES,
@@ -34,11 +34,9 @@ from ..spec.tasks import (
     slot,
     slots,
 )
-from .health import is_starting
 from .service_progress import STARTS_WITHIN, Progress
 
 ENDED_STATES = FAILED_STATES | {"complete", "shutdown", "remove"}
-SECOND = 10**9
 LONG_DELAY = 300 * SECOND
 """A run does not wait for the next attempt of a periodic job with such a delay."""
 LASTING = re.compile(
@@ -293,6 +291,11 @@ def _monitor_left(task: Document, service: Document, clock: float | None) -> flo
         return 0
     nanoseconds = DEFAULT_UPDATE["Monitor"] if monitor is None else int(monitor)
     return max(0, nanoseconds / SECOND - age)
+
+
+def is_starting(task: Document) -> bool:
+    """Return whether the container of a task runs, and Docker waits for its health check."""
+    return bool(task["Status"]["State"] == "starting" and task.get("DesiredState") == "running")
 
 
 def _stage(task: Document) -> str:

@@ -2,20 +2,55 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The changes of a service as text."""
+"""How a plan describes a new service, the changes of an existing one, and their impact on its tasks."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 
-from ..._base.core.item import STACK_LABEL
+from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import Difference, dig
 from ..._base.core.wording import describe_change
+from ..._cluster.nodes.model import node_name
+from ..local_data.auto_pins import KEEPS_TASKS
+from ..registries.logins import Logins
 from ..secrets.model import Named
-from ..spec.ports import describe_ports_change
+from ..spec.auto_pin import ONE_NODE
+from ..spec.model import JOBS
+from ..spec.placement import meets
+from ..spec.ports import Port, describe_ports_change, ports_text
+from ..spec.schedule import SCHEDULE_LABEL
 
 SUPERSEDED = " (superseded)"
+TASK_OPTIONS = KEEPS_TASKS | {"mode"}
+
+
+def describe(item: Item, nodes: Sequence[Item]) -> str:
+    """Describe a service in a few words: "service web: nginx:1.27, 3 replicas, networks front, ports 8080->80/tcp (ingress)"."""
+    values = item.values
+    replicas = values.get("replicas", 1)
+    completions = values.get("total_completions", values.get("max_concurrent", 1))
+    counts = {
+        "global": "one task per node",
+        "global-job": "one job task per node",
+        "replicated-job": f"job with {completions} completion" + ("" if completions == 1 else "s"),
+    }
+    if SCHEDULE_LABEL in (values.get("labels") or {}):
+        counts["replicated-job"] = f"job with the schedule {values['labels'][SCHEDULE_LABEL]}"
+        counts["replicated-job"] += " (paused)" if values.get("max_concurrent") == 0 else ""
+    parts = [str(values["image"])] if values.get("image") else []
+    parts.append(counts.get(values.get("mode", ""), f"{replicas} replica" + ("" if replicas == 1 else "s")))
+    if values.get("networks"):
+        parts.append("networks " + " ".join(entry["name"] for entry in values["networks"]))
+    ports: tuple[Port, ...] = values.get("publish") or ()
+    if ports:
+        parts.append(f"ports {ports_text(ports)}")
+    if values.get("pinned"):
+        pins = [constraint for constraint in values.get("placement.constraints", ()) if constraint.startswith(ONE_NODE)]
+        names = [node_name(node) for node in nodes if pins and meets(pins[0], node)]
+        parts.append(f"pinned to {names[0] if names else 'one node'}")
+    return f"service {item.name}: {', '.join(parts)}"
 
 
 def describe_changes(changes: Sequence[Difference], secrets: Mapping[str, Named], configs: Mapping[str, Named]) -> str:
@@ -56,3 +91,40 @@ def _files(change: Difference, newest: Mapping[str, Named]) -> Iterator[str]:
             yield f"{change.option[:-1]} {before} -> {newest.get(new, ('', new))[1]}"
     if switched != change.requested:
         yield describe_change(change.option, switched, change.requested)
+
+
+def update_impact(changes: Sequence[Difference], current: Item, tasks: int, logins: Logins, registry: str) -> str:
+    """Describe what users notice of an update. `registry` is that of the image after the update.
+
+    New credentials alone do not replace running tasks, but together with a change of the placement they do: swarmkit ignores
+    credentials only after it has checked that nothing but the placement differs (IsTaskDirty).
+    """
+    if current.values["mode"] in JOBS:
+        return _job_impact(changes, current)
+    options = {change.option.partition(".")[0] for change in changes}
+    if not tasks:
+        return ""
+    if not options or options - TASK_OPTIONS:
+        return f"replaces {tasks_text(tasks)}"
+    if "placement" in options and logins.may_differ(registry, current):
+        return f"replaces {tasks_text(tasks)} if the credentials of {registry} have changed"
+    # a service is pinned to the node of its tasks
+    if "pinned" not in options and any(change.option == "placement.constraints" for change in changes):
+        return "replaces the tasks on nodes that do not meet the new constraints"
+    return ""
+
+
+def _job_impact(changes: Sequence[Difference], current: Item) -> str:
+    """Describe the impact of the update of a job. A job with a schedule has 0 completions, so an update starts no task."""
+    completions = next(
+        (change.requested for change in changes if change.option == "total_completions"), current.values["total_completions"]
+    )
+    for change in changes:
+        if completions == 0 and change.option == "max_concurrent":
+            return "resumes its schedule" if change.requested else "pauses its schedule"
+    return "" if completions == 0 else "runs the job again"
+
+
+def tasks_text(count: int) -> str:
+    """Return the number of tasks: "1 task", "2 tasks"."""
+    return f"{count} task" + ("" if count == 1 else "s")

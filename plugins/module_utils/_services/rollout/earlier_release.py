@@ -27,7 +27,7 @@ from ..spec.model import SERVICE, is_job
 from ..spec.schedule import schedule_of
 from .fingerprints import changed_options, differing, places, release_options
 from .history import History
-from .plan import Services, updating
+from .model import Services, updating
 from .problems import ports_of_several_services
 
 DEPLOY_AGAIN = "deploy the earlier release with the playbook stack or service, and set its variables of keep_env"

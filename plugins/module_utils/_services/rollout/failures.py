@@ -14,7 +14,7 @@ from typing import Any
 from ..._base.core.table import dig
 from ..http_checks.health import Health
 from ..spec.tasks import stays_ended
-from .impact import tasks_text
+from .descriptions import tasks_text
 from .service_progress import STOPPED_UPDATES, Progress
 
 FAILURE_TIMEOUT = 40

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The old objects of secrets and configs that a release of services leaves without a use.
+"""The old objects that a rollback of services still needs, and those that a release leaves without a use.
 
 Docker keeps one previous spec of a service, and an update overwrites it. So the objects of release 1
 stay during release 2, for `docker service rollback`, and release 3 removes them.
@@ -10,14 +10,15 @@ stay during release 2, for `docker service rollback`, and release 3 removes them
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Step
+from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, dig
 from ..secrets.model import CONFIG, SECRET, Family, generations
-from ..secrets.use import CAN_ROLL_BACK, used_with_previous
+from ..secrets.use import CAN_ROLL_BACK, used, used_with_previous
 from ..spec.model import is_job
 from .fingerprints import changed_options
 
@@ -84,4 +85,31 @@ def _used_by(services: Sequence[Document], family: Family) -> set[str]:
     identities: set[str] = set()
     for service in services:
         identities |= used_with_previous(service, family.noun)
+    return identities
+
+
+def after_calls(path: str, calls: Collection[str], listed: Iterable[Document]) -> list[Document]:
+    """Return the list at a path, such as /services, after planned calls, as far as a rollback depends on it.
+
+    Removed secrets and configs are gone, and the spec of an updated service is also its previous one.
+    """
+    remaining: list[Document] = []
+    for document in listed:
+        address = f"{path}/{document['ID']}"
+        if path == "/services" and f"POST {address}/update" in calls:
+            remaining.append({**document, "PreviousSpec": document["Spec"]})
+        elif path == "/services" or f"DELETE {address}" not in calls:
+            remaining.append(document)
+    return remaining
+
+
+def needed_for_rollback(services: Iterable[Document], stacks: Collection[str]) -> set[str]:
+    """Return the IDs of the networks, secrets and configs in the previous specs of these stacks."""
+    identities: set[str] = set()
+    for service in services:
+        if stack_of(service) not in stacks or is_job(service):
+            continue
+        previous = service.get("PreviousSpec") or {}
+        identities.update(used(previous, "secret"), used(previous, "config"))
+        identities.update(network["Target"] for network in dig(previous, ("TaskTemplate", "Networks")) or ())
     return identities

@@ -99,11 +99,9 @@ def _together(rollbacks: Sequence[Step]) -> list[Step]:
 
 
 def found_paused(items: Sequence[Item], found: Sequence[Progress], ways_back: WaysBack) -> list[Step]:
-    """Plan the rollbacks of the updates that Docker paused before this run."""
+    """Plan the rollbacks of the `found` services, whose updates Docker paused before this run."""
     by_name = {item.name: item for item in items}
-    paused = [
-        service for service in found if service.stopped and service.updating == "paused" and _can_return(by_name[service.name], ways_back)
-    ]
+    paused = [service for service in found if service.stopped and _can_return(by_name[service.name], ways_back)]
     impact = "its update has failed, and the run fails afterwards"
     return _together([replace(_roll_back(by_name[service.name], service, ways_back), impact=impact) for service in paused])
 

@@ -6,35 +6,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.stack import stack_problems, stack_warnings
-from ..._base.core.table import Difference, Document, Json, differences, dig, merged
-from ..._cluster.nodes.model import node_name, takes_tasks
-from ..._networks.definitions.capacity import NetworkSpace, check_capacity, takes_addresses
+from ..._base.core.table import Difference, Json, differences, dig, merged
+from ..._cluster.nodes.model import takes_tasks
+from ..._networks.definitions.capacity import check_capacity
 from ..._networks.definitions.parallel import without_moving_options
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
 from ..jobs.entries import JobEntries
 from ..jobs.scheduled import with_schedules
 from ..local_data.auto_pins import AutoPins
-from ..local_data.data_steps import DataFacts, judge_first_starts, judge_steps
+from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
-from ..secrets.model import Named
-from ..secrets.use import IN_PROGRESS
-from ..spec.auto_pin import ONE_NODE
 from ..spec.labels import label_warnings
 from ..spec.model import SERVICE, forced_updates, is_job, with_forced
 from ..spec.node_size import check_sizes
-from ..spec.placement import meets
-from ..spec.ports import Port, ports_text
 from ..spec.references import fill_in_ids, with_names
-from ..spec.schedule import SCHEDULE_LABEL, has_running_run
-from ..spec.scheduling import Candidates, check_new_constraints, check_placement, depends_on_nodes, task_count
+from ..spec.schedule import has_running_run
+from ..spec.scheduling import Candidates, check_new_constraints, check_placement, task_count
 from ..spec.spec import (
     all_options,
     exact_spec,
@@ -47,9 +42,9 @@ from ..spec.spec import (
 from ..spec.suspended_ports import has_suspended_ports
 from ..spec.traefik import traefik_gap, unreachable_by_traefik
 from ..spec.windows import check_windows
-from .descriptions import describe_changes
-from .exclusive import Reach, Unlisted, check_teams, find_unlisted
-from .impact import TASK_OPTIONS, tasks_text, update_impact
+from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, update_impact
+from .exclusive import Unlisted, check_teams, find_unlisted
+from .model import RequestedServices, Services, updating
 from .old_objects import remove_old_objects
 from .port_change import update_call
 from .problems import (
@@ -69,104 +64,9 @@ STAGES = {"remove": 1, "create": 2, "update": 3}
 PORT_OPTIONS = ("publish", "endpoint_mode")
 
 
-@dataclass(frozen=True)
-class Services:
-    """The services of a swarm, the names of its networks, and the number of tasks that each service should run (by ID).
-
-    `parallel` maps the temporary network of a replacement to the network that it replaces. `spaces` has the addresses of each network.
-    `secrets` and `configs` have the ID and the name of the newest object of each name. These and the nodes are empty if no requested
-    service depends on them. `encrypted` has the names of the encrypted networks, and `ingress` that of the ingress network.
-    `tasks` has those of the services that an entry pins, and `stale` the number of tasks with old published ports, both by service ID.
-    `contents` has all objects of secrets and configs by their noun, and `broken` the names of the services that use a removed one.
-    `stuck` names the requested services whose update makes no progress, and `unverified` those whose release has not passed its checks.
-    """
-
-    items: tuple[Item, ...] = ()
-    networks: frozenset[str] = frozenset()
-    desired_tasks: Mapping[str, int] = field(default_factory=dict)
-    nodes: tuple[Item, ...] = ()
-    spaces: Mapping[str, NetworkSpace] = field(default_factory=dict)
-    secrets: Mapping[str, Named] = field(default_factory=dict)
-    configs: Mapping[str, Named] = field(default_factory=dict)
-    parallel: Mapping[str, str] = field(default_factory=dict)
-    encrypted: frozenset[str] = frozenset()
-    ingress: str = "ingress"
-    tasks: Mapping[str, Sequence[Document]] = field(default_factory=dict)
-    stale: Mapping[str, int] = field(default_factory=dict)
-    contents: Mapping[str, Sequence[Item]] = field(default_factory=dict)
-    broken: frozenset[str] = frozenset()
-    stuck: frozenset[str] = frozenset()
-    unverified: frozenset[str] = frozenset()
-    data: DataFacts = field(default_factory=DataFacts)
-
-    @property
-    def names(self) -> Mapping[str, Collection[str]]:
-        """The names of the objects that services can use, by kind."""
-        return {"network": self.networks, "secret": self.secrets, "config": self.configs}
-
-
-@dataclass(frozen=True)
-class RequestedServices:
-    """The services in the options of the module. `exclusive` removes other services that this collection created.
-
-    `exact` has the services whose entry defines all options. `recreate` has the services that can be removed and created again, and
-    `former` has them as this run has found them: if one is gone, it is created from there. `stacks` has the stack in an entry, by service.
-    `supersede` replaces an update that makes progress; otherwise the plan waits. `planned` has the names of networks, secrets and
-    configs that an earlier task creates, and `newest` the names of their newest objects, both only in check mode. `force` has the number of
-    forced updates that a service should have. `wait_timeout` is in seconds, None if the run does not wait. `planned_encryption` has
-    the networks whose encryption an earlier task sets, also only in check mode.
-    """
-
-    items: tuple[Item, ...]
-    exclusive: bool = False
-    exact: frozenset[str] = frozenset()
-    recreate: frozenset[str] = frozenset()
-    stacks: Mapping[str, str] = field(default_factory=dict)
-    supersede: bool = False
-    planned: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    newest: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
-    force: Mapping[str, int] = field(default_factory=dict)
-    only_possible: bool = False
-    wait_timeout: float | None = None
-    timeout_name: str = "wait_timeout"
-    logins: Logins = field(default_factory=Logins)
-    former: Mapping[str, Item] = field(default_factory=dict)
-    planned_encryption: Mapping[str, bool] = field(default_factory=dict)
-    pins: Mapping[str, str] = field(default_factory=dict)
-    reach: Reach = field(default_factory=Reach)
-    needs_contents: bool = False
-    """Whether the secrets and configs are needed although no service names one."""
-
-
-def lists_needed(requested: RequestedServices, items: Sequence[Item]) -> frozenset[str]:
-    """Return which other lists the plan needs, besides services, networks, secrets and configs: spaces, nodes."""
-    present = [item for item in requested.items if item.state == "present"]
-    current = {item.name: item.values for item in items}
-    addresses = any(takes_addresses(item.values) for item in (*items, *present))
-    options = [current.get(item.name, {}) for item in present]
-    options += [item.values for item in present]
-    # the node of a pinned service notes its removal
-    options += [item.values for item in items if item.values["pinned"]]
-    needs = {
-        "spaces": addresses,
-        "nodes": addresses or any(depends_on_nodes(values) or values.get("mounts") or values.get("pinned") for values in options),
-    }
-    return frozenset(name for name, needed in needs.items() if needed)
-
-
-def updating(item: Item) -> bool:
-    """Return whether an update of the service, or its rollback, is in progress.
-
-    So is the scheduled run of a job, which an update would stop.
-    """
-    return dig(item.document, ("UpdateStatus", "State")) in IN_PROGRESS or has_running_run(item.document)
-
-
 @dataclass
 class _Draft:
-    """The parts of the plan, while it is built. `changed` has the services that the plan creates or updates, `resent` those
-    that only get new registry credentials.
-    """
+    """The parts of the plan, while it is built. New registry credentials alone do not make a service `changed`."""
 
     after: dict[str, Item]
     problems: list[Problem] = field(default_factory=list)
@@ -177,7 +77,10 @@ class _Draft:
     creations: list[Step] = field(default_factory=list)
     changed: set[str] = field(default_factory=set)
     immutable: set[str] = field(default_factory=set)
-    resent: set[str] = field(default_factory=set)
+
+    def note(self, problems: Iterable[Problem], warnings: Iterable[str]) -> None:
+        self.problems += problems
+        self.warnings += warnings
 
 
 def plan_services(requested: RequestedServices, found: Services, assumed: bool = False) -> Plan[Services]:
@@ -203,9 +106,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     remaining = {item.name: item for item in found.items if item not in removed}
     draft = _Draft(remaining, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
     draft.problems += mistakes
-    team_problems, team_warnings = check_teams(requested.items, found.items, requested.reach)
-    draft.problems += [*unlisted.problems, *team_problems]
-    draft.warnings += [*unlisted.warnings, *team_warnings]
+    draft.note(unlisted.problems, unlisted.warnings)
+    draft.note(*check_teams(requested.items, found.items, requested.reach))
     draft.removals = [_remove(item, found) for item in removed]
     for item in requested.items:
         if item.state == "absent":
@@ -230,32 +132,29 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
 def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices, found: Services) -> None:
     """Add the problems and warnings about the services as they will be."""
     by_name = {item.name: item for item in found.items}
+    steps = [*draft.updates, *draft.creations]
     draft.problems += option_conflicts([item for item in present if item.name not in draft.immutable], draft.after, by_name)
     draft.problems += ports_of_several_services(draft.after, present)
     draft.warnings += names_of_several_services(draft.after, draft.changed)
     draft.warnings += unreachable_by_traefik(draft.after, draft.changed)
     draft.warnings += monitor_warnings(present, draft.after, draft.changed, requested.wait_timeout, requested.timeout_name)
     draft.warnings += stack_warnings(present, by_name, frozenset(draft.changed))
-    unchanged = [draft.after[item.name] for item in present if item.name not in draft.changed and item.name not in draft.resent]
-    draft.warnings += requested.logins.warnings(unchanged)
+    sent = {step.name for step in steps}
+    draft.warnings += requested.logins.warnings([draft.after[item.name] for item in present if item.name not in sent])
     for item in present:
         draft.warnings += label_warnings(item)
     entries = {item.name: item for item in present}
-    for step in (*draft.updates, *draft.creations):
+    for step in steps:
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)
         draft.warnings += start_first_warnings(entries[step.name], step)
         if step.impact.startswith("replaces") or step.restore:
             draft.warnings += filter(None, [traefik_gap(step.call.body)])
-    steps = [*draft.updates, *draft.creations]
     of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins)
     of_first_starts = judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups)
-    for data_report in (of_changes, of_first_starts):
-        draft.problems += data_report.problems
-        draft.warnings += data_report.warnings
+    draft.note(of_changes.problems, of_changes.warnings)
+    draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
-    problems, warnings = check_sizes(changed, by_name, draft.after, Candidates(found.nodes), requested.wait_timeout is not None)
-    draft.problems += problems
-    draft.warnings += warnings
+    draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), requested.wait_timeout is not None))
     if requested.wait_timeout is not None and not requested.only_possible:
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
@@ -276,13 +175,9 @@ def _check_capacity(draft: _Draft, present: Sequence[Item], found: Services, pla
     active = [node for node in found.nodes if takes_tasks(node)]
     tasks = {item.name: _concurrent_tasks(item, candidates, found) for item in draft.after.values()}
     encrypted = {name for name in (*found.encrypted, *planned) if planned.get(name, True)}
-    for problems, warnings in (
-        check_windows(present, draft.after, candidates, encrypted, found.ingress),
-        check_placement(present, frozenset(draft.changed), draft.after, found.nodes),
-        check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed),
-    ):
-        draft.problems += problems
-        draft.warnings += warnings
+    draft.note(*check_windows(present, draft.after, candidates, encrypted, found.ingress))
+    draft.note(*check_placement(present, frozenset(draft.changed), draft.after, found.nodes))
+    draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed))
 
 
 def _concurrent_tasks(item: Item, candidates: Candidates, found: Services) -> int:
@@ -357,7 +252,6 @@ def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices
     description = f"update service {current.name}: new credentials of {registry}"
     call = NewCredentials(step.call.method, step.call.path, step.call.query, step.call.body)
     draft.updates.append(replace(step, description=description, call=call, impact=step.impact if is_job(current.document) else ""))
-    draft.resent.add(current.name)
 
 
 def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: RequestedServices, found: Services) -> None:
@@ -365,25 +259,18 @@ def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: Reques
     old, current = current.document["Spec"], without_old_platforms(item, current)
     exact = item.name in requested.exact
     spec = exact_spec(item, current) if exact else updated_spec(item, current, differences(SERVICE, item.values, current.values))
-    creation = _recreate(item, requested.logins.labeled(spec), old, found)
+    creation = _create(item, requested.logins.labeled(spec), found)
+    mode = service_from_spec(item.name, spec).values["mode"]
+    description = f"create service {item.name} again in mode {mode}, and keep its other options"
     draft.changed.add(item.name)
-    draft.creations.append(creation)
+    draft.creations.append(replace(creation, description=description, restore=replace(creation.call, body=old)))
     names = {identity: name for named in (found.secrets, found.configs) for name, (identity, _object) in named.items()}
     draft.after[item.name] = service_from_spec(item.name, with_names({"Spec": creation.call.body}, names)["Spec"])
 
 
 def _create(item: Item, spec: Json, found: Services) -> Step:
     call = Call("POST", "/services/create", body=fill_in_ids(spec, found.secrets, found.configs))
-    return Step("create", f"service {item.name}", f"create {describe(item, found.nodes)}", call, stage=STAGES["create"], name=item.name)
-
-
-def _recreate(item: Item, spec: Json, old: Json, found: Services) -> Step:
-    """Create a removed service again, with its old values for all options that are not set. `old` is its old spec."""
-    mode = service_from_spec(item.name, spec).values["mode"]
-    description = f"create service {item.name} again in mode {mode}, and keep its other options"
-    call = Call("POST", "/services/create", body=fill_in_ids(spec, found.secrets, found.configs))
-    restore = replace(call, body=old)
-    return Step("create", f"service {item.name}", description, call, stage=STAGES["create"], name=item.name, restore=restore)
+    return _step("create", item, f"create {describe(item, found.nodes)}", call)
 
 
 def _wait(current: Item) -> Step:
@@ -408,44 +295,14 @@ def _update(
     if IS_STOPPED in current.document:
         texts.append("start it after an interrupted change")
     description = f"update service {item.name}: {', '.join(texts)}" if texts else f"force an update of service {item.name}"
-    return Step("update", f"service {item.name}", description, call, impact, stage=STAGES["update"], name=item.name)
+    return _step("update", item, description, call, impact)
 
 
 def _remove(item: Item, found: Services) -> Step:
     tasks = found.desired_tasks.get(item.id, 0)
-    return Step(
-        "remove",
-        f"service {item.name}",
-        f"remove service {item.name}",
-        Call("DELETE", f"/services/{item.id}"),
-        f"stops {tasks_text(tasks)}" if tasks else "",
-        stage=STAGES["remove"],
-        name=item.name,
-    )
+    impact = f"stops {tasks_text(tasks)}" if tasks else ""
+    return _step("remove", item, f"remove service {item.name}", Call("DELETE", f"/services/{item.id}"), impact)
 
 
-def describe(item: Item, nodes: Sequence[Item] = ()) -> str:
-    """Describe a service in a few words: "service web: nginx:1.27, 3 replicas, networks front, ports 8080->80/tcp (ingress)"."""
-    values = item.values
-    replicas = values.get("replicas", 1)
-    completions = values.get("total_completions", values.get("max_concurrent", 1))
-    counts = {
-        "global": "one task per node",
-        "global-job": "one job task per node",
-        "replicated-job": f"job with {completions} completion" + ("" if completions == 1 else "s"),
-    }
-    if SCHEDULE_LABEL in (values.get("labels") or {}):
-        counts["replicated-job"] = f"job with the schedule {values['labels'][SCHEDULE_LABEL]}"
-        counts["replicated-job"] += " (paused)" if values.get("max_concurrent") == 0 else ""
-    parts = [str(values["image"])] if values.get("image") else []
-    parts.append(counts.get(values.get("mode", ""), f"{replicas} replica" + ("" if replicas == 1 else "s")))
-    if values.get("networks"):
-        parts.append("networks " + " ".join(entry["name"] for entry in values["networks"]))
-    ports: tuple[Port, ...] = values.get("publish") or ()
-    if ports:
-        parts.append(f"ports {ports_text(ports)}")
-    if values.get("pinned"):
-        pins = [constraint for constraint in values.get("placement.constraints", ()) if constraint.startswith(ONE_NODE)]
-        names = [node_name(node) for node in nodes if pins and meets(pins[0], node)]
-        parts.append(f"pinned to {names[0] if names else 'one node'}")
-    return f"service {item.name}: {', '.join(parts)}"
+def _step(action: str, item: Item, description: str, call: Call, impact: str = "") -> Step:
+    return Step(action, f"service {item.name}", description, call, impact, stage=STAGES[action], name=item.name)

@@ -19,7 +19,7 @@ from ..spec.model import JOBS, MONITOR, PREDEFINED, SECOND
 from ..spec.names import Aliases, shared_names
 from ..spec.ports import ranges, with_chosen
 from ..spec.references import config_names, secret_names
-from .impact import tasks_text
+from .descriptions import tasks_text
 
 SHOWN_NAMES = 10
 

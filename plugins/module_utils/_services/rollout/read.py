@@ -33,11 +33,10 @@ from ..spec.schedule import between_runs, has_running_run
 from ..spec.scheduling import Candidates
 from ..spec.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
 from .convergence import progress, tasks_by_service
-from .health import is_overdue
-from .plan import RequestedServices, Services, lists_needed, updating
+from .model import RequestedServices, Services, lists_needed, updating
 from .port_change import has_old_ports, skipped_tasks
 from .service_progress import Progress
-from .stuck import is_stuck
+from .stuck import is_overdue, is_stuck
 
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
@@ -60,13 +59,15 @@ def tasks_held(engine: Engine, services: Sequence[str]) -> int:
 class ServiceList:
     """The services of the swarm at one point in time: their documents, the names of their networks, and their tasks and nodes if needed."""
 
-    def __init__(self, engine: Engine) -> None:
+    def __init__(self, engine: Engine, has_swarm: bool = True) -> None:
         self._engine = engine
-        self._tasks: Sequence[Document] = ()
         self._read: dict[str, list[Document]] = {}
-        services = engine.get("/services", {"status": "true"}) or ()
-        self.documents: Sequence[Document] = [without_stops(between_runs(service)) for service in services]
-        self._usable = [network for network in engine.get("/networks") or () if network.get("Scope") == "swarm"]
+        services = engine.get("/services", {"status": "true"}) if has_swarm else ()
+        networks = engine.get("/networks") if has_swarm else ()
+        self.documents: Sequence[Document] = [without_stops(between_runs(service)) for service in services or ()]
+        self.by_id = {str(document["ID"]): document for document in self.documents}
+        self.by_name = {str(document["Spec"]["Name"]): document for document in self.documents}
+        self._usable = [network for network in networks or () if network.get("Scope") == "swarm"]
         self.network_names = network_names(engine, self._usable, self.documents)
         self.mesh = next((str(network["Id"]) for network in self._usable if network.get("Ingress")), None)
         self._parallel = temporary_networks(Networks(tuple(map(read_network, self._usable))))
@@ -93,9 +94,7 @@ class ServiceList:
         desired = {str(document["ID"]): int((document.get("ServiceStatus") or {}).get("DesiredTasks") or 0) for document in self.documents}
         pinned = {item.name for item in entries if item.values.get("pinned")}
         needed = lists_needed(requested, items) if requested else frozenset()
-        pinned_ids = []
-        if requested:
-            pinned_ids = [item.id for item in items if item.name in pinned or item.values["pinned"]]
+        pinned_ids = [item.id for item in items if item.name in pinned or item.values["pinned"]]
         encrypted = frozenset(str(network["Name"]) for network in self._usable if ENCRYPTED_OPTION in (network.get("Options") or {}))
         return Services(
             items,
@@ -110,16 +109,14 @@ class ServiceList:
             parallel=self._parallel,
             encrypted=encrypted,
             ingress=self.network_names.get(self.mesh or "", "ingress"),
-            tasks=self.tasks(pinned_ids),
+            tasks=self.tasks(pinned_ids) if requested else {},
         )
 
     def tasks(self, services: Collection[str]) -> dict[str, list[Document]]:
         """Return the tasks of these services, by the ID of the service. Reads those of each service once."""
         missing = sorted(set(services) - set(self._read))
-        if missing:
-            by_service = tasks_by_service(self._tasks_of(missing))
-            self._read.update({identity: [] for identity in missing})
-            self._read.update(by_service)
+        by_service = tasks_by_service(list_tasks(self._engine, "service", missing))
+        self._read.update({identity: by_service.get(identity, []) for identity in missing})
         return {identity: self._read[identity] for identity in services}
 
     def stale(self, names: Collection[str], announced: dict[str, Sequence[str] | None]) -> dict[str, int]:
@@ -171,16 +168,6 @@ class ServiceList:
         return {node_name(node): show_node(node)["address"] for node in self._nodes if ready(node)}
 
     @cached_property
-    def by_id(self) -> Mapping[str, Document]:
-        """The documents of the services, by ID."""
-        return {str(document["ID"]): document for document in self.documents}
-
-    @cached_property
-    def by_name(self) -> Mapping[str, Document]:
-        """The documents of the services, by name."""
-        return {str(document["Spec"]["Name"]): document for document in self.documents}
-
-    @cached_property
     def _nodes(self) -> Nodes:
         return list_nodes(self._engine)
 
@@ -230,28 +217,21 @@ class ServiceList:
         if again:
             self._read.clear()
         by_service = self.tasks([str(document["ID"]) for document in requested])
-        self._tasks = [task for tasks in by_service.values() for task in tasks]
         node_names = {node.id: node_name(node) for node in self._nodes}
         paused_nodes = frozenset(node.id for node in self._nodes if paused(node))
-        found = [
-            progress(
-                document, by_service.get(str(document["ID"]), []), node_names, self.mesh, clock, self.eligible_nodes(document), paused_nodes
-            )
-            for document in requested
-        ]
-        if not only_possible:
-            return found
-        return [self._possible(service, document) for service, document in zip(found, requested)]
+        found = []
+        for document in requested:
+            nodes = self.eligible_nodes(document)
+            service = progress(document, by_service[document["ID"]], node_names, self.mesh, clock, nodes, paused_nodes)
+            found.append(self._possible(service, document) if only_possible else service)
+        return found
 
     def still_starting(self, names: Collection[str], monitored: bool) -> bool:
         """Return whether a task of these services was starting or `monitored` at the last `progress`, and none has changed since."""
         ids = {str(document["ID"]) for document in self.documents if document["Spec"]["Name"] in names}
-        before = {task["ID"]: task for task in self._tasks if task.get("ServiceID") in ids}
+        before = {task["ID"]: task for identity in ids for task in self._read.get(identity, ())}
         starting = any(task["DesiredState"] == "running" and task["Status"]["State"] in SLOW_STATES for task in before.values())
-        return (starting or monitored) and before == {task["ID"]: task for task in self._tasks_of(sorted(ids))}
-
-    def _tasks_of(self, services: list[str]) -> Sequence[Document]:
-        return list_tasks(self._engine, "service", services)
+        return (starting or monitored) and before == {task["ID"]: task for task in list_tasks(self._engine, "service", sorted(ids))}
 
     def _possible(self, found: Progress, document: Document) -> Progress:
         """Return the progress without the tasks that no active node can run now, because of constraints, host-mode ports or a maximum."""

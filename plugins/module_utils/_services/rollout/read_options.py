@@ -10,12 +10,17 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..._base.core.errors import InvalidOption
-from ..._base.core.item import Item
+from ..._base.core.item import Item, parse_items
 from ..._base.core.table import argument_spec
 from ..._base.engine import client
-from ..registries.registry import registry_options
+from ..registries.logins import Logins
+from ..registries.registry import credentials, registry_options
+from ..spec.check import check_service
+from ..spec.image_names import host
 from ..spec.model import SERVICE
-from .on_failure import POLICIES
+from .exclusive import Reach
+from .model import RequestedServices
+from .on_failure import POLICIES, with_on_failure
 
 
 def failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]) -> dict[str, int | None]:
@@ -26,12 +31,33 @@ def failure_timeouts(items: Sequence[Item], entries: Sequence[Mapping[str, Any]]
     return {entry["name"]: entry["failure_timeout"] for entry in entries}
 
 
-def planned_objects(option: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the option `planned` for the planner."""
-    kinds = [kind for kind in ("networks", "secrets", "configs") if kind in option]
-    newest = {kind: {str(name): str(found) for name, found in (option.get(f"newest_{kind}") or {}).items()} for kind in kinds}
-    encryption = {str(name): bool(value) for name, value in (option.get("_encrypted") or {}).items()}
-    return {"planned": {kind: frozenset(option[kind] or ()) for kind in kinds}, "newest": newest, "planned_encryption": encryption}
+def requested_services(params: Mapping[str, Any], entries: Sequence[Mapping[str, Any]], check_mode: bool) -> RequestedServices:
+    """Parse the options for the planner. Raises InvalidOption."""
+    policies = {entry["name"]: entry["on_failure"] for entry in entries}
+    items = tuple(with_on_failure(item, policies[item.name]) for item in parse_items(SERVICE, entries, "services"))
+    for item in items:
+        check_service(item)
+    headers = credentials(params["registries"])
+    planned = params["planned"] if check_mode else {}
+    kinds = [kind for kind in ("networks", "secrets", "configs") if kind in planned]
+    return RequestedServices(
+        items,
+        params["exclusive"],
+        reach=Reach(params["exclusive_team"], params["_declared"]),
+        exact=frozenset(entry["name"] for entry in entries if entry["exact"]),
+        recreate=frozenset(entry["name"] for entry in entries if entry["recreate"]),
+        stacks={entry["name"]: entry["stack"] for entry in entries if entry["stack"]},
+        supersede=params["supersede_updates"],
+        pins=params["_pins"],
+        only_possible=params["only_possible"],
+        wait_timeout=float(params["wait_timeout"]) if params["wait"] else None,
+        timeout_name=params["_timeout_name"],
+        logins=Logins(headers, {host(registry["server"]) for registry in params["registries"] if registry["resend"]}),
+        planned={kind: frozenset(planned[kind] or ()) for kind in kinds},
+        newest={kind: {str(name): str(found) for name, found in (planned.get(f"newest_{kind}") or {}).items()} for kind in kinds},
+        planned_encryption=planned.get("_encrypted") or {},
+        needs_contents=any(entry["_earlier_release"] for entry in entries),
+    )
 
 
 def options() -> dict[str, Any]:

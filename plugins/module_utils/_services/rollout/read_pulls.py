@@ -39,7 +39,7 @@ from ..registries.pulls import (
 from ..registries.read_machines import read_machines
 from ..spec.image_names import familiar, image_of, registry_of, repository
 from ..spec.tasks import is_running, same_template
-from .plan import Services
+from .model import Services
 from .read import ServiceList
 
 ANSWER_SECONDS = 5.0

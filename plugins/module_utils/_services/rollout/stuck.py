@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether an update in progress is stuck. Docker has no timeout for a task that never starts, so such an update never ends."""
+"""Whether an update or a start is stuck. Docker has no timeout for a task that never starts, so it waits without end and error."""
 
 from __future__ import annotations
 
@@ -10,9 +10,10 @@ from collections.abc import Sequence
 
 from ..._base.core.table import Document, dig
 from ..._cluster.membership.model import instant
-from ..spec.model import DEFAULT_UPDATE
+from ..spec.local_data import written_data
+from ..spec.model import DEFAULT_UPDATE, SECOND, is_job
 from ..spec.tasks import created, is_running, of_template
-from .convergence import SECOND
+from .convergence import is_starting
 
 START_SECONDS = 20
 """How long the next task can take to start, in addition to the pauses of the update."""
@@ -43,3 +44,22 @@ def is_stuck(service: Document, tasks: Sequence[Document], clock: float | None) 
 
 def _has_no_node(task: Document) -> bool:
     return task["DesiredState"] == "running" and task["Status"]["State"] == "pending" and bool(task["Status"].get("Err"))
+
+
+def is_overdue(service: Document, tasks: Sequence[Document], clock: float | None, wait_timeout: float) -> bool:
+    """Return whether a service gets new tasks, because none has become healthy in the time that a run waits.
+
+    A program can try something only at its start, such as the order of a certificate. One with data can be in a long recovery.
+    """
+    if clock is None or is_job(service) or written_data(service["Spec"]):
+        return False
+    newest = of_template(service, tasks)
+    starts = [instant(str(task.get("UpdatedAt") or "")) or created(task) for task in newest if is_starting(task)]
+    if not starts or any(map(is_running, newest)):
+        return False
+    return 0 < wait_timeout <= clock - max(starts)
+
+
+def overdue_warning(name: str, wait_timeout: float) -> str:
+    """Return why the plan updates a service that has not changed."""
+    return f"service {name}: no task has passed its health check in {wait_timeout:g} s, so this run replaces the tasks."

@@ -13,7 +13,8 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.convert im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.one_manager import needed_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import HOSTS, KIND, SELECTION, limited, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.on_each_host import requested_plans
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks, waits_last
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import load_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import waits_last
 from fakes.site import report, run_of
 
 WEB = {"name": "web", "image": "web:1", "networks": ["front", "new"], "secrets": ["key"]}

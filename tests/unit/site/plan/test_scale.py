@@ -22,7 +22,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.settings.plan import plan_host
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import NETWORK, Networks, RequestedNetworks
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.plan import plan_networks
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import RequestedServices, Services, plan_services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.model import RequestedServices, Services
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.combined import SitePlan, plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.review.table import render
