@@ -18,6 +18,7 @@ from ...module_utils._base.core.errors import sentence
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.rollout.on_failure import ROLLBACK_ALL
 from ...module_utils._services.rollout.release import Release
+from .._compose.options import DEPLOY_OPTIONS
 from .._runtime.results import merge_results
 
 RunServices = Callable[[Json], Mapping[str, Any]]
@@ -46,7 +47,7 @@ def end_restart_or_rollback(result: Json, entries: Sequence[Mapping[str, Any]]) 
     changed = {*release.updated, *release.scheduled}.difference(release.returned)
     if entries and all(entry.get("_earlier_release") for entry in entries):
         done = "These services have the earlier release now: {}.\nTo undo the rollback, deploy the newer release again."
-    elif entries and all(entry.get("force") and set(entry) <= {"name", "stack", "force"} for entry in entries):
+    elif entries and all(entry.get("force") and set(entry) <= {"name", "stack", "force", *DEPLOY_OPTIONS} for entry in entries):
         done = "These services were restarted, with the same release as before: {}."
         changed -= set(release.failed)
     else:

@@ -278,3 +278,11 @@ def test_the_plan_says_where_a_port_in_host_mode_stops_answering(swarm, run_modu
     swarm.deploy(old | shape)
     swarm.deploy(HOST | {"image": "web:2"}, check=True)
     assert all(text in warning for text, warning in zip(texts, run_module.warnings, strict=True))
+
+
+def test_a_cutover_keeps_the_way_back_to_a_secret_label(swarm, run_module):
+    swarm.deploy(VIP | {"labels": {"basicauth": "old"}})
+    swarm.deploy(DNSRR | {"labels": {"basicauth": "new"}})
+    result = run_module("services", swarm.engine, {"services": [{"name": "web", "_earlier_release": True}], "allow_interruption": True})
+    assert not result["failed"], result["msg"]
+    assert swarm.web["Spec"]["Labels"]["basicauth"] == "old"

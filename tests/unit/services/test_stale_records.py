@@ -144,3 +144,46 @@ def test_a_check_that_passes_between_failures_has_not_passed(shop, is_canceled, 
     shop.options = {"wait_timeout": 20}
     assert shop.deploy("2")["failed"] == (served == "1")
     assert shop.running() == {"web": served}
+
+
+def cancel_with_environment(shop, environment):
+    """Cancel a bad release that changes the environment, and remove the old tasks, as five failed ones do."""
+    shop.web["environment"] = {"PASSWORD": "planted"}
+    shop.deploy("2")
+    shop.web["environment"] = environment
+    shop.cancel("bad")
+    shop.settle()
+    tasks = shop.engine.managed().tasks
+    tasks[:] = [task for task in tasks if task["Spec"]["ContainerSpec"]["Image"] == "web:bad"]
+
+
+def assert_has_returned(shop):
+    assert shop.running() == {"web": "2"}
+    assert shop.document()["Spec"]["TaskTemplate"]["ContainerSpec"]["Env"] == ["PASSWORD=planted"]
+
+
+def test_a_release_that_only_added_a_variable_returns_without_the_earlier_spec(shop):
+    cancel_with_environment(shop, {"PASSWORD": "planted", "NEW": "1"})
+    shop.scale_by_hand(2)
+    assert shop.deploy("bad")["failed"]
+    assert_has_returned(shop)
+
+
+@pytest.mark.parametrize("progress", [None, {}])
+def test_a_fix_that_fails_returns_to_the_spec_that_its_update_has_removed_from_docker(shop, progress):
+    cancel_with_environment(shop, {"PASSWORD": "wrong"})
+    entry = {"name": "shop_web", "stack": "shop", "image": "web:bad2", "on_failure": "rollback", "check_image": False}
+    result = shop.run_module("services", shop.engine, {"services": [entry], "wait_timeout": 5, "_progress": progress})
+    assert result["failed"]
+    assert "planted" not in str(result)
+    assert_has_returned(shop)
+
+
+def test_the_next_run_ends_a_record_that_was_replaced_and_not_removed(shop):
+    shop.cancel("2")
+    configs = shop.engine.managed().configs
+    unverified = dict(configs)
+    shop.deploy("2")
+    configs.update(unverified)
+    assert not shop.deploy("2")["failed"]
+    assert shop.configs() == ()

@@ -57,8 +57,18 @@ def test_a_new_external_content_is_a_deploy_of_its_own(app, kind):
     succeeded(app.run_module("services", app.engine, {"services": [neighbor], **OPTIONS}))
     set_content("bad", ["app_web"])
     assert app.deploy()["changed"]
-    assert "service neighbor: it keeps the newer content of" in succeeded(app.rollback())["warnings"][-1]
-    assert app.container("web") == good
+    for _call in range(2):
+        assert f"service neighbor: it keeps the newer content of {kind[:-1]} settings" in succeeded(app.rollback())["warnings"][-1]
+        assert app.container("web") == good
+    # the advice of the warning
+    set_content("good", ["app_web"])
+    succeeded(app.deploy())
+    outside = docker_cli.service_inspect(app.engine, "neighbor")["Spec"]["TaskTemplate"]["ContainerSpec"]
+    noun = kind[:-1].capitalize()
+    creations = [call.body for call in app.engine.done if call.path == f"/{kind}/create"]
+    contents = {spec["Name"]: base64.b64decode(spec["Data"]) for spec in creations}
+    for container in (outside, app.container("web")):
+        assert contents[container[f"{noun}s"][0][f"{noun}Name"]] == b"good"
     set_content("rotated without a deploy", [])
     assert "service app_web: it has changed since the last deploy" in refusal(app, app.rollback)
 
@@ -282,7 +292,7 @@ def test_no_state_of_a_record_has_a_secret(app):
     succeeded(app.rollback())
     assert app.service("web")["Spec"] == first
     stored = b"".join(base64.b64decode(call.body["Data"]) for call in app.engine.done if call.path == "/configs/create")
-    assert b'"Env": "(hidden)"' in stored
+    assert b'"Env": ["A"]' in stored
     assert b"planted" not in stored
 
 
@@ -310,3 +320,14 @@ def test_the_record_ends_with_its_stack(app):
     app.entry["state"] = "absent"
     succeeded(app.deploy())
     assert app.engine.get("/configs") == []
+
+
+def test_a_record_without_the_names_of_the_variables_still_returns(app):
+    """Version 1.7.0-beta1 wrote these."""
+    app.services["web"]["environment"] = {"A": "${APP_IMAGE}"}
+    deploy_twice(app)
+    (config,) = app.engine.managed().configs.values()
+    config["Spec"]["Data"] = base64.b64encode(app.records().replace('["A"]', '"(hidden)"').encode()).decode()
+    assert '"Env": "(hidden)"' in app.records()
+    succeeded(app.rollback())
+    assert app.container("web")["Env"] == ["A=app:1"]

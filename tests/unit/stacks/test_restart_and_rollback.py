@@ -389,3 +389,10 @@ def test_a_failed_rollback_advises_the_newer_release():
         "These services have the earlier release now: app_db, app_web.",
         "To undo the rollback, deploy the newer release again.",
     ]
+
+
+@pytest.mark.parametrize("options", [{}, {"failure_timeout": 100, "check_image": False}])
+def test_a_failed_restart_advises_no_earlier_release(options):
+    failure = {"msg": "The update failed", "_release": {"updated": ["api", "web"], "failed": ["web"]}}
+    result = end_restart_or_rollback(failure, [{"name": name, "force": True, **options} for name in ("api", "web")])
+    assert result["msg"].splitlines()[1:] == ["These services were restarted, with the same release as before: api."]

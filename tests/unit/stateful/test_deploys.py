@@ -19,9 +19,9 @@ from fakes.week import run_on_running
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, precondition, rule
 
-AFTER_THE_UPDATE = st.just(Interruption(write=2))
-"""A run spends most of its time there."""
-INTERRUPTIONS = interruptions(writes=5)
+AFTER_THE_UPDATE = st.just(Interruption(write=3))
+"""Two writes replace the record, and the third is the update. A run spends most of its time after it."""
+INTERRUPTIONS = interruptions(writes=7)
 KINDS = st.sampled_from(["good", "bad"])
 REPLICAS = st.integers(1, 3)
 RECORD = "meshwork.swarm.release."

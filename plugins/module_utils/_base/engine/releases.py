@@ -54,20 +54,15 @@ class ReleaseConfigs:
             self.by_subject.setdefault(subject, []).append(config)
 
     def content(self, subject: str) -> Json:
-        """Return a record, or {}. A part without a `time` is new in this config. Raises SwarmError."""
-        if subject not in self.by_subject:
-            return {}
-        config = self.by_subject[subject][-1]
-        name = config["Spec"]["Name"]
-        try:
-            text = base64.b64decode(config["Spec"]["Data"]).decode()
-            content = read_json("release", text, f"config {name}")
-        except ValueError:
-            fix = f"Remove it with `docker config rm {name}`"
-            raise SwarmError(f"config {name}: it is not the record of a release. {fix}.") from None
-        for part in (content, *content.get("unverified", {}).values()):
-            part["time"] = part.get("time") or config.get("CreatedAt", "")
-        return content
+        """Return a record, or {}. Raises SwarmError."""
+        record: Json = {}
+        for config in self.by_subject.get(subject, ()):
+            replaced = record.get("unverified")
+            record = _content(config)
+            # A run has ended between the two calls of `store`. Only the second one ends the unverified state.
+            if replaced:
+                record["unverified"] = {**replaced, **record.get("unverified", {})}
+        return record
 
     def store(self, subject: str, content: Document) -> None:
         """Replace a record, or remove an empty one. The content of a config cannot change."""
@@ -103,7 +98,7 @@ class ReleaseConfigs:
     def end_unverified(self, names: Collection[str]) -> None:
         """Record that the releases of these services need no further check."""
         for subject, configs in list(self.by_subject.items()):
-            labeled = configs[-1]["Spec"]["Labels"].get(UNVERIFIED_LABEL, "").split()
+            labeled = [name for config in configs for name in config["Spec"]["Labels"].get(UNVERIFIED_LABEL, "").split()]
             if set(names).isdisjoint(labeled):
                 continue
             content = self.content(subject)
@@ -136,6 +131,20 @@ def note_broken(engine: Engine, names: Collection[str], broken: Collection[str])
         if before != release.get("before"):
             release.update(before=before, service_id=service["ID"])
             configs.store(subject_of(service), content)
+
+
+def _content(config: Document) -> Json:
+    """Parse a config. A part without a `time` is new in it."""
+    name = config["Spec"]["Name"]
+    try:
+        text = base64.b64decode(config["Spec"]["Data"]).decode()
+        content = read_json("release", text, f"config {name}")
+    except ValueError:
+        fix = f"Remove it with `docker config rm {name}`"
+        raise SwarmError(f"config {name}: it is not the record of a release. {fix}.") from None
+    for part in (content, *content.get("unverified", {}).values()):
+        part["time"] = part.get("time") or config.get("CreatedAt", "")
+    return content
 
 
 def _number(config: Document) -> int:

@@ -87,6 +87,7 @@ class ServicesWork(ManagerWork[Services]):
         self.forced = frozenset(entry["name"] for entry in entries if entry["force"] and not continued)
         self._looks_for_overdue = self.waits and not continued
         self._overdue: list[str] = []
+        self._must_stay = False
         self._announced: dict[str, Sequence[str] | None] = {}
         self._specs: dict[str, Document] = {}
         self._broken: frozenset[str] = frozenset()
@@ -144,6 +145,7 @@ class ServicesWork(ManagerWork[Services]):
             self.forced = frozenset()
         services = replace(services, data=self._data.read(self.listed, present))
         self._verification.read(records)
+        self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)
         services = replace(services, stuck=stuck, unverified=self._verification.recorded)
         return services if self.watch and self.watch.applied else replace(services, stale=self.listed.stale(defined, self._announced))
@@ -345,7 +347,8 @@ class ServicesWork(ManagerWork[Services]):
         return self.listed.still_starting({service.name for service in self.waiting.found if not service.done}, bool(monitored))
 
     def progress_lines(self) -> Mapping[str, str]:
-        return self.waiting.lines(self.watch or Watch())
+        watch = self.watch or Watch()
+        return watch.lines if self._must_stay else self.waiting.lines(watch)
 
     def rollback(self, found: Services) -> tuple[Sequence[Step], Sequence[str]]:
         policies = self._cutovers.policies(self.on_failure)

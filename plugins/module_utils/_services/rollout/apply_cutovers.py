@@ -21,6 +21,7 @@ from ..endpoints.port_order import PortRelease
 from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.model import check_labels, collect_checks
 from ..spec.model import is_job
+from .fingerprints import patch_to, private_fields
 from .model import Services
 from .on_failure import RUNS
 from .read import ServiceList
@@ -90,15 +91,15 @@ class Cutovers:
         """Remove the stopped specs, after the wait has passed."""
         for name in self._applied.keys() & listed.by_name.keys():
             service = listed.by_name[name]
-            if WAS_STOPPED in service and _private_values(service["Spec"]) == _private_values(service["PreviousSpec"]):
+            if WAS_STOPPED in service and not _is_needed(service["PreviousSpec"], service["Spec"]):
                 forget_stop(self._engine, service["ID"])
             del self._applied[name]
 
 
-def _private_values(spec: Document) -> object:
-    """Return the parts of a spec whose earlier values the playbook rollback can find only in the previous spec."""
-    template = spec["TaskTemplate"]
-    return {**template["ContainerSpec"], "Image": ""}, template.get("LogDriver")
+def _is_needed(previous: Document, spec: Document) -> bool:
+    """Return whether the playbook rollback needs the previous spec: for its private values, or to keep its secrets and configs."""
+    patch = patch_to(previous, spec, spec)
+    return bool(private_fields(patch)) or any(dig(patch, ("TaskTemplate", "ContainerSpec", kind)) for kind in ("Secrets", "Configs"))
 
 
 def _updates(steps: Sequence[Step], action: str, listed: ServiceList) -> dict[str, Update]:

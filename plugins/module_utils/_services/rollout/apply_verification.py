@@ -22,7 +22,7 @@ from ..registries.logins import NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.model import is_job
 from ..spec.tasks import is_global
-from .fingerprints import Earlier, patch_to
+from .fingerprints import Earlier, patch_to, private_fields
 from .on_failure import ROLLBACK_ALL, ROLLBACKS
 from .read import ServiceList
 from .read_history import Records
@@ -68,6 +68,8 @@ class Verification:
         self._stale: dict[str, str] = {}
         """Why that of a service does not count."""
         self._services: Mapping[str, Document] = {}
+        self._seen: dict[str, list[Document]] = {}
+        """The last working specs, only in memory. A second update, and then five failed tasks, remove them from Docker."""
 
     def read(self, swarm: Records) -> None:
         """Compare the unverified releases of earlier runs with their services."""
@@ -96,7 +98,15 @@ class Verification:
     def _last_working(self, name: str) -> Document | None:
         if name not in self.records:
             return None
-        return self._swarm.of_service(name).restored(name, self.records[name].earlier)
+        spec = self._swarm.of_service(name).restored(name, self.records[name].earlier, self._seen.get(name, ()))
+        if spec:
+            self._seen[name] = [spec]
+        return spec
+
+    def needs_memory(self) -> bool:
+        """Return whether a rollback needs private values that Docker can lose before the next run of the module."""
+        private = [name for name, release in self.records.items() if release.earlier and private_fields(release.earlier.patch)]
+        return any(self.ways_back([name for name in private if self._policies.get(name) in ROLLBACKS]).values())
 
     @property
     def recorded(self) -> frozenset[str]:

@@ -14,18 +14,18 @@ from urllib.parse import unquote
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Plan, Problem, Step
-from ..._base.core.private import HIDDEN
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, differences, read
 from ..local_data.database_mounts import Files
-from ..secrets.model import CONFIG, SECRET, Named, names_by_id
+from ..secrets.model import CONFIG, SECRET, Named, logical_name, names_by_id
 from ..secrets.use import references
 from ..spec.auto_pin import without_auto_pin
 from ..spec.completion import is_periodic
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from ..spec.schedule import schedule_of
-from .fingerprints import changed_options, differing, places, release_options
+from .descriptions import SUPERSEDED
+from .fingerprints import changed_options, differing, places, private_fields, release_options
 from .history import History
 from .model import Services, updating
 from .problems import ports_of_several_services
@@ -42,6 +42,7 @@ class Rollback:
         self.values: dict[str, Json] = {}
         self._problems: list[Problem] = []
         self._warnings: list[str] = []
+        self._named: list[str] = []
 
     def entry(self, item: Item) -> Item:
         """Return the requested item of a service. Its labels say to which stack it belongs."""
@@ -57,18 +58,21 @@ class Rollback:
         return replace(plan, steps=tuple(map(self._worded, plan.steps)), warnings=(*plan.warnings, *self._warnings, *self._other_users()))
 
     def _other_users(self) -> Iterator[str]:
-        """Yield a warning for each service that keeps the content of a secret or config from which others return."""
+        """Yield a warning for each service that keeps the newest content of a secret or config, while named ones have an earlier one."""
         for family in (SECRET, CONFIG):
-            left: set[str] = set()
-            for name, values in self.values.items():
-                earlier = {file["target"]: file["source"] for file in values.get(family.plural, ())}
-                files = self._items[name].values[family.plural]
-                left |= {file["source"] for file in files if earlier.get(file["target"]) not in (None, file["source"])}
-            for item in self._items.values():
-                shared = ", ".join(sorted(left.intersection(file["source"] for file in item.values[family.plural])))
-                if shared and item.name not in self.values and not is_job(item.document):
-                    fix = "To return it for all its users, put the earlier content into the inventory, and deploy"
-                    yield f"service {item.name}: it keeps the newer content of {family.noun} {shared}. {fix}."
+            objects = self._found.contents.get(family.noun, ())
+            sources = {name: {file["source"] for file in self._after(name).values[family.plural]} for name in self._items}
+            earlier = {source for name in self._named for source in sources[name] if source.endswith(SUPERSEDED)}
+            returned = {logical_name(content) for content in objects if content.name + SUPERSEDED in earlier}
+            for name, item in self._items.items():
+                shared = ", ".join(sorted(returned & sources[name]))
+                if shared and (schedule_of(item.document) or not is_job(item.document)):
+                    fix = "To return it, put the earlier content into the inventory, with a new `version` if it has one, and run site"
+                    yield f"service {name}: it keeps the newer content of {family.noun} {shared}. {fix}."
+
+    def _after(self, name: str) -> Item:
+        item = self._items[name]
+        return replace(item, values={**item.values, **self.values.get(name, {})})
 
     def _worded(self, step: Step) -> Step:
         if step.action != "update" or step.name not in self.values:
@@ -80,6 +84,7 @@ class Rollback:
 
     def add(self, subject: str, history: History, names: Sequence[str]) -> None:
         """Add the named services of a stack, or a lone service."""
+        self._named += names
         members = history.record.services
         if not members:
             self._refuse(
@@ -119,8 +124,7 @@ class Rollback:
         service = self._items[name]
         target = history.spec_before(name)
         if target is None:
-            lost = [path.rpartition(".")[2].lower() for path, value in places(history.member(name).patch).items() if value == HIDDEN]
-            options = ", ".join(lost) or "an option"
+            options = ", ".join(private_fields(history.member(name).patch)) or "an option"
             return f"Docker no longer has the earlier value of {options}, which is not recorded because it can be a secret"
         for password in _changed_passwords(service, target, self._found.items):
             return f"its last release has changed {password}. The database keeps the new password, so the earlier release needs it, too"
@@ -151,7 +155,7 @@ class Rollback:
 
     def _refuse_taken_ports(self, names: Sequence[str]) -> None:
         """Refuse to return to a port that a service which stays has now."""
-        after = {name: replace(item, values={**item.values, **self.values.get(name, {})}) for name, item in self._items.items()}
+        after = {name: self._after(name) for name in self._items}
         returning = {name: after[name] for name in names if "publish" in self.values.get(name, ())}
         for other in sorted(set(after).difference(self.values)):
             fix = f"remove {other} first with `docker service rm {other}`, or deploy the earlier release with `prune: true`"

@@ -82,7 +82,7 @@ def keyed_digest(key: str, value: Any) -> str:
 
 
 def patch_to(target: Document, current: Document, planned: Document) -> Json:
-    """Return the patch that turns both other specs into `target`, with HIDDEN for private values."""
+    """Return the patch that turns both other specs into `target`, with HIDDEN for private values, and only the names of Env."""
     # our labels say which options have a value from the vault
     labeled = {**target, "Labels": {**planned["Labels"], **target["Labels"]}}
     secrets = [value for value in places(read(SERVICE, {"Spec": labeled})).values() if is_sensitive(value)]
@@ -95,6 +95,8 @@ def _patch(target: Document, current: Document, planned: Document, section: str,
         value = target.get(key)
         if isinstance(value, Mapping):
             patch[key] = _patch(value, current.get(key) or {}, planned.get(key) or {}, key, secrets)
+        elif value and (section, key) == ("ContainerSpec", "Env"):
+            patch[key] = [variable.partition("=")[0] for variable in value]
         elif value and (value in secrets or _is_private(section, key, value)):
             patch[key] = HIDDEN
         else:
@@ -113,12 +115,21 @@ def _is_private(section: str, key: str, value: Any) -> bool:
     return bool(hide(option) != option)
 
 
+def private_fields(patch: Document) -> list[str]:
+    """Return the fields, such as "env", whose values a patch must take from Docker."""
+    paths = [path for path, value in places(patch).items() if value == HIDDEN or (value and path.endswith("ContainerSpec.Env"))]
+    return [path.rpartition(".")[2].lower() for path in paths]
+
+
 def patched(current: Document, patch: Document, source: Document) -> Json:
     """Apply a patch, and take its private values from the spec `source`."""
     result = dict(current)
     for key, value in patch.items():
         if isinstance(value, Mapping):
             result[key] = patched(current.get(key) or {}, value, source.get(key) or {})
+        elif key == "Env" and isinstance(value, list):
+            # if a release has only added variables, it still has all earlier ones itself
+            result[key] = [variable for variable in source.get(key) or () if variable.partition("=")[0] in value]
         else:
             result[key] = source.get(key) if value == HIDDEN else value
         if result[key] is None:

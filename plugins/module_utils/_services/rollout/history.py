@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cached_property
+from itertools import chain
 from typing import Any
 
 from ..._base.core.table import Document
@@ -140,11 +141,11 @@ class History:
         states = [member.before, *member.states] if self.record.is_rolled_back else member.states
         return max(states, key=lambda state: len(current.intersection(state.places.items())))
 
-    def restored(self, name: str, earlier: Earlier | None) -> Document | None:
-        """Return an earlier spec; None if Docker no longer has its private values."""
+    def restored(self, name: str, earlier: Earlier | None, seen: Iterable[Document] = ()) -> Document | None:
+        """Return an earlier spec; None if neither Docker nor a spec that the run has `seen` has its private values."""
         if earlier is None:
             return None
-        specs = (patched(self.spec(name), earlier.patch, source) for source in self.sources(name))
+        specs = (patched(self.spec(name), earlier.patch, source) for source in chain(seen, self.sources(name)))
         return next((spec for spec in specs if self.fingerprint(spec) == earlier.fingerprint), None)
 
     def spec_before(self, name: str) -> Document | None:
