@@ -26,10 +26,10 @@ from .._compose.load import load_project
 from .._compose.options import stack_options, with_stack_options
 from .._compose.plan import PREFIX, module_runs, old_objects, plan_entries
 from .._compose.read_sources import StackFiles, Template
+from .._compose.search_path import find_files
 from .._inventory.source import WORDS, Sources
 from .deploy import StackDeploy
 from .kept_env import LAST_DEPLOY, load_with_kept
-from .search_path import find_files
 from .waves import as_one_release, periodic_jobs_last, waits_last, with_replaced_secret
 
 COMMON = ("docker_host", "timeout", "wait_timeout")

@@ -11,7 +11,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import send_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.results import ANSWERED, NO_ANSWER, ConnectAnswer
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import read
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.port_change import (
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.port_answers import (
     OPEN,
     REFUSED,
     SILENT,

@@ -23,7 +23,7 @@ from ..._networks.definitions.model import NETWORK, Networks, check_network, is_
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._networks.definitions.subnets import SWARM_POOLS
-from ..._services.rollout.port_change import for_all_tasks
+from ..._services.endpoints.port_change import for_all_tasks
 from ..._services.rollout.service_progress import Progress, unfinished
 from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
@@ -107,7 +107,8 @@ class IngressWork(ManagerWork[Ingress]):
             raise OutOfSequence(str(step.call), 404, f"{step.item} no longer exists")
         if self._suspended_at is None and step.call.change == "suspend":
             self._suspended_at = time.monotonic()
-        call = for_all_tasks(step.call.call(service.document), service.document, self._found.progress)
+        moved = [progress.name for progress in self._found.progress if progress.moved]
+        call = for_all_tasks(step.call.call(service.document), service.document, moved)
         super().apply(replace(step, call=call))
         self._updated[service.id] = step.call.change
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Applies a cutover, and waits for the ports of other services."""
+"""Applies a cutover, renews a virtual IP (see port_change.py), and waits for the ports of other services."""
 
 from __future__ import annotations
 
@@ -17,11 +17,12 @@ from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name, ready
 from ..._cluster.nodes.read import HELD_STATES, list_nodes
 from ..spec.model import stopping_seconds
-from ..spec.suspended_ports import holds_tasks, restore_ports
+from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
 from .port_order import PortRelease
 from .stopped import is_stopped, stopped, without_stops
 
 ATTEMPTS = 5
+ALLOCATION_SECONDS = 20.0
 GOSSIP_SECONDS = 2.0
 """How long the other nodes get to learn that a task has ended. Docker assumes the same (moby: defaultGossipConvergeDelay)."""
 POLL_SECONDS = 0.25
@@ -101,6 +102,31 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
 def forget_stop(engine: Engine, service_id: str) -> None:
     """Make the current spec the previous one, too. Otherwise `docker service rollback` would stop the service."""
     ServiceUpdates(engine, service_id).send(lambda spec: spec)
+
+
+def renew_virtual_ip(engine: Engine, step: Step, service_id: str, mesh: str) -> Step:
+    """Renew the address of a service on the ingress network `mesh`, and return the step for its new version.
+
+    Docker releases the address with the last port, and then takes the next one. The tasks keep their ports in the meantime.
+    The ports are restored before the step, so that a rollback returns to them. Raises OutOfSequence and NotReady.
+    """
+
+    def address(service: Document) -> str:
+        addresses = dig(service, ("Endpoint", "VirtualIPs")) or ()
+        return next((str(entry.get("Addr") or "") for entry in addresses if entry["NetworkID"] == mesh), "")
+
+    updates = ServiceUpdates(engine, service_id)
+    old = address(updates.read(step.call.query["version"]))
+    # a new leader begins with the first free address, which can be the old one
+    for _attempt in range(2):
+        updates.send(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec))
+        without_ports = look_until(updates.read, lambda current: not address(current), ALLOCATION_SECONDS)
+        updates.send(restore_ports)
+        service = look_until(updates.read, lambda current: bool(address(current)), ALLOCATION_SECONDS)
+        if not address(without_ports) and address(service) not in ("", old):
+            return replace(step, call=replace(step.call, query={"version": service["Version"]["Index"]}))
+    reason = "Docker gives it no new virtual IP, which its new ports need"
+    raise NotReady(f"{step.item}: {reason}. Check that the ingress network has free addresses.")
 
 
 def await_release(engine: Engine, release: PortRelease, tasks: Collection[str], seconds: float) -> None:

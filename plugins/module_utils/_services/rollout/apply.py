@@ -22,12 +22,16 @@ from ..._base.core.progress import Watch
 from ..._base.core.table import Document, check_api, dig, show
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork
+from ..endpoints.apply import renew_virtual_ip
 from ..endpoints.plan import Cutover
+from ..endpoints.port_change import PortChange
 from ..endpoints.port_order import PortRelease
 from ..http_checks.answers import Answer
+from ..local_data.read_data import DataReader
 from ..registries.image_references import with_references
 from ..registries.logins import NewCredentials
 from ..registries.pulls import deployed_digest
+from ..registries.read_pulls import PullTests
 from ..secrets.digest import SALT_BYTES
 from ..spec.completion import is_periodic
 from ..spec.model import SERVICE, forced_updates
@@ -38,7 +42,6 @@ from ..spec.suspended_ports import mesh_ports
 from ..spec.taken_ports import with_taken_ports
 from .apply_cutovers import Cutovers
 from .apply_history import Recording
-from .apply_ports import renew_virtual_ip
 from .apply_update import with_credentials, with_safe_previous
 from .apply_verification import Verification
 from .apply_wait import Waiting
@@ -47,12 +50,9 @@ from .model import Services, updating
 from .old_objects import ContentRemoval
 from .on_failure import ROLLBACKS, awaited_rollbacks, found_paused, open_rollbacks, plan_rollback, requested_rollbacks
 from .plan import plan_services
-from .port_change import PortChange
 from .read import ServiceList, tasks_held
-from .read_data import DataReader
 from .read_history import Records
 from .read_options import failure_timeouts, options, requested_services
-from .read_pulls import PullTests
 from .release import Release
 from .service_progress import Progress, not_started, unfinished
 from .stuck import overdue_warning
@@ -72,6 +72,7 @@ class ServicesWork(ManagerWork[Services]):
         entries = with_references(module.params["services"], module.params["image_references"])
         self.on_failure = {entry["name"]: str(entry["on_failure"]) for entry in entries}
         self._module = module
+        self._params = module.params
         self.watch = Watch.read(module.params["_progress"])
         kept = self.watch.kept if self.watch else {}
         self._continue(kept)
@@ -143,7 +144,7 @@ class ServicesWork(ManagerWork[Services]):
         if self.forced:
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
-        services = replace(services, data=self._data.read(self.listed, present))
+        services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, present))
         self._verification.read(records)
         self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)
@@ -158,7 +159,7 @@ class ServicesWork(ManagerWork[Services]):
         plan = self._history.explained(plan, found, has_begun=bool(self.updated))
         overdue = [overdue_warning(name, self.requested.wait_timeout or 0) for name in self._overdue]
         warnings = (*plan.warnings, *self._verification.warnings(plan.steps), *overdue)
-        plan = replace(plan, warnings=() if self._module.params["_warned"] else warnings)
+        plan = replace(plan, warnings=() if self._params["_warned"] else warnings)
         plan = with_taken_ports(plan, self.requested.items, self._listeners)
         if self._tests_images and not plan.problems and not self.assumed:
             plan = self._with_tested_images(plan)
@@ -166,7 +167,7 @@ class ServicesWork(ManagerWork[Services]):
         changed.update(self.updated, self.created, self.rolled_back)
         paused = {item.name for item in found.items if dig(item.document, ("UpdateStatus", "State")) == "paused"}
         names = [name for name in self.awaited if name in paused - changed and self.on_failure[name] in ROLLBACKS]
-        requested = [name for name in self._module.params["_roll_back"] if name not in self.rolled_back]
+        requested = [name for name in self._params["_roll_back"] if name not in self.rolled_back]
         ways_back = self._verification.ways_back([*names, *requested])
         rollbacks = found_paused(found.items, self._progress(names), ways_back)
         rollbacks += requested_rollbacks(found.items, self._progress(requested), requested, ways_back)
@@ -182,9 +183,10 @@ class ServicesWork(ManagerWork[Services]):
     def _with_tested_images(self, plan: Plan[Services]) -> Plan[Services]:
         """Return the plan with what the registries say about its images and credentials."""
         if self._pulls is None:
-            self._pulls = PullTests(self.engine, self.listed, self.requested.logins, self.here)
+            self._pulls = PullTests(self.engine, lambda: self.listed.candidates, self.requested.logins, self.here)
         entries = [item for item in self.requested.items if item.state == "present" and item.name not in self._untested]
-        return self._pulls.tested(plan, entries, self._module.params["_compare_tags"])
+        problems, warnings = self._pulls.test(entries, plan.steps, plan.before.items, plan.after.items, self._params["_compare_tags"])
+        return replace(plan, problems=(*plan.problems, *problems), warnings=(*plan.warnings, *warnings))
 
     def _progress(self, names: Sequence[str]) -> list[Progress]:
         return [
@@ -222,7 +224,7 @@ class ServicesWork(ManagerWork[Services]):
             self._resume(step)
             return
         step = self._labeled(step)
-        if step.action == "rollback" and step.name not in (*self.updated, *self._module.params["_roll_back"]):
+        if step.action == "rollback" and step.name not in (*self.updated, *self._params["_roll_back"]):
             self.waiting.note_paused(self._progress([step.name])[0])
         prepared = with_safe_previous(self.engine, step, self.listed, self.requested.logins, step.name in self._broken)
         prepared = with_credentials(self._before_new_ports(prepared), self.requested.logins)
@@ -246,7 +248,7 @@ class ServicesWork(ManagerWork[Services]):
 
     def _note_checks(self) -> list[Answer]:
         """Return the answers of the checks before the first step."""
-        if self._module.params["_skip_checks"]:
+        if self._params["_skip_checks"]:
             return []
         awaited = [service for name, service in self.listed.by_name.items() if name in self.awaited]
         return self.waiting.checks.begin(self.engine, awaited, self._verification.unverified())
@@ -316,10 +318,10 @@ class ServicesWork(ManagerWork[Services]):
         if running:
             return [f"{tasks_text(running)} of removed services still running"]
         changed = {*self.updated, *self.created, *self.rolled_back}
-        names = [name for name in self.awaited if name in changed or not self._module.params.get("_only_changed")]
+        names = [name for name in self.awaited if name in changed or not self._params.get("_only_changed")]
         # an old release that fails its checks must not stop the later changes of a playbook
         resumed = () if self._verification.is_compared else self.resumed
-        checked = () if self._module.params["_skip_checks"] else (*self.updated, *self.created, *resumed)
+        checked = () if self._params["_skip_checks"] else (*self.updated, *self.created, *resumed)
         self.waiting.look(self.engine, self.listed, self._progress(names), checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)
         self.replacing.update({name: self.clock for name, seen in self.replacing.items() if seen is None})
@@ -359,9 +361,7 @@ class ServicesWork(ManagerWork[Services]):
         returning = {step.name for step in steps}
         # a record that stays costs the next run only a check
         with suppress(SwarmError):
-            self._verification.after_failure(
-                [service.name for service in self.waiting.found if service.done and service.name not in returning]
-            )
+            self._verification.after_failure({service.name for service in self.waiting.found if service.done} - returning)
         rolled_back = [f"Service {name} is rolled back to its previous version" for name in self.waiting.paused]
         return steps, [*additions, *rolled_back]
 

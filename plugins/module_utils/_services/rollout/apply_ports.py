@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Gives a service a new virtual IP before its ports change, and tests the ports afterwards. port_change.py has the reasons."""
+"""Tests the ports of the routing mesh before and after their change."""
 
 from __future__ import annotations
 
@@ -10,50 +10,18 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.errors import NotReady
-from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
-from ..._base.core.waiting import look_until
-from ..._base.engine.client import Engine
 from ..._networks.connectivity.untested_ports import tested_ports
-from ..endpoints.apply import ServiceUpdates
 from ..http_checks.docker_health import health_check
 from ..spec.ports import ranges
-from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
 from .apply_checks import with_deadline
-from .port_change import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
+from .port_answers import OPEN, REFUSED, SILENT, Answers, tcp_ports, unanswered, wrong_answers
 from .service_progress import Progress
 
-ALLOCATION_SECONDS = 20.0
 LISTEN_SECONDS = 10.0
 """How long a port that has never answered gets to do so, after the tasks run."""
 MOST_NODES = 20
 MOST_PORTS = 10
-
-
-def renew_virtual_ip(engine: Engine, step: Step, service_id: str, mesh: str) -> Step:
-    """Renew the address of a service on the ingress network `mesh`, and return the step for its new version.
-
-    Docker releases the address with the last port, and then takes the next one. The tasks keep their ports in the meantime.
-    The ports are restored before the step, so that a rollback returns to them. Raises OutOfSequence and NotReady.
-    """
-
-    def address(service: Document) -> str:
-        addresses = dig(service, ("Endpoint", "VirtualIPs")) or ()
-        return next((str(entry.get("Addr") or "") for entry in addresses if entry["NetworkID"] == mesh), "")
-
-    updates = ServiceUpdates(engine, service_id)
-    old = address(updates.read(step.call.query["version"]))
-    # a new leader begins with the first free address, which can be the old one
-    for _attempt in range(2):
-        updates.send(lambda spec: dict(spec) if holds_tasks(spec) else hold_tasks(spec))
-        without_ports = look_until(updates.read, lambda current: not address(current), ALLOCATION_SECONDS)
-        updates.send(restore_ports)
-        service = look_until(updates.read, lambda current: bool(address(current)), ALLOCATION_SECONDS)
-        if not address(without_ports) and address(service) not in ("", old):
-            return replace(step, call=replace(step.call, query={"version": service["Version"]["Index"]}))
-    reason = "Docker gives it no new virtual IP, which its new ports need"
-    raise NotReady(f"{step.item}: {reason}. Check that the ingress network has free addresses.")
 
 
 class PortTests:

@@ -14,6 +14,7 @@ from ..._base.engine.client import Engine
 from ..._cluster.membership.apply_manager import apply_call
 from ..endpoints.apply import ServiceUpdates
 from ..endpoints.plan import Cutover
+from ..endpoints.port_change import PortChange
 from ..registries.logins import Logins, NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.auto_pin import pin_before_update
@@ -21,7 +22,6 @@ from ..spec.image_names import image_of, registry_of
 from ..spec.model import is_job, read_service
 from ..spec.spec import has_placement, with_placement
 from ..spec.tasks import moved_tasks
-from .port_change import PortChange
 from .read import ServiceList
 
 

@@ -14,12 +14,12 @@ from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Step
 from ..._base.core.table import Document, dig
+from ..endpoints.port_change import PortChange, update_call
 from ..local_data.data_steps import correction_of_rollback
 from ..registries.pulls import with_earlier_build
 from ..spec.image_names import image_of
 from ..spec.model import JOBS, forced_updates, with_forced
 from ..spec.spec import has_placement, with_placement
-from .port_change import PortChange, update_call
 from .service_progress import Progress
 from .unverified import was_rolled_back
 

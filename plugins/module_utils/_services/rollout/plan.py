@@ -16,6 +16,7 @@ from ..._base.core.table import Difference, Json, differences, dig, merged
 from ..._cluster.nodes.model import takes_tasks
 from ..._networks.definitions.capacity import check_capacity
 from ..._networks.definitions.parallel import without_moving_options
+from ..endpoints.port_change import update_call
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
 from ..jobs.entries import JobEntries
@@ -46,7 +47,6 @@ from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, 
 from .exclusive import Unlisted, check_teams, find_unlisted
 from .model import RequestedServices, Services, updating
 from .old_objects import remove_old_objects
-from .port_change import update_call
 from .problems import (
     immutable_options,
     missing_image,

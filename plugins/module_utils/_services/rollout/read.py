@@ -24,6 +24,7 @@ from ..._networks.definitions.read import network_names
 from ..._networks.definitions.read_containers import attachments
 from ..._networks.definitions.read_overlays import read_endpoints
 from ..endpoints.conflicts import blocking_tasks
+from ..endpoints.port_change import has_old_ports, skipped_tasks
 from ..endpoints.stopped import without_stops
 from ..secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
 from ..secrets.use import lost_objects, users
@@ -34,7 +35,6 @@ from ..spec.scheduling import Candidates
 from ..spec.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
 from .convergence import progress, tasks_by_service
 from .model import RequestedServices, Services, lists_needed, updating
-from .port_change import has_old_ports, skipped_tasks
 from .service_progress import Progress
 from .stuck import is_overdue, is_stuck
 

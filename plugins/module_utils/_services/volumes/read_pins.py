@@ -17,9 +17,9 @@ from ..._base.engine.client import Engine
 from ..._cluster.nodes.read import list_nodes
 from ..local_data.auto_pins import AutoPins
 from ..local_data.lost_data import lost_data
+from ..local_data.read_data import DataReader
 from ..local_data.risks import report
 from ..rollout.read import ServiceList
-from ..rollout.read_data import DataReader
 from ..spec.auto_pin import with_auto_pin
 from ..spec.local_data import is_pinned, local_data
 
@@ -34,7 +34,7 @@ def with_database_pins(engine: Engine, plan: Plan[State], updated: Iterable[Docu
     if not loose or plan.problems:
         return plan
     listed = ServiceList(engine)
-    facts = DataReader(engine, ()).read(listed, [Item(service["Spec"]["Name"]) for service in loose])
+    facts = DataReader(engine, ()).read(listed.documents, listed.tasks, [Item(service["Spec"]["Name"]) for service in loose])
     pins = AutoPins(list_nodes(engine), facts.tasks, facts.storage, facts=facts)
     steps = []
     risks = []

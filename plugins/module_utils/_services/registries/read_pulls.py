@@ -7,20 +7,23 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from functools import cached_property
 
 from ..._base.core.errors import EngineError, EngineUnreachable
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Problem, Step
+from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.reconcile import PARALLEL_STEPS
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.model import node_name
-from ..registries.logins import Logins
-from ..registries.pulls import (
+from ..spec.image_names import familiar, image_of, registry_of, repository
+from ..spec.scheduling import Candidates
+from ..spec.tasks import is_running, same_template
+from .logins import Logins
+from .pulls import (
     Answer,
     Copies,
     Pull,
@@ -36,11 +39,7 @@ from ..registries.pulls import (
     read_refusal,
     with_deployed_digest,
 )
-from ..registries.read_machines import read_machines
-from ..spec.image_names import familiar, image_of, registry_of, repository
-from ..spec.tasks import is_running, same_template
-from .model import Services
-from .read import ServiceList
+from .read_machines import read_machines
 
 ANSWER_SECONDS = 5.0
 
@@ -48,20 +47,22 @@ ANSWER_SECONDS = 5.0
 class PullTests:
     """Tests the images of one run. It asks for each image once. `here` is the ID of this node."""
 
-    def __init__(self, engine: Engine, listed: ServiceList, logins: Logins, here: str) -> None:
+    def __init__(self, engine: Engine, read_nodes: Callable[[], Candidates], logins: Logins, here: str) -> None:
         self._engine = engine
-        self._listed = listed
+        self._read_nodes = read_nodes
         self._logins = logins
         self._here = here
         self._answers: dict[str, Answer] = {}
         self._silent: dict[str, Answer] = {}
         self._local_digests: dict[str, list[str] | None] = {}
 
-    def tested(self, plan: Plan[Services], entries: Sequence[Item], compare_tags: bool) -> Plan[Services]:
-        """Return the plan with the problems and warnings about the images of these entries."""
-        before = {service.name: service for service in plan.before.items}
-        after = {service.name: service for service in plan.after.items}
-        specs = {step.item: step.call.body for step in plan.steps if step.action in ("create", "update")}
+    def test(
+        self, entries: Sequence[Item], steps: Sequence[Step], current: Sequence[Item], planned: Sequence[Item], compare_tags: bool
+    ) -> tuple[list[Problem], list[str]]:
+        """Return the problems and warnings about the images of these entries. The steps lead to the `planned` services."""
+        before = {service.name: service for service in current}
+        after = {service.name: service for service in planned}
+        specs = {step.item: step.call.body for step in steps if step.action in ("create", "update")}
         pulls = []
         unchanged_tags = {}
         for entry in entries:
@@ -90,14 +91,13 @@ class PullTests:
         problems, warnings = self._judge(pulls, after)
         if not problems:
             warnings += self._moved_tags(unchanged_tags, before)
-        all_problems = (*plan.problems, *problems)
-        return replace(plan, problems=all_problems, warnings=(*plan.warnings, *warnings))
+        return problems, warnings
 
     def _moves(self, before: Item, after: Item) -> bool:
         """Return whether new constraints send a running task to another node."""
         if before.values["placement.constraints"] == after.values["placement.constraints"]:
             return False
-        suitable = {node.id for node in self._listed.candidates.suitable(after.values)}
+        suitable = {node.id for node in self._read_nodes().suitable(after.values)}
         return any(task.get("ServiceID") == before.id and is_running(task) and task["NodeID"] not in suitable for task in self._tasks)
 
     def _judge(self, pulls: Sequence[Pull], services: dict[str, Item]) -> tuple[list[Problem], list[str]]:
@@ -141,7 +141,7 @@ class PullTests:
 
     def _targets(self, service: Item, with_image: Collection[str] = ()) -> list[Target]:
         targets = []
-        for node in self._listed.candidates.active(service.values):
+        for node in self._read_nodes().active(service.values):
             platform = dig(node.document, ("Description", "Platform")) or {}
             machines = read_machines(platform, emulated=node.id == self._here and self._engine.on_this_host)
             targets.append(Target(node_name(node), machines, node.id in with_image, node.id == self._here))
@@ -229,7 +229,7 @@ class PullTests:
         on_a_node = bool(self._nodes_with(pull.image))
         if on_a_node or self._answers[pull.image].reply is Reply.SILENT:
             return Copies(on_a_node, only_here=False, from_registry=False)
-        nodes = [node.id for node in self._listed.candidates.suitable(service.values)]
+        nodes = [node.id for node in self._read_nodes().suitable(service.values)]
         return Copies(on_a_node, nodes == [self._here], self._came_from_registry(pull))
 
     def _came_from_registry(self, pull: Pull) -> bool:

@@ -6,19 +6,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cached_property
 
 from ..._base.core.errors import EngineError
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
-from ..local_data.data_steps import Backup, DataFacts
-from ..local_data.read_filesystems import filesystems
 from ..spec.image_names import image_of
 from ..spec.local_data import Storage, written_data
 from ..spec.tasks import is_running
-from .read import ServiceList
+from .data_steps import Backup, DataFacts
+from .read_filesystems import filesystems
+
+ReadTasks = Callable[[Collection[str]], Mapping[str, Sequence[Document]]]
+"""Returns the tasks of the services with these IDs."""
 
 
 class DataReader:
@@ -29,17 +31,17 @@ class DataReader:
         self._backups = [Backup(**entry) for entry in backups]
         self._configs: dict[str, Document] = {}
 
-    def read(self, listed: ServiceList, entries: Sequence[Item]) -> DataFacts:
+    def read(self, services: Sequence[Document], read_tasks: ReadTasks, entries: Sequence[Item]) -> DataFacts:
         """Return the facts for the services of these entries."""
         names = {entry.name for entry in entries}
         mounting = [entry for entry in entries if any(mount.get("source") for mount in entry.values.get("mounts") or ())]
         # a new service can share the volume of any other one, or take its place
-        creates = {entry.name for entry in mounting} - {service["Spec"]["Name"] for service in listed.documents}
-        relevant = [service for service in listed.documents if creates or service["Spec"]["Name"] in names]
+        creates = {entry.name for entry in mounting} - {service["Spec"]["Name"] for service in services}
+        relevant = [service for service in services if creates or service["Spec"]["Name"] in names]
         specs = {str(service["ID"]): service["Spec"] for service in relevant if written_data(service["Spec"])}
         if not specs and not mounting:
             return DataFacts(backups=self._backups)
-        tasks = listed.tasks(specs)
+        tasks = read_tasks(specs)
         requested = {identity: spec for identity, spec in specs.items() if spec["Name"] in names}
         with_data = creates | {spec["Name"] for spec in requested.values()}
         references = {entry.values.get("image", "") for entry in entries if entry.name in with_data}

@@ -12,21 +12,16 @@ A task whose placement differs from that of its service is not replaced for new 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Call
 from ..._base.core.table import Document, Json, dig
 from ..spec.model import forced_updates, is_job, with_forced
-from ..spec.ports import ranges, read_ports
+from ..spec.ports import read_ports
 from ..spec.suspended_ports import has_suspended_ports, mesh_ports
 from ..spec.tasks import ingress_networks, moved_tasks
-from .service_progress import Progress
-
-OPEN, REFUSED, SILENT = "open", "refused", "silent"
-Answers = Mapping[str, Mapping[int, str]]
-"""The answer of each port, by the hostname of the node."""
 
 
 @dataclass(frozen=True)
@@ -49,9 +44,9 @@ def forced(spec: Document) -> Json:
     return dict(with_forced(document, forced_updates(document) + 1)["Spec"])
 
 
-def for_all_tasks(call: Call, service: Document, found: Sequence[Progress]) -> Call:
-    """Return an update of the ports of a service, forced if Docker would skip a task, or has skipped one when they were suspended."""
-    skips = any(progress.moved for progress in found if progress.name == service["Spec"]["Name"])
+def for_all_tasks(call: Call, service: Document, moved: Collection[str]) -> Call:
+    """Return an update of the ports of a service, forced if its tasks have `moved`. Docker skips these, also to suspend the ports."""
+    skips = service["Spec"]["Name"] in moved
     matters = has_suspended_ports(service["Spec"]) or _ports(call.body) != _ports(service["Spec"])
     return replace(call, body=forced(call.body)) if skips and matters else call
 
@@ -77,42 +72,3 @@ def has_old_ports(service: Document, task: Document, announced: Collection[str] 
 
 def _ports(spec: Document) -> object:
     return read_ports(dig(spec, ("EndpointSpec", "Ports")) or ())
-
-
-def tcp_ports(service: Document) -> list[int]:
-    """Return the TCP ports that a service has on the routing mesh, with those that the swarm has chosen."""
-    return sorted(port.published for port in read_ports(mesh_ports(service.get("Endpoint"))) if port.protocol == "tcp" and port.published)
-
-
-def wrong_answers(before: Answers, after: Answers, published: Collection[int]) -> str:
-    """Return what is worse after a change of the ports, or not complete; empty if nothing is. `after` also has the ports that were removed.
-
-    A firewall between the nodes can drop a connection, and a program need not listen on each port. So only a contradiction counts.
-    """
-    somewhere = {port for answers in after.values() for port, answer in answers.items() if answer == OPEN}
-    wrong: dict[str, dict[str, list[int]]] = {"does not answer": {}, "still answers": {}}
-    for node, answers in after.items():
-        had = {port for port, answer in before.get(node, {}).items() if answer == OPEN}
-        own = {port: answer for port, answer in answers.items() if port in published}
-        dead = bool(had) and set(own.values()) == {REFUSED}
-        lost = []
-        for port, answer in own.items():
-            was_open = answer != OPEN and port in had
-            is_open_elsewhere = answer == REFUSED and port in somewhere
-            if dead or was_open or is_open_elsewhere:
-                lost.append(port)
-        wrong["does not answer"][node] = lost
-        wrong["still answers"][node] = [port for port in had if port not in published and answers.get(port) == OPEN]
-    texts = []
-    for text, by_node in wrong.items():
-        nodes = [node for node, ports in by_node.items() if ports]
-        if nodes:
-            numbers = ranges(port for node in nodes for port in by_node[node])
-            texts.append(f"port {numbers} {text} on {' '.join(nodes)}")
-    return ", ".join(texts)
-
-
-def unanswered(after: Answers, published: Collection[int]) -> list[int]:
-    """Return the tested ports that answer on no node."""
-    tested = {port for answers in after.values() for port in answers if port in published}
-    return sorted(port for port in tested if all(answers.get(port) != OPEN for answers in after.values()))

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ansible.template import trust_as_template
 
-from .._compose.read_sources import Template
+from .read_sources import Template
 
 COLLECTION = Path(__file__).resolve().parents[3]
 ROLES = COLLECTION / "roles"
