@@ -5,8 +5,8 @@
 
 For each number of networks and services in ``BENCH_SIZES`` (1,5,20), each tool creates the same swarm on new nodes of the lab ``LAB_NAME``
 (bench), and then runs again without anything to do: the whole job, and only the networks and services. The playbook ``stack`` is compared
-with ``docker stack deploy``. ``BENCH_PARTS`` selects some of sizes, deploys, output and controller. Prints tables, and updates the measured
-parts in .build/bench/results.json.
+with ``docker stack deploy``. ``BENCH_PARTS`` selects some of large (15 nodes and 200 services), sizes, deploys, output and controller.
+Prints tables, and updates the measured parts in .build/bench/results.json.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ LAB_NAME = os.environ.get("LAB_NAME") or "bench"
 LAB = f"tests/lab/lab --name {LAB_NAME}"
 MANAGER = [*shlex.split(LAB), "exec", "node1", "--"]
 SIZES = sorted(int(size) for size in (os.environ.get("BENCH_SIZES") or "1,5,20").split(","))
-ALL_PARTS = ("sizes", "deploys", "output", "controller")
+ALL_PARTS = ("large", "sizes", "deploys", "output", "controller")
 PARTS = (os.environ.get("BENCH_PARTS") or ",".join(ALL_PARTS)).split(",")
 
 SITE, COMMUNITY = "site.yml", "community.docker"
@@ -53,10 +53,10 @@ LIMITS = (
     ("only networks and services, converged", 5, "objects", "objects", 1.0),
     ("first run", 20, "first", "first", 1.0),
     ("whole job against the networks and services of the peer, converged", 20, "converged", "objects", 0.16),
+    ("first run on 15 nodes", 200, "first", "first", 1.0),
+    ("whole job on 15 nodes, converged", 200, "converged", "converged", 0.1),
 )
-"""The goals: a name, the size, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
-WHOLE_JOB_UP_TO = 5
-"""With more objects, community.docker does not prepare the hosts."""
+"""The goals: a name, the number of services, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
 DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""
 COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
@@ -72,21 +72,40 @@ class Tool:
     tags: str
 
 
-def objects(size: int) -> Json:
-    """The variables of the inventory: this number of networks, and one service on each."""
-    names = [f"bench{number}" for number in range(size)]
-    subnets = [{"subnet": f"10.20.{number}.0/24", "gateway": f"10.20.{number}.1"} for number in range(size)]
+@dataclass(frozen=True)
+class Job:
+    """The size of a swarm. The first `running` services have one task, and the others none."""
+
+    services: int
+    networks: int
+    running: int
+    nodes: int = 3
+    lab_options: str = ""
+
+
+SMALL = [Job(services=size, networks=size, running=size) for size in SIZES]
+LARGE = Job(services=200, networks=20, running=30, nodes=15, lab_options="--memory 900 --timeout 900")
+
+
+def objects(job: Job) -> Json:
+    """The variables of the inventory. The services take the networks in turn."""
+    names = [f"bench{number}" for number in range(job.networks)]
+    subnets = [{"subnet": f"10.20.{number}.0/24", "gateway": f"10.20.{number}.1"} for number in range(job.networks)]
+    services = []
+    for number in range(job.services):
+        network = {"name": names[number % job.networks]}
+        services.append({"name": f"bench{number}", "image": IMAGE, "replicas": int(number < job.running), "networks": [network]})
     return {
         "swarm_settings": {"default_addr_pool": [POOL], "subnet_size": POOL_SIZE},
         "swarm_networks": [{"name": name, "subnets": [subnet]} for name, subnet in zip(names, subnets, strict=True)],
-        "swarm_services": [{"name": name, "image": IMAGE, "replicas": 1, "networks": [{"name": name}]} for name in names],
+        "swarm_services": services,
     }
 
 
-def tools(size: int) -> list[Tool]:
+def tools() -> list[Tool]:
     """All tools. The playbook `site` is the last one, so that its swarm remains."""
     peer = ["env", f"ANSIBLE_COLLECTIONS_PATH={PEER}", f"{PEER}/bin/ansible-playbook", "-i", str(INVENTORY)]
-    community = [*peer, "tests/bench/community_docker.yml", *(("--skip-tags", "hosts") if size > WHOLE_JOB_UP_TO else ())]
+    community = [*peer, "tests/bench/community_docker.yml"]
     return [Tool(COMMUNITY, community, "objects"), Tool(SITE, SITE_COMMAND, "networks,services")]
 
 
@@ -112,22 +131,23 @@ def write_variables(variables: Mapping[str, Any]) -> None:
     path.write_text(json.dumps(variables, indent=1))
 
 
-def new_nodes() -> None:
-    new_lab = f"{LAB} down && {LAB} up --nodes 3 && {LAB} inventory --managers 1 > {INVENTORY}/hosts.yml"
+def new_nodes(job: Job) -> None:
+    new_lab = f"{LAB} down && {LAB} up --nodes {job.nodes} {job.lab_options} && {LAB} inventory --managers 1 > {INVENTORY}/hosts.yml"
     # real hosts compile the modules on each run
-    new_lab += "".join(f" && {LAB} exec node{number} -- rm /usr/lib/python3/dist-packages/meshlab_bytecode.pth" for number in (1, 2, 3))
+    for number in range(1, job.nodes + 1):
+        new_lab += f" && {LAB} exec node{number} -- rm /usr/lib/python3/dist-packages/meshlab_bytecode.pth"
     perform(Phase("new nodes", ["sh", "-c", new_lab], LOGS / "lab.log"))
 
 
-def measure(size: int) -> Json:
+def measure(job: Job) -> Json:
     """The seconds of the first run and of a converged run of each tool, and the module runs on each host."""
-    write_variables(objects(size))
-    all_running = f"""until [ "$({REPLICAS} | grep -cx 1/1)" = {size} ]; do sleep 0.5; done"""
+    write_variables(objects(job))
+    all_running = f"""until [ "$({REPLICAS} | grep -cx 1/1)" = {job.running} ]; do sleep 0.5; done"""
     results = {}
-    for tool in tools(size):
-        name = f"{size}-{tool.name.replace(' ', '-')}"
-        new_nodes()
-        create = Phase(f"{tool.name}: create {size} networks and services", tool.command, LOGS / f"{name}-first.log")
+    for tool in tools():
+        name = f"{job.services}-{tool.name.replace(' ', '-')}"
+        new_nodes(job)
+        create = Phase(f"{tool.name}: create {job.services} services on {job.nodes} nodes", tool.command, LOGS / f"{name}-first.log")
         wait = Phase("wait until all tasks run", [*MANAGER, f"timeout 600 sh -c {shlex.quote(all_running)}"], LOGS / f"{name}-wait.log")
         perform(create)
         perform(wait)
@@ -190,7 +210,7 @@ def measure_diagnosis(size: int) -> Json:
     command = ["ansible-playbook", "-i", str(INVENTORY), "playbooks/doctor.yml", "-e", variables]
     result = converged(Phase("doctor.yml", command, LOGS / f"{size}-doctor.log"), check_recap=False)
     return {
-        "networks and services": size,
+        "services": size,
         "doctor.yml": f"{result['converged']:.1f} s",
         "module runs per host": module_runs(result),
         "findings": len(json.loads(report.read_text())),
@@ -199,7 +219,7 @@ def measure_diagnosis(size: int) -> Json:
 
 def measure_output() -> dict[str, int]:
     """How much the first run of the demo prints."""
-    new_nodes()
+    new_nodes(SMALL[0])
     command = ["env", f"LAB_NAME={LAB_NAME}", "LAB_MANAGERS=1", "ansible-playbook", "-i", "inventories/lab", "playbooks/site.yml"]
     phase = Phase("first run of the demo", command, LOGS / "demo.log")
     perform(phase)
@@ -226,7 +246,7 @@ def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
     rows = []
     for size, results in sorted(sizes.items()):
         seconds = {name: result[kind] for name, result in results.items()}
-        row: Json = {"networks and services": size, **{name: f"{each:.1f} s" for name, each in seconds.items()}}
+        row: Json = {"services": size, **{name: f"{each:.1f} s" for name, each in seconds.items()}}
         row[f"{SITE} / {COMMUNITY}"] = f"{seconds[SITE] / seconds[COMMUNITY]:.2f}"
         if kind == "converged":
             row["module runs per host"] = f"{module_runs(results[SITE])} ({COMMUNITY}: {module_runs(results[COMMUNITY])})"
@@ -249,7 +269,7 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
         found.append(("MiB of the controller", max(each["MiB"] for each in results["controller"]), 1000))
     for name, size, own, other, limit in LIMITS:
         if size in sizes:
-            found.append((f"{size} + {size}: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
+            found.append((f"{size} services: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
     if results["deploys"]:
         longer = results["deploys"]["stack.yml"] - results["deploys"]["docker"]
         found.append(("seconds that a new image takes more than with the docker CLI", longer, DEPLOY_SECONDS))
@@ -292,14 +312,16 @@ def earlier_results() -> Json:
 
 def measure_parts(results: Json) -> None:
     """Measure the selected parts into `results`. Raises PhaseFailed."""
+    jobs = [LARGE] if "large" in PARTS else []
     if "sizes" in PARTS:
         # the smallest swarm remains for the deploys
-        for size in reversed(SIZES):
-            results["sizes"][size] = measure(size)
-            results["diagnoses"][str(size)] = measure_diagnosis(size)
-    elif "deploys" in PARTS:
-        write_variables(objects(SIZES[0]))
-        new_nodes()
+        jobs += reversed(SMALL)
+    for job in jobs:
+        results["sizes"][job.services] = measure(job)
+        results["diagnoses"][str(job.services)] = measure_diagnosis(job.services)
+    if "deploys" in PARTS and "sizes" not in PARTS:
+        write_variables(objects(SMALL[0]))
+        new_nodes(SMALL[0])
         perform(Phase("create the swarm", SITE_COMMAND, LOGS / "deploy-swarm.log"))
     if "deploys" in PARTS:
         results["deploys"] = measure_deploys()

@@ -53,7 +53,7 @@ FILES = {
 }
 ON_EACH_NODE = """set -e
 for image in nginx:1.27 nginx:1.28 shop:7 shop:1.4; do docker tag meshwork-lab:1 localhost:5000/$image; done
-docker commit --change 'ENTRYPOINT ["true"]' $(docker create meshwork-lab:1) localhost:5000/import:3
+docker import --change 'ENTRYPOINT ["true"]' /usr/share/meshlab/container.tar localhost:5000/import:3
 mkdir -p /etc/ssl/private; echo key >/etc/ssl/private/shop.key
 """
 FOR_SERVICES = """set -e

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A new user follows the page of inventories/one-server. Each test continues the one before.
 
-The REST server of restic stands in for the bucket.
+SeaweedFS serves the bucket. LAB_PROGRAMS is the folder with the programs traefik and weed.
 """
 
 from __future__ import annotations
@@ -13,10 +13,10 @@ import os
 import pytest
 from stories import outside, registry
 from stories.machines import LAB, LAB_NAME, eventually, run
-from stories.owner import PREPARATION, URL, WORKERS, commands, owning, rent
+from stories.owner import PREPARATION, TYPED, URL, WORKERS, commands, owning, rent
 from stories.reader import disconnect
 
-pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS to a folder with the program traefik")
+pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS to a folder with the programs traefik and weed")
 NAME = os.environ.get("BARE_LAB_NAME") or f"{LAB_NAME}-start"
 
 
@@ -24,7 +24,12 @@ NAME = os.environ.get("BARE_LAB_NAME") or f"{LAB_NAME}-start"
 def owner(tmp_path_factory, figures):
     run([str(LAB), "--name", NAME, "down"])
     try:
-        with owning(rent(NAME, 1), tmp_path_factory.mktemp("home"), f"rest:{outside.RESTIC}/db", figures) as user:
+        machines = rent(NAME, 1)
+        home = tmp_path_factory.mktemp("home")
+        with (
+            outside.serving_s3(machines.netns, home / "bucket", TYPED["vault_s3_key_id"], TYPED["vault_s3_key"]),
+            owning(machines, home, f"s3:{outside.S3}/backups", figures) as user,
+        ):
             yield user
     finally:
         run([str(LAB), "--name", NAME, "down"])

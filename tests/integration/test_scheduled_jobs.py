@@ -32,7 +32,7 @@ class Handler(BaseHTTPRequestHandler):
 HTTPServer(("127.0.0.1", 8099), Handler).serve_forever()
 """
 # the check of a server, which no job passes
-IMAGE = "docker commit -c 'HEALTHCHECK --interval=2s --retries=1 CMD false' $(docker create meshwork-lab:1) checked:1"
+IMAGE = "docker import -c 'HEALTHCHECK --interval=2s --retries=1 CMD false' /usr/share/meshlab/container.tar checked:1"
 NEVER = {
     "name": "broken",
     "image": "meshwork-lab:1",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The last release builds a swarm with PostgreSQL, and leaves work undone. Today's code takes over. psql, curl and tcpdump judge.
+"""The last release builds a swarm with PostgreSQL and jobs, and leaves work undone. Today's code takes over. psql, curl and tcpdump judge.
 
 The story has a lab of its own, LAB_NAME-takeover. The tests run in their order.
 """
@@ -23,8 +23,8 @@ from stories.watching import PATIENT, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = f"{LAB_NAME}-takeover"
-RELEASE = "0ec0ab07"
-PORT = 8080
+RELEASE = "5358c5bc"
+PORT, STACK_PORT = 8080, 8081
 GUARD = "meshwork-swarm-guard"
 REPOSITORY, PASSWORD = "/var/tmp/takeover", "of-restic"
 RECORDS = "docker config ls --quiet --filter label=io.meshwork.swarm.unproved"
@@ -38,10 +38,12 @@ DATABASE = {
     "healthcheck": {"test": ["CMD", "pg_isready", "-h", "127.0.0.1"], "interval": "10s", "timeout": "30s", "start_period": "5m"},
 }
 SHOP = {"name": "shop", "image": "meshwork-lab:1", "publish": [f"{PORT}:8080"]}
+STACK = {"name": "app", "files": [str(Path(__file__).with_name("stacks") / "takeover.yml")], "keep_env": ["MESSAGE"]}
 VARIABLES = {
     "engine_daemon": {"registry-mirrors": [registry.MIRROR]},
     "swarm_ingress": {"subnet": "10.20.0.0/24", "encrypted": True},
     "swarm_networks": [],
+    "swarm_stacks": [{**STACK, "env": {"MESSAGE": "{{ message | default('first') }}"}}],
     "swarm_secrets": [{"name": "password", "content": "password-of-the-database"}],
     "swarm_checks": [{"service": "shop", "port": PORT, "contains": "good"}],
     "swarm_backups": [{"name": "db", "service": "db", "database": "postgres", "repository": REPOSITORY, "password": PASSWORD}],
@@ -87,9 +89,19 @@ class Swarm:
         listed = self.machines.shell(self.home, f"restic -r {REPOSITORY} snapshots --no-lock --json", stdin=PASSWORD)
         return [snapshot["short_id"] for snapshot in json.loads(listed[listed.index("[") :])]
 
-    def await_shop(self, message: str) -> None:
+    def job_runs(self) -> list[str]:
+        return self.machines.shell(self.machines.manager, "cat /srv/runs").split()
+
+    def run_job(self) -> None:
+        self.machines.shell(self.machines.manager, "systemctl start meshwork-run-app_report", timeout=600)
+
+    def all_tasks(self) -> set[str]:
+        """Return the IDs of the running and the ended tasks."""
+        return set(self.machines.shell(self.machines.manager, "docker service ps -q $(docker service ls -q)").split())
+
+    def await_page(self, message: str, port: int = PORT) -> None:
         for address in self.machines.addresses.values():
-            url = f"http://{address}:{PORT}/"
+            url = f"http://{address}:{port}/"
             eventually(lambda url=url: self.machines.curl(url) or "", lambda page: page.endswith(message), 120, f"{message} at {url}")
 
 
@@ -110,6 +122,9 @@ def swarm(machines: Machines, tmp_path_factory: pytest.TempPathFactory) -> Swarm
     release = Release(NAME, tmp_path_factory.mktemp("release"), RELEASE, {**VARIABLES, "swarm_services": services("good-1")})
     release.playbook("site.yml").succeeded()
     left = Swarm(machines)
+    for message in ("second", "third"):
+        release.playbook("stack.yml", stack="app", message=message).succeeded()
+    left.run_job()
     left.sql("CREATE TABLE rows AS SELECT 1")
     left.back_up()
     left.sql("INSERT INTO rows VALUES (2)")
@@ -127,20 +142,20 @@ def test_the_interrupted_restore_is_given_up(swarm: Swarm) -> None:
 
 
 def test_the_recorded_release_is_rolled_back(swarm: Swarm, machines: Machines) -> None:
-    swarm.await_shop("bad")
+    swarm.await_page("bad")
     assert machines.shell(machines.manager, RECORDS)
     retry = swarm.play("service", service="shop", swarm_services=services("bad", failure_timeout=10, on_failure="rollback"))
     assert retry.returncode, retry.output
     assert retry.shows("an earlier run did not verify its release"), retry.output
-    swarm.await_shop("good-1")
+    swarm.await_page("good-1")
 
 
 def test_site_replaces_the_guard_and_no_task(swarm: Swarm, machines: Machines, tmp_path: Path, figures: list[str]) -> None:
-    """The ingress network is encrypted, so each VXLAN packet is cleartext."""
+    """All networks are encrypted, so each VXLAN packet is cleartext."""
     read_guard = f"systemctl is-active --quiet {GUARD} && systemctl show {GUARD} --property MainPID --value"
     guards = machines.everywhere(read_guard)
-    tasks = machines.tasks("db"), machines.tasks("shop")
-    with captured(machines, tmp_path / "wire.pcap") as capture, polled(machines, [PORT], PATIENT, interval=0.5) as answers:
+    tasks = swarm.all_tasks()
+    with captured(machines, tmp_path / "wire.pcap") as capture, polled(machines, [PORT, STACK_PORT], PATIENT, interval=0.5) as answers:
         swarm.play("site").succeeded()
     encrypted, cleartext = capture.count(ESP), capture.count(VXLAN)
     figures.append(f"site after {RELEASE}: {answers.failed} of {answers.total} requests failed, {encrypted} ESP, {cleartext} cleartext")
@@ -149,20 +164,36 @@ def test_site_replaces_the_guard_and_no_task(swarm: Swarm, machines: Machines, t
     assert cleartext == 0
     for node, process in machines.everywhere(read_guard).items():
         assert process != guards[node]
-    assert (machines.tasks("db"), machines.tasks("shop")) == tasks
+    assert swarm.all_tasks() == tasks
+    assert swarm.job_runs() == ["migrate", "report"]
+    swarm.await_page("third", STACK_PORT)
     assert not machines.shell(machines.manager, RECORDS)
     assert swarm.play("site", "--check").succeeded().plan["changes"] == []
+
+
+def test_the_job_has_kept_its_timer(swarm: Swarm, machines: Machines) -> None:
+    machines.shell(machines.manager, "systemctl is-active meshwork-job-app_report.timer")
+    swarm.run_job()
+    assert swarm.job_runs() == ["migrate", "report", "report"]
+
+
+def test_rollback_undoes_the_last_deploy_of_the_release_with_its_kept_value(swarm: Swarm) -> None:
+    runs = swarm.job_runs()
+    swarm.play("rollback", stack="app").succeeded()
+    swarm.await_page("second", STACK_PORT)
+    assert swarm.play("site", "--check").succeeded().plan["changes"] == []
+    assert swarm.job_runs() == runs
 
 
 def test_rollback_returns_to_what_the_release_has_deployed(swarm: Swarm) -> None:
     """A deploy that fails and stays is no release to return to."""
     failed = swarm.play("service", service="shop", swarm_services=services("bad", failure_timeout=10))
     assert failed.returncode, failed.output
-    swarm.await_shop("bad")
+    swarm.await_page("bad")
     swarm.play("service", service="shop", swarm_services=services("good-2")).succeeded()
-    swarm.await_shop("good-2")
+    swarm.await_page("good-2")
     swarm.play("rollback", service="shop").succeeded()
-    swarm.await_shop("good-1")
+    swarm.await_page("good-1")
 
 
 def test_the_earlier_snapshot_is_restored(swarm: Swarm) -> None:

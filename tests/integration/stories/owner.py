@@ -39,9 +39,9 @@ def commands(heading: str, page: str = PAGE) -> list[str]:
     return re.findall(r"^\$ (.+)$", section, flags=re.MULTILINE)
 
 
-def rent(name: str, count: int, *options: str) -> Machines:
+def rent(name: str, count: int) -> Machines:
     """Start this many bare servers in the lab `name`. They pull from the registry of the lab."""
-    run([str(LAB), "--name", name, "up", "--bare", "--nodes", str(count), *options], timeout=2400)
+    run([str(LAB), "--name", name, "up", "--bare", "--nodes", str(count)], timeout=2400)
     machines = Machines(name)
     offer(machines, "restic")
     mirror = shlex.quote(json.dumps({"registry-mirrors": [registry.MIRROR]}))
