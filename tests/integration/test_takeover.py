@@ -38,7 +38,7 @@ DATABASE = {
     "healthcheck": {"test": ["CMD", "pg_isready", "-h", "127.0.0.1"], "interval": "10s", "timeout": "30s", "start_period": "5m"},
 }
 SHOP = {"name": "shop", "image": "meshwork-lab:1", "publish": [f"{PORT}:8080"]}
-STACK = {"name": "app", "files": [str(Path(__file__).with_name("stacks") / "takeover.yml")], "keep_env": ["MESSAGE"]}
+STACK = {"name": "app", "files": [str(Path(__file__).with_name("stories") / "takeover.yml")], "keep_env": ["MESSAGE"]}
 VARIABLES = {
     "engine_daemon": {"registry-mirrors": [registry.MIRROR]},
     "swarm_ingress": {"subnet": "10.20.0.0/24", "encrypted": True},
