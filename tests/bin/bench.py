@@ -269,7 +269,7 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
         found.append(("MiB of the controller", max(each["MiB"] for each in results["controller"]), 1000))
     for name, size, own, other, limit in LIMITS:
         if size in sizes:
-            found.append((f"{size} services: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
+            found.append((f"size {size}: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
     if results["deploys"]:
         longer = results["deploys"]["stack.yml"] - results["deploys"]["docker"]
         found.append(("seconds that a new image takes more than with the docker CLI", longer, DEPLOY_SECONDS))

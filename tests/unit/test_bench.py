@@ -39,9 +39,9 @@ def test_all_goals_are_reached() -> None:
 def test_missed_goals_are_shown_with_their_values() -> None:
     assert missed(results({1: 12, 5: 11, 20: 8}, 7, 151)) == [
         "CPU time of the controller with 50 hosts, against two pings: 3.50",
-        "1 + 1: whole job, converged: 1.20",
-        "5 + 5: only networks and services, converged: 1.10",
-        "20 + 20: whole job against the networks and services of the peer, converged: 0.80",
+        "size 1: whole job, converged: 1.20",
+        "size 5: only networks and services, converged: 1.10",
+        "size 20: whole job against the networks and services of the peer, converged: 0.80",
         "seconds that a new image takes more than with the docker CLI: 12.00",
         "lines in the first run of the demo: 151.00",
     ]
@@ -71,10 +71,10 @@ def test_the_parts_add_up_to_one_report(tmp_path: Path, monkeypatch: pytest.Monk
     manifest = tmp_path / "lib/python/site-packages/ansible_collections/community/docker/MANIFEST.json"
     manifest.parent.mkdir(parents=True)
     manifest.write_text('{"collection_info": {"version": "5"}}')
-    for size in bench.SIZES:
+    for size in (*bench.SIZES, bench.LARGE.services):
         (tmp_path / f"{size}-findings.json").write_text("[]")
     for part in bench.ALL_PARTS:
         monkeypatch.setattr(bench, "PARTS", [part])
         assert bench.main() == 0
     last_goals = capsys.readouterr().out.rpartition("Goals")[2]
-    assert all(figure in last_goals for figure in ("5 + 5", "a new image", "of the demo", "two pings"))
+    assert all(figure in last_goals for figure in ("size 5", "15 nodes", "a new image", "of the demo", "two pings"))
