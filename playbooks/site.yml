@@ -11,26 +11,8 @@
   become: true
   tags: [always]
   tasks:
-    - name: Read the swarm membership of all hosts
-      ansible.builtin.import_role:
-        name: meshwork.swarm.live_manager
-        tasks_from: before_install
-      vars:
-        live_manager_needs: [swarm, members]
-
-    - name: Read what else the plan needs
-      ansible.builtin.include_role: &phase
-        name: "meshwork.swarm.{{ site_phase.role }}"
-        tasks_from: "{{ site_phase.tasks }}"
-        rolespec_validate: false
-      loop: "{{ __live_manager_hosts.before_plan }}"
-      loop_control: &each
-        loop_var: site_phase
-        label: "{{ site_phase.tasks }}"
-
-    - name: Plan the changes of each host
-      meshwork.swarm.host_plan:
-      register: site_host_plan
+    - name: Read the hosts, and plan their changes
+      ansible.builtin.import_tasks: "tasks/plan_{{ 'objects' if ansible_run_tags is subset(['networks', 'services', 'stacks']) else 'hosts' }}.yml"
 
     - name: Show the plan
       meshwork.swarm.site_plan:
@@ -42,16 +24,21 @@
     # After end_play, Ansible exits with 0 even if a host has failed. --list-tags shows the tags of this task
     - name: End the run if there is nothing to do
       ansible.builtin.meta: end_play
-      when: site_plan._includes | length == 0 and ansible_play_hosts | length == ansible_play_hosts_all | length
+      when: site_plan._includes | length == 0 and site_plan._unplanned | length == 0
       tags: [attachments, cluster, containers, engine, firewall, floating, host, images, ingress, networks, nodes, preflight, services, stacks,
              volume_backups, volumes]
 
     - name: Make the changes
       block:
         - name: Apply the plan
-          ansible.builtin.include_role: *phase
+          ansible.builtin.include_role:
+            name: "meshwork.swarm.{{ site_phase.role }}"
+            tasks_from: "{{ site_phase.tasks }}"
+            rolespec_validate: false
           loop: "{{ site_plan._includes }}"
-          loop_control: *each
+          loop_control:
+            loop_var: site_phase
+            label: "{{ site_phase.tasks }}"
       always:
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml

@@ -5,6 +5,7 @@
 """Plans a deploy in one task, if its host is a live manager and the plan needs no other host.
 
 Otherwise, the result has what is known so far, and roles/stacks/tasks/plan_with_hosts.yml continues.
+The playbook site uses the same task if its tags select only objects of the swarm.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.one_ma
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.selection import HOSTS, SELECTION, select
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import HOSTS_RESULT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.compare import compare_reports
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.object_plans import plan_objects
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.planning import (
     FirstPlan,
     decide,
@@ -31,11 +33,11 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import 
 
 
 class ActionModule(ActionBase):
-    """Selects the entries, reads the manager and plans. With the option `read`, it only reads."""
+    """Selects the entries, reads the manager and plans. With `read`, it only reads. With `objects`, it plans for site."""
 
     _supports_check_mode = True
     _supports_async = False
-    _VALID_ARGS = frozenset(("read",))
+    _VALID_ARGS = frozenset(("read", "objects"))
 
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
@@ -45,7 +47,12 @@ class ActionModule(ActionBase):
         self._first = FirstPlan()
         result: Json = {}
         try:
-            result = read_host(self, variables) if "read" in self._task.args else self._plan(variables)
+            if "read" in self._task.args:
+                result = read_host(self, variables)
+            elif "objects" in self._task.args:
+                result = plan_objects(self, variables)
+            else:
+                result = self._plan(variables)
         except SwarmError as error:
             return refusal(self, [str(error)])
         finally:

@@ -56,7 +56,7 @@ def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
     current_folder = loader.get_basedir()
     calls: list[RoleCall] = []
     try:
-        for path in _playbooks_of_user():
+        for path in playbooks_of_user():
             for play in Playbook.load(path, variable_manager=manager, loader=loader).get_plays():
                 loader.set_basedir(imported_folder(play) or os.path.dirname(path))
                 # an earlier play can define the hosts or the files of this one
@@ -67,7 +67,8 @@ def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
     return calls
 
 
-def _playbooks_of_user() -> Iterator[str]:
+def playbooks_of_user() -> Iterator[str]:
+    """Yield the playbooks of the command line that are not ours."""
     for name in context.CLIARGS.get("args") or ():
         path = Path(playbook_path(name)).absolute()
         if path.is_file() and path.resolve().parent != PLAYBOOKS:

@@ -10,6 +10,7 @@ import shlex
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from .._site.deploy.objects_alone import is_alone
 from .._site.model.run import Run
 
 
@@ -35,8 +36,8 @@ def outcome_of(playbook: str, run: Run) -> Outcome:
     """Return the outcome of a playbook. Ansible also reaches its last task if only some hosts have failed."""
     gone = [host for host in run.targeted if host not in run.active]
     planned = run.result("site_plan")["_planned"] if playbook == "site" else ()
-    if run.selection:
-        # a deploy leaves out the hosts that it does not need
+    if run.selection or (playbook == "site" and is_alone(run)):
+        # these runs leave out the hosts that they do not need
         gone = [host for host in gone if host in planned]
     failed = [host for host in gone if host in planned or "membership" in run.info_of(host)]
     unread = [host for host in gone if host not in failed]

@@ -101,7 +101,7 @@ def read_and_plan(action: Any, variables: Mapping[str, Any]) -> tuple[Json, Firs
     options = _plan_options(action, run, requested)
     options["read"] = _read_options(action, variables)
     options["blanks"] = asdict(blanks)
-    if not action._task.check_mode:
+    if run.selection and not action._task.check_mode:
         options["_run"] = describe_run(variables)
     assumed[HOSTS_RESULT] = {"hosts": {"identities": identities(run)}}
     end_with_ansible()

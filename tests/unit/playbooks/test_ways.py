@@ -124,7 +124,7 @@ def reports_a_typo(trip: Trip) -> bool:
 
 
 NO_ENTRIES = dict.fromkeys(("restart", "rollback"), "It applies no entry of the inventory.")
-NOT_SELECTED = dict.fromkeys(("service", "stack"), "It applies only what the chosen services use.")
+NOT_SELECTED = dict.fromkeys(("service", "stack", "site for objects"), "It applies only what the chosen services or tags need.")
 NO_VARIABLES = {"modules": "A module has only the options of its task."}
 TABLE = {
     "a service in short forms": (lambda trip: web(trip).get("Command") == ["/serve", "80"], NO_ENTRIES),

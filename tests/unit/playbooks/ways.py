@@ -74,6 +74,7 @@ class Way:
     extra: Json = field(default_factory=dict)
     own_play: Json = field(default_factory=dict)
     has_compose_file: bool = False
+    tags: str = "all"
 
 
 def _roles(*names: str) -> list[str]:
@@ -90,6 +91,7 @@ MODULES = [
 ]
 WAYS = {
     "site": Way("site"),
+    "site for objects": Way("site", tags="networks,services"),
     "service": Way("service", {"service": "shop_web,shop_db,shop_tick"}),
     "stack": Way("stack", {"stack": "shop"}, has_compose_file=True),
     "restart": Way("restart", {"service": "shop_web,shop_db"}),
@@ -118,7 +120,7 @@ class Trip:
         hosts = {"m1": Node("manager", variables=inventory), "w1": Node(variables=inventory)}
         playbook = self.way.playbook or self.write("play.yml", [{"gather_facts": False, **self.way.own_play}])
         plans = {"*": {**{phase: {} for phase in OF_HOSTS}, "job_timers": CHANGED}}
-        return self.play(playbook, hosts, "--diff", listing=LISTING, plans=plans, **self.way.extra)
+        return self.play(playbook, hosts, "--diff", "--tags", self.way.tags, listing=LISTING, plans=plans, **self.way.extra)
 
     def write(self, name: str, content: Any) -> str:
         path = self.folder / name

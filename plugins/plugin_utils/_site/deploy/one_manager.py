@@ -63,11 +63,15 @@ def inventory_reasons(run: Run, manager: str) -> Iterator[str]:
 def deploy_needs(run: Run, manager: str) -> Needs:
     """Return what the swarm must have already, so that a deploy needs no other host."""
     own = run.site[manager]
+    ports = {name: port.mode for name, port in requested_ports(own).items()}
+    nodes = len(run.site.groups.hosts)
+    if not run.selection:
+        # site judges its networks and mounts by the plan
+        return Needs(ports=ports, nodes=nodes)
     services = []
     for service in present([*own.services_list, *own.stack_services]):
         services.append({key: service[key] for key in ("name", "mounts", "placement", "pinned") if key in service})
-    ports = {name: port.mode for name, port in requested_ports(own).items()}
-    return Needs(names([*own.networks_list, *stack_networks(own)]), services, ports, len(run.site.groups.hosts))
+    return Needs(names([*own.networks_list, *stack_networks(own)]), services, ports, nodes)
 
 
 def swarm_networks(run: Run) -> Json | None:

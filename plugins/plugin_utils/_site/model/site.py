@@ -68,6 +68,12 @@ class Site:
         """Return the warnings about all variables that were used so far, each once."""
         return list(dict.fromkeys(warning for host in self._hosts.values() for warning in host.warnings))
 
+    def parse_all(self, host: str, is_acting: bool) -> None:
+        """Parse each variable of a host, for its problems and warnings. Only the acting manager parses those of the whole swarm."""
+        for name in self[host].defined():
+            if is_acting or name not in OF_MANAGER:
+                self[host].value(name)
+
     def unknown_variables(self, hosts: Iterable[str]) -> list[str]:
         """Return a message for each variable of these hosts that looks like one of ours, but is none."""
         known = frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES))

@@ -15,7 +15,6 @@ from ..._inventory.variables import locate
 from ..._runtime.messages import with_variables
 from ..._stacks.request import load_stacks
 from ..model.run import Run
-from ..model.site import OF_MANAGER
 from ..options.data.backup_warnings import backup_warnings
 from ..options.hosts.bridges import bridge_warnings
 from ..options.hosts.gwbridge_mtu import mtu_warnings
@@ -64,9 +63,7 @@ def requested_plans(run: Run) -> HostPlans:
                 found.phases[entry["name"]] = phase.name
     # also those that no phase has used
     if not run.selection:
-        for name in run.own.defined():
-            if run.host == run.hosts.manager or name not in OF_MANAGER:
-                run.own.value(name)
+        run.site.parse_all(run.host, is_acting=run.host == run.hosts.manager)
     if acts:
         found.warnings += plan_warnings(run)
         found.warnings += backup_warnings(run)
@@ -101,8 +98,9 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
 
 
 def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict[str, Json]:
-    """Return the plans of the module, each with its phase, and with messages that name the place in the inventory."""
+    """Return the plans of the module, each with its phase and its module, and with messages that name the place in the inventory."""
     found = {}
+    modules = {entry["name"]: entry["module"] for entry in requested.entries}
     for name, plan in plans.items():
         phase = requested.phases[name]
         lists = [run.own.raw[source] for source in map(run.own.source, LISTS.get(phase, ())) if source]
@@ -114,5 +112,5 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
         messages = {"problems": [locate(problem, lists) for problem in plan["problems"]], "warnings": warnings}
         for kind, texts in messages.items():
             messages[kind] = [with_variables(text, run.own.source) for text in texts]
-        found[name] = {**plan, **messages, "phase": phase}
+        found[name] = {**plan, **messages, "phase": phase, "module": modules[name]}
     return found

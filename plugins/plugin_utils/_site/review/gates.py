@@ -23,6 +23,7 @@ from ..._inventory.playbooks import playbook_variables
 from ..._inventory.variables import parse_variable
 from ..._runtime.files import write_file
 from ..._runtime.vault import plain_content
+from ..deploy.objects_alone import is_alone
 from ..model.run import Run
 from ..model.variables import role_variables
 from ..options.hosts.floating import update_warnings
@@ -113,8 +114,13 @@ def compared_kinds(run: Run) -> list[str]:
 
 def reviewed_plan(run: Run) -> SitePlan:
     """Return the plan, and what it does not cover. With a mistake in the inventory, its entries can be incomplete."""
-    unplanned = () if run.selection else tuple(host for host in run.targeted if host not in run.active)
-    plan = replace(whole_plan(run), unplanned=unplanned, subject=str(run.selection.get("subject", "")))
+    plan = whole_plan(run)
+    if run.selection:
+        plan = replace(plan, subject=str(run.selection.get("subject", "")))
+    elif is_alone(run):
+        plan = replace(plan, hosts=len(run.targeted))
+    else:
+        plan = replace(plan, unplanned=tuple(host for host in run.targeted if host not in run.active))
     plan = replace(plan, changes=tuple(_with_variables(run, plan.changes)))
     parts = [part for result in host_results(run).values() for part in result.get("plans", {}).values()]
     warnings = (

@@ -1,0 +1,3 @@
+---
+minor_changes:
+  - site - with only the tags ``networks``, ``services`` and ``stacks``, it reads one manager, unless a change needs the other hosts.
