@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ....module_utils._base.core.table import Json
+from ..._compose.plan import PREFIX
 from ..model.facts import fact_use
 from ..model.node_names import hosts_of_nodes
 from ..model.run import Run
@@ -22,8 +23,8 @@ from .one_manager import deploy_needs, inventory_reasons
 
 ALONE = "_alone"
 """This key in the plan of the manager says that the run has left out the other hosts."""
-WITHOUT_HOSTS = ("secrets", "configs", "services")
-"""The modules whose steps need no report of another host."""
+WITHOUT_HOSTS = ("secrets", "configs", "services", "absent_secrets", "absent_configs")
+"""The plans whose steps need no report of another host. Those of stacks have the same names after a prefix."""
 
 
 def is_alone(run: Run) -> bool:
@@ -61,7 +62,7 @@ def plan_needs_hosts(run: Run, result: Json) -> bool:
     plans: Mapping[str, Json] = result["plans"]
     if result["mistakes"] or any(plan["problems"] for plan in plans.values()):
         return True
-    changing = {plan["module"] for plan in plans.values() if plan["steps"]}
+    changing = {name.removeprefix(PREFIX) for name, plan in plans.items() if plan["steps"]}
     # only the host of a task can see its volumes and folders
     if changing and mounting_services(run.own):
         return True

@@ -98,9 +98,8 @@ def _entries(run: Run, phase: Phase, found: HostPlans) -> Iterator[Json]:
 
 
 def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict[str, Json]:
-    """Return the plans of the module, each with its phase and its module, and with messages that name the place in the inventory."""
+    """Return the plans of the module, each with its phase, and with messages that name the place in the inventory."""
     found = {}
-    modules = {entry["name"]: entry["module"] for entry in requested.entries}
     for name, plan in plans.items():
         phase = requested.phases[name]
         lists = [run.own.raw[source] for source in map(run.own.source, LISTS.get(phase, ())) if source]
@@ -112,5 +111,5 @@ def explained(run: Run, requested: HostPlans, plans: Mapping[str, Json]) -> dict
         messages = {"problems": [locate(problem, lists) for problem in plan["problems"]], "warnings": warnings}
         for kind, texts in messages.items():
             messages[kind] = [with_variables(text, run.own.source) for text in texts]
-        found[name] = {**plan, **messages, "phase": phase, "module": modules[name]}
+        found[name] = {**plan, **messages, "phase": phase}
     return found
