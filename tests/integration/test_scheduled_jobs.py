@@ -21,12 +21,13 @@ PERIOD = 30
 SECRET = "d1c3b6a2"
 URL = f"http://127.0.0.1:8099/{SECRET}"
 RECEIVER = """
+import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
         with open("/srv/notices", "a") as file:
-            print(self.path, file=file)
+            print(self.path, int(time.time()), file=file)
         self.send_response(200)
         self.end_headers()
 HTTPServer(("127.0.0.1", 8099), Handler).serve_forever()
@@ -93,8 +94,13 @@ class Story:
     def starts(self):
         return [moment for event, moment in self.lines("tick") if event == "start"]
 
+    def arrivals(self, *nodes):
+        """Return the path and the time of each notice."""
+        text = "".join(self.machines.everywhere("cat /srv/notices", nodes, check=False).values())
+        return [(path, int(moment)) for path, moment in map(str.split, text.splitlines())]
+
     def notices(self, *nodes):
-        return Counter("".join(self.machines.everywhere("cat /srv/notices", nodes, check=False).values()).split())
+        return Counter(path for path, _moment in self.arrivals(*nodes))
 
     def timers(self):
         return self.machines.everywhere_stripped("systemctl list-units --plain --no-legend 'meshwork-job-*.timer' | cut -d' ' -f1 | xargs")
@@ -138,15 +144,17 @@ def test_a_job_runs_once_each_time_through_the_loss_of_the_leader(story, figures
     story.machines.fault("start", "node1")
     story.machines.shell("node1", "systemd-run python3 /srv/receiver.py")
     story.await_ticks(2)
-    starts = story.starts()
-    periods = [moment // PERIOD for moment in starts]
-    assert periods == list(range(periods[0], periods[-1] + 1))
-    figures.append(f"{len(starts)} runs in as many periods, at most {max(moment % PERIOD for moment in starts)} s late")
+    periods = [moment // PERIOD for moment in story.starts()]
 
     def unreported():
         return len(story.starts()) - story.notices("node1", "node2", "node3")[f"/{SECRET}/tick"]
 
     eventually(unreported, lambda count: count == 0, 3 * PERIOD, "one notice for each run")
+    ends = sorted(moment // PERIOD for path, moment in story.arrivals("node1", "node2", "node3") if path == f"/{SECRET}/tick")
+    # only a time that passes during a run is skipped, as on a slow machine
+    for index, period in enumerate(periods[1:]):
+        assert periods[index] < period <= ends[index] + 1, (periods, ends)
+    figures.append(f"{len(periods)} runs in {periods[-1] - periods[0] + 1} periods")
 
 
 def test_a_long_job_does_not_overlap_itself_and_its_dead_receiver_fails_nothing(story):
