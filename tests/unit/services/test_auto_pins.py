@@ -68,6 +68,37 @@ def test_a_stopped_database_returns_to_its_node(swarm):
     assert swarm.homes() == {"db": "node2"}
 
 
+@pytest.mark.parametrize("restarts", [0, 1], ids=["without a pin", "with an automatic pin"])
+@pytest.mark.parametrize("entry", [FREE_DB, FREE_DB | {"exact": True, "pinned": False}])
+def test_a_removed_database_returns_to_its_node(swarm, entry, restarts):
+    loose_on_node2(swarm, FREE_DB)
+    for _restart in range(restarts):
+        swarm.create(RESTART)
+    swarm.deploy({"name": "db", "state": "absent"})
+    assert "this run pins it there" in swarm.deploy(entry)
+    assert (swarm.homes(), pin(swarm)) == ({"db": "node2"}, "node2")
+    swarm.deploy(entry)
+    assert swarm.engine.done == []
+
+
+@pytest.mark.parametrize("change", [mount("other"), {"labels": {ABANDON: "node2"}}, on("node3")])
+def test_a_database_that_leaves_the_data_of_a_removed_one_gets_no_pin(swarm, change):
+    loose_on_node2(swarm, FREE_DB)
+    swarm.deploy({"name": "db", "state": "absent"})
+    swarm.create(FREE_DB | change)
+    assert pin(swarm) == ""
+
+
+def test_a_database_that_the_docker_cli_has_stopped_starts_on_the_node_of_its_last_task(swarm):
+    loose_on_node2(swarm, FREE_DB)
+    stored = swarm.engine.managed().services[service(swarm)["ID"]]
+    stored["Spec"]["Mode"]["Replicated"]["Replicas"] = 0
+    for task in swarm.engine.managed().tasks:
+        task.update(DesiredState="shutdown", Status={**task["Status"], "State": "shutdown"})
+    swarm.deploy({"name": "db", "replicas": 1})
+    assert pin(swarm) == "node2"
+
+
 @pytest.mark.parametrize("options", [mount("db", **NFS), mount("files", "/files") | {"image": "web:1"}])
 def test_other_services_get_no_pin(swarm, options):
     loose_on_node2(swarm, FREE_DB | options)

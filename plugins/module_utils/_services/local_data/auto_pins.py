@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Pins without the option `pinned`: of a database whose task a run replaces, and of a job on pinned data.
+"""Pins without the option `pinned`: of a database whose task a run replaces or starts again, and of a job on pinned data.
 
 Such a pin stays after the run, since its removal would overwrite the spec that a rollback needs.
 Each plan tests its reason again, and removes a pin that has none.
@@ -10,7 +10,7 @@ Each plan tests its reason again, and removes a pin that has none.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.item import Item
@@ -29,10 +29,10 @@ from ..spec.local_data import (
 )
 from ..spec.model import SERVICE, forced_updates
 from ..spec.placement import meets
-from ..spec.spec import all_options
+from ..spec.spec import all_options, service_spec
 from .data_change import Change, data_nodes
 from .data_steps import DataFacts
-from .pinning import CONSTRAINTS, Pins, labeled_nodes
+from .pinning import CONSTRAINTS, Pins, labeled_nodes, node_label
 from .sharing import names_one_node
 
 KEEPS_TASKS = frozenset({"replicas", "labels", "team", "pinned", "update_config", "rollback_config", "placement"})
@@ -46,6 +46,19 @@ class AutoPins(Pins):
     facts: DataFacts = field(default_factory=DataFacts)
     force: Mapping[str, int] = field(default_factory=dict)
     stale: Collection[str] = ()
+
+    def note_removal(self, service: Item) -> None:
+        """Also note where a database without a pin leaves its data."""
+        super().note_removal(service)
+        spec = service.document["Spec"]
+        if service.values["pinned"] is True or not service.values["mounts"]:
+            return
+        change = self.change_of(service.id, spec, spec)
+        sources = sorted(data.source for data in _kept_data(change) if data in change.new.databases)
+        homes = [node for node in self.nodes if has_auto_pin(spec) and meets(pin_of(spec), node)]
+        homes = homes or data_nodes(change.tasks, self.nodes)
+        if sources and len(homes) == 1 and len(change.suitable) > 1:
+            self.remember(service.name, homes[0], ",".join(sources))
 
     def entry(self, item: Item, current: Item | None, exact: bool) -> Item:
         spec = current.document["Spec"] if current else {}
@@ -64,6 +77,8 @@ class AutoPins(Pins):
             pin = self._pin_of_job(item, values)
         elif current and current.values["mounts"]:
             pin = self._pin_of_database(item, current, exact)
+        elif not current and values.get("mounts"):
+            pin = self._pin_of_return(item, exact)
         if not pin:
             return item
         self._note_pin(item.name, pin)
@@ -107,10 +122,21 @@ class AutoPins(Pins):
         is_forced = self.force.get(item.name, 0) > forced_updates(current.document)
         is_updated = any(option.partition(".")[0] not in KEEPS_TASKS for option in changed)
         # Docker deletes the tasks of a service without replicas, and nothing else names their node
-        is_stopped = "replicas" in changed and not change.tasks_after
-        if not (is_forced or is_updated or is_stopped or current.id in self.stale):
+        stops_or_starts = "replicas" in changed and not (change.tasks_before and change.tasks_after)
+        if not (is_forced or is_updated or stops_or_starts or current.id in self.stale):
             return ""
         return self.new_pin(change)
+
+    def _pin_of_return(self, item: Item, exact: bool) -> str:
+        """Return the pin of a new service to the node on which a removed one with its name has left the same database."""
+        homes = labeled_nodes(item.name, self.nodes)
+        if len(homes) != 1:
+            return ""
+        spec = service_spec(item, exact)
+        change = self.change_of("", spec, spec)
+        left = homes[0].values["labels"][node_label(item.name)].split(",")
+        has_its_data = left == ["true"] or any(data.source in left for data in change.new.databases)
+        return self.new_pin(change, homes) if has_its_data else ""
 
     def change_of(self, identity: str, before: Document, after: Document) -> Change:
         """Describe an update with all that can show a database."""
@@ -126,14 +152,15 @@ class AutoPins(Pins):
             running_image=self.facts.running_images.get(identity),
         )
 
-    def new_pin(self, change: Change) -> str:
-        """Return the constraint that keeps a database on its node during an update, "" if it needs none."""
+    def new_pin(self, change: Change, homes: Sequence[Item] = ()) -> str:
+        """Return the constraint that keeps a database on its node, "" if it needs none. Without `homes`, its tasks show the node."""
         databases = [data for data in _kept_data(change) if data in change.new.databases]
-        homes = data_nodes(change.tasks, self.nodes)
+        homes = homes or data_nodes(change.tasks, self.nodes)
         if not databases or len(homes) != 1 or len(change.suitable) < 2:
             return ""
         (home,) = homes
-        if not takes_tasks(home) or not _may_stay(change, home):
+        # the plan refuses to move a task from a node that takes none. A new service waits for that node
+        if (change.tasks and not takes_tasks(home)) or not _may_stay(change, home):
             return ""
         self.warnings.append(
             f"service {change.name}: its database is in {databases[0]} on {node_name(home)}, so this run pins it there. "

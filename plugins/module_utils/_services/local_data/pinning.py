@@ -99,7 +99,7 @@ class Pins:
             for name in {**known, **present}:
                 self._add_user(name, present.get(name), known.get(name), name in exact)
         for service in removed:
-            self._note_removal(service.name)
+            self.note_removal(service)
         # a job follows the pins of the services
         for name in sorted(present, key=lambda name: name in self._jobs):
             present[name] = self.entry(present[name], known.get(name), name in exact)
@@ -118,15 +118,15 @@ class Pins:
         if not is_global(spec):
             self._users[name] = user_of(spec, old, self.tasks.get(current.id, ()) if current else (), self.nodes, self.storage)
 
-    def _note_removal(self, service: str) -> None:
+    def note_removal(self, service: Item) -> None:
         """Let the label of a pinned service say what it leaves on its node."""
-        user = self._users.get(service)
+        user = self._users.get(service.name)
         if not user:
             return
         user.serves = False
         for labels in self.labels.values():
-            if user.written and node_label(service) in labels:
-                labels[node_label(service)] = ",".join(sorted(user.written))
+            if user.written and node_label(service.name) in labels:
+                labels[node_label(service.name)] = ",".join(sorted(user.written))
 
     def entry(self, item: Item, current: Item | None, exact: bool) -> Item:
         """Return the entry with the constraints that its option `pinned` needs. Without the option, a pinned service stays pinned."""
@@ -358,12 +358,12 @@ class Pins:
         matching = [candidate.id for candidate in self.nodes if meets(by_name, candidate)]
         return by_name if matching == [node.id] else f"node.id == {node.id}"
 
-    def remember(self, service: str, node: Item | None) -> None:
+    def remember(self, service: str, node: Item | None, value: str = "true") -> None:
         """Plan the label of a service on this node, and on no other."""
         for labels in self.labels.values():
             labels.pop(node_label(service), None)
         if node:
-            self.labels[node.id][node_label(service)] = "true"
+            self.labels[node.id][node_label(service)] = value
 
 
 def _with(item: Item, values: Mapping[str, Any]) -> Item:

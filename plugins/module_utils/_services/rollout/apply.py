@@ -49,7 +49,7 @@ from .descriptions import tasks_text
 from .model import Services, updating
 from .old_objects import ContentRemoval
 from .on_failure import ROLLBACKS, awaited_rollbacks, found_paused, open_rollbacks, plan_rollback, requested_rollbacks
-from .plan import plan_services
+from .plan import find_removed, plan_services
 from .read import ServiceList, tasks_held
 from .read_history import Records
 from .read_options import failure_timeouts, options, requested_services
@@ -144,7 +144,8 @@ class ServicesWork(ManagerWork[Services]):
         if self.forced:
             self.counts.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in self.forced})
             self.forced = frozenset()
-        services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, present))
+        removed, _unlisted = find_removed(self.requested, services)
+        services = replace(services, data=self._data.read(self.listed.documents, self.listed.tasks, [*present, *removed]))
         self._verification.read(records)
         self._must_stay = self._verification.needs_memory()
         stuck = self.listed.stuck(self._requested(services), self.clock)

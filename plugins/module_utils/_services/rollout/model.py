@@ -97,8 +97,9 @@ def lists_needed(requested: RequestedServices, items: Sequence[Item]) -> frozens
     addresses = any(takes_addresses(item.values) for item in (*items, *present))
     options = [current.get(item.name, {}) for item in present]
     options += [item.values for item in present]
-    # the node of a pinned service notes its removal
-    options += [item.values for item in items if item.values["pinned"]]
+    # the node of a pinned service or of a database notes its removal
+    removes = requested.exclusive or len(present) < len(requested.items)
+    options += [item.values for item in items if item.values["pinned"] or (removes and item.values["mounts"])]
     needs = {
         "spaces": addresses,
         "nodes": addresses or any(depends_on_nodes(values) or values.get("mounts") or values.get("pinned") for values in options),

@@ -92,9 +92,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     items, interrupted = without_moving_options(requested.items, by_name, found.parallel)
     items, mistakes = with_schedules(items, by_name)
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
-    unlisted = find_unlisted(requested.items, found.items, requested.reach) if requested.exclusive else Unlisted()
-    removed = [by_name[item.name] for item in requested.items if item.state == "absent" and item.name in by_name]
-    removed += unlisted.services
+    removed, unlisted = find_removed(requested, found)
     tasks = {**found.data.tasks, **found.tasks}
     pins = AutoPins(found.nodes, tasks, found.data.storage, requested.pins, facts=found.data, force=requested.force, stale=found.stale)
     exact = requested.exact - moving
@@ -127,6 +125,14 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)
     steps = (*draft.waits, *pins.steps(), *with_releases(changes, by_name, draft.after, found.nodes), *cleanup)
     return Plan(found, replace(found, items=tuple(draft.after.values())), steps, (*draft.problems, *problems), tuple(draft.warnings))
+
+
+def find_removed(requested: RequestedServices, found: Services) -> tuple[list[Item], Unlisted]:
+    """Return the services that the run removes, and what `exclusive` adds to them."""
+    by_name = {item.name: item for item in found.items}
+    unlisted = find_unlisted(requested.items, found.items, requested.reach) if requested.exclusive else Unlisted()
+    absent = [by_name[item.name] for item in requested.items if item.state == "absent" and item.name in by_name]
+    return [*absent, *unlisted.services], unlisted
 
 
 def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices, found: Services) -> None:
