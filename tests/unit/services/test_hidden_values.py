@@ -36,6 +36,8 @@ OTHERS = [
     {"mounts": [{"type": "tmpfs", "target": "/PW"}]},
     {"dns": {"search": ["a.example", "PW.example"]}},
     {"sysctls": {"kernel.domainname": "PW"}},
+    {"logging": {"driver": "json-file", "options": {"tag": "PW"}}},
+    {"hosts": {"PW.example": "192.0.2.1", "b.example": "192.0.2.2"}},
 ]
 
 
@@ -90,6 +92,12 @@ def test_the_controller_hides_a_secret_that_the_module_has_only_read(deploy, run
     learn([NEW])
     shown = censored(result)
     assert "tide" not in json.dumps([shown["steps"], shown["diff"]])
+
+
+def test_hidden_hostnames_can_be_given_back(deploy, run_module, engine):
+    result = deploy(OTHERS[-1], NEW)
+    assert result["services"][0]["hosts"] == {"(hidden)": "(hidden)"}
+    assert run_module("services", engine, {"services": result["services"]})["steps"] == []
 
 
 def test_a_service_of_an_earlier_version_needs_no_update(deploy, run_module, engine):

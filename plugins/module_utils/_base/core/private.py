@@ -70,8 +70,13 @@ def _hide_option(option: Any, value: Any, before: Any) -> Any:
     return {name: _placeholder(option, str(name), item, there.get(name, item)) for name, item in value.items()}
 
 
+def is_shown(option: str, name: str) -> bool:
+    """Return whether output has the value of this name in one of the PRIVATE options."""
+    return option != ENVIRONMENT and bool(_WITHOUT_CREDENTIALS.fullmatch(name))
+
+
 def _placeholder(option: str, name: str, value: Any, before: Any) -> Any:
-    if value in (HIDDEN, CHANGED) or (option != ENVIRONMENT and _WITHOUT_CREDENTIALS.fullmatch(name)):
+    if value in (HIDDEN, CHANGED) or is_shown(option, name):
         return value
     # Docker distinguishes 1 and true
     return HIDDEN if repr(value) == repr(before) else CHANGED

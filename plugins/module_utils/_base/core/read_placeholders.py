@@ -71,6 +71,9 @@ def _filled(value: Any, current: Any, place: str) -> Any:
 
 def _filled_options(options: Document, current: Document, place: str) -> Json:
     found = dict(options)
+    if found.pop(HIDDEN, None):
+        # this key stands for all current entries
+        return {**current, **found}
     for name, value in options.items():
         if name in current and current[name] is None and value == HIDDEN:
             # a variable without a value

@@ -10,13 +10,15 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
-from .private import CHANGED, HIDDEN, PRIVATE, Sensitive, entry_name, hide
+from .private import CHANGED, HIDDEN, PRIVATE, Sensitive, entry_name, hide, is_shown
 
 OPTION = "_sensitive"
 KNOWN: set[str] = set()
 """The secrets of this process. A module gets only those that are in its options."""
 FREE_TEXTS = ("command", "args", "healthcheck.test", "labels", "container_labels", "hostname", "user", "working_dir")
 """The options of services and containers that are hidden as a whole if they have a secret."""
+HOSTS = "hosts"
+"""The keys of this option are hostnames, which can have a secret. It is then hidden as a whole."""
 READ_LABELS = ("com.docker.", "meshwork.swarm.", "io.meshwork.")
 """The roles act on these labels."""
 TEST_KINDS = ("CMD", "CMD-SHELL")
@@ -27,6 +29,8 @@ SHORT, LONG = 6, 12
 def texts_in(value: Any, skipped: Collection[str] = ()) -> Iterator[str]:
     """Yield the texts and numbers in a value, except for those of the `skipped` options."""
     if isinstance(value, Mapping):
+        if isinstance(value.get(HOSTS), Mapping):
+            yield from map(str, value[HOSTS])
         value = [inner for name, inner in value.items() if name not in skipped]
     if isinstance(value, LISTS):
         for inner in value:
@@ -53,6 +57,10 @@ def rare_secrets_in(value: Any) -> set[str]:
     """Return the secrets that are not in a value by chance, as the user postgres is in the name of an image."""
     found = {secret for secret in secrets_in(value) if len(secret) >= SHORT}
     return {secret for secret in found if len(secret) >= LONG or not re.fullmatch("[a-z]+", secret)}
+
+
+def has_secret_hostname(option: str, value: Any) -> bool:
+    return option == HOSTS and isinstance(value, Mapping) and bool(rare_secrets_in(list(value)))
 
 
 def without_secrets(text: str) -> str:
@@ -93,8 +101,7 @@ def _concealed(value: Any, other: Any, differing: str) -> Any:
     """Return one side of a change. `differing` is the placeholder for a text that the `other` side lacks."""
     if isinstance(value, Mapping):
         there = other if isinstance(other, Mapping) else {}
-        shown = {name: _concealed(inner, there.get(name), differing) for name, inner in value.items() if name not in PRIVATE}
-        return {**value, **shown}
+        return {name: _concealed_option(name, inner, there.get(name), differing) for name, inner in value.items()}
     if isinstance(value, LISTS):
         return _concealed_entries(value, other if isinstance(other, LISTS) else (), differing)
     if not isinstance(value, str) or value in ("", HIDDEN, CHANGED, *TEST_KINDS):
@@ -102,6 +109,18 @@ def _concealed(value: Any, other: Any, differing: str) -> Any:
     if is_sensitive([value, other]) or rare_secrets_in(other) - rare_secrets_in(value):
         return HIDDEN if not other or other == value else differing
     return without_secrets(value)
+
+
+def _concealed_option(option: str, value: Any, other: Any, differing: str) -> Any:
+    if value and (has_secret_hostname(option, value) or has_secret_hostname(option, other)):
+        return {HIDDEN: HIDDEN if not other or other == value else differing}
+    if option not in PRIVATE:
+        return _concealed(value, other, differing)
+    if not isinstance(value, Mapping):
+        return value
+    # `hide` replaces the others
+    shown = {name: text for name, text in value.items() if is_shown(option, str(name))}
+    return {**value, **_concealed(shown, other, differing)}
 
 
 def _concealed_entries(entries: Sequence[Any], others: Sequence[Any], differing: str) -> list[Any]:

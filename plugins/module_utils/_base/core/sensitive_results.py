@@ -13,7 +13,19 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from .private import HIDDEN, hide
-from .sensitive import FREE_TEXTS, KNOWN, LISTS, READ_LABELS, hide_change, marked, rare_secrets_in, secrets_in, without_secrets
+from .sensitive import (
+    FREE_TEXTS,
+    HOSTS,
+    KNOWN,
+    LISTS,
+    READ_LABELS,
+    has_secret_hostname,
+    hide_change,
+    marked,
+    rare_secrets_in,
+    secrets_in,
+    without_secrets,
+)
 from .table import Document, Json
 from .wording import describe_change
 
@@ -53,7 +65,7 @@ def censored(result: Document, is_for_user: bool = False) -> Json:
 def logged_options(options: Any) -> Any:
     """Return the options of a module without the texts and the commands that have a secret."""
     if isinstance(options, Mapping):
-        return {name: logged_options(value) for name, value in options.items()}
+        return {name: logged_options(value) for name, value in _without_secret_hostnames(options).items()}
     if isinstance(options, LISTS) and any(isinstance(entry, Mapping) for entry in options):
         return [logged_options(entry) for entry in options]
     return HIDDEN if secrets_in(options) else options
@@ -72,7 +84,11 @@ def _entry(entry: Any, in_all_options: bool) -> Any:
     shown = hide(_with_marks(entry))
     if not in_all_options or not isinstance(entry, Mapping):
         return shown
-    return _each_text(shown, _hidden_as_whole)
+    return _each_text(_without_secret_hostnames(shown), _hidden_as_whole)
+
+
+def _without_secret_hostnames(entry: Document) -> Document:
+    return {**entry, HOSTS: {HIDDEN: HIDDEN}} if has_secret_hostname(HOSTS, entry.get(HOSTS)) else entry
 
 
 def _with_hidden_labels(entry: Any) -> Any:
@@ -137,6 +153,7 @@ def _wordings(before: Any, after: Any, prefix: str = "") -> Iterator[tuple[str, 
     for name, either in {**before, **after}.items():
         option, empty = f"{prefix}{name}", type(either)()
         old, new = before.get(name, empty), after.get(name, empty)
-        if old != new and secrets_in([old, new]):
-            yield describe_change(option, old, new), describe_change(option, *hide_change(old, new))
+        if old != new and secrets_in([{name: old}, {name: new}]):
+            hidden_old, hidden_new = hide_change({name: old}, {name: new})
+            yield describe_change(option, old, new), describe_change(option, hidden_old[name], hidden_new[name])
             yield from _wordings(old, new, f"{option}.")
