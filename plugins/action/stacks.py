@@ -40,6 +40,7 @@ def options() -> dict[str, Any]:
         "_host_addresses": {"type": "dict", "default": {}},
         "_planned": {"type": "dict", "default": {}},
         "_listeners": {"type": "list", "elements": "dict", "default": []},
+        "_volume_nodes": {"type": "dict", "default": {}},
         "_backups": {"type": "list", "elements": "dict", "default": []},
         "_plans": {"type": "dict", "default": {}},
         "_only_changed": {"type": "bool", "default": False},

@@ -174,6 +174,11 @@ options:
     elements: dict
     default: []
     version_added: 1.5.0
+  _volume_nodes:
+    description: Private. The IDs of the nodes that have each volume of the services.
+    type: dict
+    default: {}
+    version_added: 1.7.0
   _backups:
     description: Private. What the backups of the inventory save of each service.
     type: list

@@ -37,6 +37,7 @@ COMMON = ("docker_host", "timeout", "wait_timeout")
 FOR_SERVICES = (
     "_backups",
     "_listeners",
+    "_volume_nodes",
     "_checks",
     "_skip_checks",
     "_compare_tags",

@@ -89,6 +89,18 @@ def test_a_database_that_leaves_the_data_of_a_removed_one_gets_no_pin(swarm, cha
     assert pin(swarm) == ""
 
 
+@pytest.mark.parametrize("options", [{}, {"pinned": True}])
+def test_a_new_database_starts_on_the_only_node_with_its_volume(swarm, options):
+    swarm.deploy(FREE_DB | options, _volume_nodes={"db": [swarm.node("node3")]})
+    assert (swarm.homes(), pin(swarm)) == ({"db": "node3"}, "node3")
+
+
+def test_a_volume_on_several_nodes_or_of_another_server_gives_no_pin(swarm):
+    swarm.deploy(FREE_DB | {"name": "primary"}, _volume_nodes={"db": [swarm.node("node1"), swarm.node("node3")]})
+    swarm.deploy(FREE_DB | {"placement": {"constraints": ["node.hostname != node1"]}}, _volume_nodes={"db": [swarm.node("node3")]})
+    assert (pin(swarm, "primary"), pin(swarm)) == ("", "")
+
+
 def test_a_database_that_the_docker_cli_has_stopped_starts_on_the_node_of_its_last_task(swarm):
     loose_on_node2(swarm, FREE_DB)
     stored = swarm.engine.managed().services[service(swarm)["ID"]]

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Sequence
 
 from ..._base.core.table import Document, Json, dig
@@ -42,6 +43,12 @@ def _with_data(spec: Document) -> Json:
         "sources": [data.source for data in local_data(spec) if "{{" not in data.source],
         "databases": [data.source for data in database_mounts(spec)],
     }
+
+
+def read_volume_names(engine: Engine) -> list[str]:
+    """Read the names of the local volumes. A host can have thousands of anonymous ones, which no entry mounts."""
+    volumes = (engine.get("/volumes") or {}).get("Volumes") or ()
+    return [volume["Name"] for volume in volumes if volume["Driver"] == "local" and not re.fullmatch("[0-9a-f]{64}", volume["Name"])]
 
 
 def read_machine(engine: Engine, sources: Sequence[str]) -> Json:

@@ -20,7 +20,7 @@ from ..._networks.definitions.read_host_addresses import host_addresses, name_ad
 from ..._networks.definitions.read_overlays import overlays, with_services
 from ..._services.spec.read_listeners import read_listeners, read_published
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
-from .read_data import read_bound_services, read_machine
+from .read_data import read_bound_services, read_machine, read_volume_names
 
 INTERFACES = "interfaces"
 ADDRESSES = "addresses"
@@ -80,6 +80,7 @@ def read_engine(params: Mapping[str, Any]) -> Mapping[str, Any]:
         cluster.update(read_published(engine))
     if PORTS in gather:
         cluster["_limits"] = read_limits(Host())
+        cluster["_volumes"] = read_volume_names(engine)
     if RELEASES in gather and cluster["membership"]["live_manager"]:
         from .read_releases import read_releases
 

@@ -30,7 +30,7 @@ from ..spec.local_data import (
 from ..spec.model import SERVICE, forced_updates
 from ..spec.placement import meets
 from ..spec.spec import all_options, service_spec
-from .data_change import Change, data_nodes
+from .data_change import Change, data_nodes, started_tasks
 from .data_steps import DataFacts
 from .pinning import CONSTRAINTS, Pins, labeled_nodes, node_label
 from .sharing import names_one_node
@@ -125,18 +125,16 @@ class AutoPins(Pins):
         stops_or_starts = "replicas" in changed and not (change.tasks_before and change.tasks_after)
         if not (is_forced or is_updated or stops_or_starts or current.id in self.stale):
             return ""
-        return self.new_pin(change)
+        return self.new_pin(change, () if started_tasks(change.tasks) else self.node_with_volumes(item.name))
 
     def _pin_of_return(self, item: Item, exact: bool) -> str:
-        """Return the pin of a new service to the node on which a removed one with its name has left the same database."""
-        homes = labeled_nodes(item.name, self.nodes)
-        if len(homes) != 1:
-            return ""
+        """Return the pin of a new service to the node on which a removed one has left its database."""
         spec = service_spec(item, exact)
         change = self.change_of("", spec, spec)
-        left = homes[0].values["labels"][node_label(item.name)].split(",")
-        has_its_data = left == ["true"] or any(data.source in left for data in change.new.databases)
-        return self.new_pin(change, homes) if has_its_data else ""
+        notes = {"true", *(data.source for data in change.new.databases)}
+        labeled = labeled_nodes(item.name, self.nodes)
+        homes = [node for node in labeled if notes.intersection(node.values["labels"][node_label(item.name)].split(","))]
+        return self.new_pin(change, homes or self.node_with_volumes(item.name))
 
     def change_of(self, identity: str, before: Document, after: Document) -> Change:
         """Describe an update with all that can show a database."""
@@ -160,7 +158,7 @@ class AutoPins(Pins):
             return ""
         (home,) = homes
         # the plan refuses to move a task from a node that takes none. A new service waits for that node
-        if (change.tasks and not takes_tasks(home)) or not _may_stay(change, home):
+        if (started_tasks(change.tasks) and not takes_tasks(home)) or not _may_stay(change, home):
             return ""
         self.warnings.append(
             f"service {change.name}: its database is in {databases[0]} on {node_name(home)}, so this run pins it there. "

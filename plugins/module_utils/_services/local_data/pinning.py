@@ -79,6 +79,8 @@ class Pins:
     storage: Storage = field(default_factory=Storage)
     planned: Mapping[str, str] = field(default_factory=dict)
     """The `new_pins` of the plan that the user has seen."""
+    volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The IDs of the nodes that have each volume, as far as the run has read them."""
     problems: list[Problem] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
 
@@ -95,7 +97,7 @@ class Pins:
         services = (*known.values(), *present.values())
         modes = {item.name: item.values["mode"] for item in services if "mode" in item.values}
         self._jobs = {name for name, mode in modes.items() if mode in JOBS}
-        if self._jobs or any(item.values.get("pinned") for item in services):
+        if self._jobs or self.volume_nodes or any(item.values.get("pinned") for item in services):
             for name in {**known, **present}:
                 self._add_user(name, present.get(name), known.get(name), name in exact)
         for service in removed:
@@ -294,8 +296,19 @@ class Pins:
         # a service that only reads can run on a node with an empty copy
         homes += [user.home for user in sorted(group, key=lambda user: not user.written) if user.home]
         suitable = Candidates(self.nodes).suitable(values)
-        homes = [node for node in homes or self._left_behind(item, group) if node in suitable]
+        homes = [node for node in homes or self._left_behind(item, group) or self.node_with_volumes(item.name) if node in suitable]
         return homes[0] if homes and not current else self._emptiest(item, current, values, group)
+
+    def node_with_volumes(self, name: str) -> list[Item]:
+        """Return the only node that has the volumes of a service. They can be those of another server, such as its primary."""
+        user = self._users.get(name)
+        if user is None:
+            return []
+        others = [other for other in self._users.values() if other is not user and other.name not in self._jobs]
+        if any(other.written & user.written and (other.serves or not user.serves) for other in others):
+            return []
+        ids = {node for source in user.written for node in self.volume_nodes.get(source, ())}
+        return [node for node in self.nodes if ids == {node.id}]
 
     def _left_behind(self, item: Item, group: Sequence[User]) -> list[Item]:
         """Return the nodes on which removed services have left the data of a group."""

@@ -85,6 +85,7 @@ class RequestedServices:
     former: Mapping[str, Item] = field(default_factory=dict)
     planned_encryption: Mapping[str, bool] = field(default_factory=dict)
     pins: Mapping[str, str] = field(default_factory=dict)
+    volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     reach: Reach = field(default_factory=Reach)
     needs_contents: bool = False
     """Whether the secrets and configs are needed although no service names one."""

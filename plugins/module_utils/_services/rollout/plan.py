@@ -94,7 +94,16 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}
     removed, unlisted = find_removed(requested, found)
     tasks = {**found.data.tasks, **found.tasks}
-    pins = AutoPins(found.nodes, tasks, found.data.storage, requested.pins, facts=found.data, force=requested.force, stale=found.stale)
+    pins = AutoPins(
+        found.nodes,
+        tasks,
+        found.data.storage,
+        requested.pins,
+        requested.volume_nodes,
+        facts=found.data,
+        force=requested.force,
+        stale=found.stale,
+    )
     exact = requested.exact - moving
     known = {**requested.former, **by_name}
     jobs = JobEntries(requested.items, found.nodes, exact, requested.force)

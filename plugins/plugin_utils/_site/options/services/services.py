@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from .....module_utils._base.core.table import Json
@@ -97,6 +97,18 @@ def _backups(run: Run) -> Json:
     """Return what the plan must know about backups. With the tag skipped, the user wants no restore, as in site."""
     is_without_site = bool(run.selection or run.own_play)
     return backups_option(run.own, omits_restores=is_without_site and "volume_backups" not in run.skipped_tags)
+
+
+def _volume_nodes(run: Run, entries: Sequence[Json]) -> Json:
+    """Return the nodes that have the volumes of these services. The manager alone would be a part of the truth."""
+    mounted = {mount.get("source") for entry in entries for mount in entry.get("mounts") or ()}
+    if not mounted or not all(host in run.reports for host in run.site.groups.hosts):
+        return {}
+    nodes: dict[str, list[str]] = {}
+    for report in run.reports.values():
+        for volume in sorted(mounted.intersection(report.get("_volumes", ()))):
+            nodes.setdefault(volume, []).append(report["membership"]["node_id"])
+    return {"_volume_nodes": nodes} if nodes and len(run.reports) > 1 else {}
 
 
 def contents(kind: str) -> Options:
@@ -193,6 +205,7 @@ def services(run: Run) -> Json | None:
         **timeout_option(run, "services"),
         **_backups(run),
         **listeners_option(run),
+        **_volume_nodes(run, own.services_list),
         **exclusive_options(run, "services"),
         **own.options("services", "registries", "supersede_updates", "wait_timeout"),
     }
@@ -207,6 +220,7 @@ def stacks(run: Run) -> Json | None:
     options.update(timeout_option(run, "stacks"))
     options.update(_backups(run))
     options.update(listeners_option(run))
+    options.update(_volume_nodes(run, run.own.stack_services))
     if run.check_mode or run.planning:
         options["_planned"] = planned_objects(run.own)
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
