@@ -213,7 +213,8 @@ def _inventory_advice(history: History, name: str, target: Document, options: tu
     # the variables of `keep_env` return with the service
     if member.before and member.before.values != member.after.values:
         changed = [place for place in changed if place not in member.after.places]
-    needed = [f"image {image_of(target)!r}" if place == "image" else f"the earlier {place}" for place in changed]
+    shown = dict.fromkeys("hosts" if place.startswith("hosts.") else place for place in changed)  # a hostname can be a secret
+    needed = [f"image {image_of(target)!r}" if place == "image" else f"the earlier {place}" for place in shown]
     if not needed:
         return []
     return [
