@@ -122,8 +122,10 @@ class AutoPins(Pins):
         is_forced = self.force.get(item.name, 0) > forced_updates(current.document)
         is_updated = any(option.partition(".")[0] not in KEEPS_TASKS for option in changed)
         # Docker deletes the tasks of a service without replicas, and nothing else names their node
-        stops_or_starts = "replicas" in changed and not (change.tasks_before and change.tasks_after)
-        if not (is_forced or is_updated or stops_or_starts or current.id in self.stale):
+        is_stopped = "replicas" in changed and not change.tasks_after
+        # the rule for data judges a start that ends the option `pinned`
+        is_started = "replicas" in changed and not change.tasks_before and not current.values["pinned"]
+        if not (is_forced or is_updated or is_stopped or is_started or current.id in self.stale):
             return ""
         return self.new_pin(change, () if started_tasks(change.tasks) else self.node_with_volumes(item.name))
 
