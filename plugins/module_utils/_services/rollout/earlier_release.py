@@ -112,7 +112,7 @@ class Rollback:
         if set(names).intersection(self.values):
             self._refuse_taken_ports(names)
         elif has_returned and (history.record.is_rolled_back or not removed) and not set(names) <= {*changed, *created}:
-            images = ", ".join(f"{name} has {image_of(history.spec(name))}" for name in names)
+            images = ", ".join(f"{name} has {image_of(history.spec(name))}" for name in sorted(names))
             self._warnings.insert(0, f"{subject}: the release before its last deploy already runs ({images}).")
         else:
             effects = {"changed": changed, "created": created, "removed": removed}
