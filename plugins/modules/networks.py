@@ -244,6 +244,7 @@ EXAMPLES = r"""
         subnets:
           - subnet: 10.20.2.0/24
         encrypted: true
+        attachable: true
 
 - name: On each host, define the address range for its macvlan containers
   meshwork.swarm.networks:
