@@ -71,7 +71,7 @@ from typing import cast
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply import deploy_options, serve_deploy
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_modules import OuterModule as AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_inner import OuterModule as AnsibleModule
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import DeployRequest
 
 

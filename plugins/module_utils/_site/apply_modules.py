@@ -2,12 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs several modules of the collection in one process. A module run costs a second or two, and each kind of module another one."""
+"""Runs the modules of a deploy in one process, with its checks and the release of its locks."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
@@ -16,74 +16,14 @@ from .._base.core import reconcile
 from .._base.core.apply_lock import this_process
 from .._base.core.errors import SwarmError
 from .._base.core.progress import Watch
-from .._base.core.read_masking import HAS_MASKING, mask_in_output
-from .._base.core.renames import renamed_options
 from .._base.core.table import Document, Json
 from .._base.engine.lock import SwarmLock
 from .._base.engine.plain import reading_engine
+from .apply_inner import InnerModule, outcome_of, run_inner
 from .apply_plans import LOCAL_ENGINE
 from .model import DeployReport, ModuleCall
 
 CHECKS = "_answers"
-MASK = "********"
-
-
-class OuterModule(reconcile.AnsibleModule):
-    """A module whose options are those of other modules. Only these know which of them are secrets."""
-
-    def _log_invocation(self) -> None:
-        """Write nothing to the journal."""
-
-
-class _Ended(Exception):
-    def __init__(self, outcome: Json) -> None:
-        super().__init__()
-        self.outcome = outcome
-
-
-class _InnerModule(reconcile.AnsibleModule):
-    """A module that gets its options from the outer one. It raises _Ended with its result, and the process continues."""
-
-    def __init__(self, name: str, spec: Mapping[str, Any], options: Document) -> None:
-        self._plugin = name
-        self._given = {**options, "_ansible_module_name": f"meshwork.swarm.{name}"}
-        super().__init__(argument_spec=dict(spec), supports_check_mode=True)
-
-    def _load_params(self) -> None:
-        self.params, warnings = renamed_options(self._plugin, self._given)
-        for warning in warnings:
-            self.warn(warning)
-
-    def exit_json(self, **result: Any) -> None:
-        """End this module."""
-        raise self._ended(result)
-
-    def fail_json(self, msg: str, **result: Any) -> None:
-        """End this module with an error."""
-        raise self._ended({**result, "failed": True, "msg": msg})
-
-    def _ended(self, result: Document) -> _Ended:
-        outcome = self._returned(result)
-        del outcome["invocation"]
-        if HAS_MASKING:
-            # the result stays whole, also if a password is part of the name of a service
-            mask_in_output(self.no_log_values)
-            return _Ended(outcome)
-        # one secret can contain another
-        secrets = sorted(filter(None, self.no_log_values), key=len, reverse=True)
-        return _Ended(_masked(outcome, secrets))
-
-
-def _masked(value: Any, secrets: Sequence[str]) -> Any:
-    """Return a result without the values of the options with `no_log`."""
-    if isinstance(value, Mapping):
-        return {name: _masked(item, secrets) for name, item in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [_masked(item, secrets) for item in value]
-    if isinstance(value, str):
-        for secret in secrets:
-            value = value.replace(secret, MASK)
-    return value
 
 
 def run_modules(modules: Sequence[ModuleCall], run: Document | None, unlocks: bool, outer: Any) -> DeployReport:
@@ -97,8 +37,7 @@ def run_modules(modules: Sequence[ModuleCall], run: Document | None, unlocks: bo
     for module in modules:
         if module["name"] != CHECKS:
             options = _with_shorter_pause(module["options"], time.monotonic() - started)
-            inherited = {"_ansible_check_mode": outer.check_mode, "_ansible_no_log": outer.no_log}
-            outcome = _run_changes(module["name"], {**options, **inherited})
+            outcome = _run_changes(module["name"], options, outer)
             is_complete = "until" not in outcome.get("progress", {})
         elif outcomes and not _has_lock(run):
             # the record of a release can be that of another run
@@ -118,26 +57,16 @@ def run_checks(options: Document) -> Json:
 
     def start() -> None:
         # the checks have headers
-        module = _InnerModule(CHECKS, send_checks.options(), {**options, "_ansible_no_log": True})
+        module = InnerModule(CHECKS, send_checks.options(), {**options, "_ansible_no_log": True})
         reconcile.run_reading(module, send_checks.run_checks)
 
-    return _outcome(start)
+    return outcome_of(start)
 
 
-def _run_changes(name: str, options: Document) -> Json:
+def _run_changes(name: str, options: Document, outer: Any) -> Json:
     from .read_plans import deploy_module
 
-    spec, build = deploy_module(name)
-    return _outcome(lambda: reconcile.run(_InnerModule(name, spec, options), build))
-
-
-def _outcome(start: Callable[[], None]) -> Json:
-    outcome: Json = {}
-    try:
-        start()
-    except _Ended as ended:
-        outcome = ended.outcome
-    return outcome
+    return run_inner(name, deploy_module(name), options, outer)
 
 
 def _with_shorter_pause(options: Document, elapsed: float) -> Document:

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from .read_plans import Module, deploy_module, plan_entries
+from .._base.core.work import Module
+from .read_plans import deploy_module, plan_entries
 
 
 def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, Any]]:

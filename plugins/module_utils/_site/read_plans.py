@@ -20,13 +20,11 @@ from .._base.core.plan import Step, planned
 from .._base.core.read_placeholders import with_current_values
 from .._base.core.renames import renamed_options
 from .._base.core.table import write
-from .._base.core.work import Outcome, Reconciliation
+from .._base.core.work import Module, Outcome
 from .._base.engine import client
 from .._base.engine.plain import reading_engine
 from .._cluster.nodes.model import NODE
 
-Module = tuple[Mapping[str, Any], Callable[[Any], Reconciliation[Any]]]
-"""The argument spec of a module, and the function that builds its work."""
 NEWEST = ("secrets", "configs")
 LARGE_RESULTS = ("services", "networks", "nodes", "ingress_network", "images", "containers")
 """Modules that return all their objects, which the plan of the site does not need."""

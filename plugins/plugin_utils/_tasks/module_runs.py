@@ -51,7 +51,7 @@ def together(runs: Sequence[ModuleRun], unlocks: bool) -> DeployRequest:
 
 
 def outcomes_of(result: DeployReport, host: str) -> list[Json]:
-    """Return the result of each module that ran inside of `_deploy` on a host, or the failure of `_deploy` itself."""
+    """Return the result of each module that ran inside of another one on a host, or the failure of the outer one."""
     if "outcomes" not in result:
         return [{**result, "failed": True}]
     if result.get("unlocked"):

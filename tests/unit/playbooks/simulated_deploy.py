@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_deploy` of a simulated host. It does the jobs of other modules, and `run` logs and answers each of them."""
+"""The modules `_deploy` and `_prepare` of a simulated host. They do the jobs of other modules, and `run` logs and answers each of them."""
 
 from __future__ import annotations
 
@@ -70,6 +70,7 @@ def _run_modules(options, run):
         is_unverified = module["name"] == "_answers" and not outcome.get("check_results", {}).get("verified")
         if outcome.get("failed") or is_unverified:
             return {"outcomes": outcomes}
-    if options["unlock"]:
+    unlocks = options.get("unlock", False)
+    if unlocks:
         run("_unlock", {})
-    return {"outcomes": outcomes, "unlocked": options["unlock"]}
+    return {"outcomes": outcomes, "unlocked": unlocks}

@@ -15,22 +15,46 @@ OBJECTS = {
     "swarm_services": [{"name": "web", "image": "nginx:1.27", "networks": ["front"]}],
 }
 OF_EACH_HOST = ["cluster_info", "preflight_host", "host_plan", "host", "firewall"]
-"""The runs of a new host before it becomes a member."""
+"""The modules of a new host before it becomes a member."""
 
 
 def runs(done: Played, host: str) -> list[str]:
     return [call.module for call in done.calls if call.host == host]
 
 
+def first_site(play: Play, refusing: str = "", **changed: dict) -> Played:
+    nodes = {"m1": Node("manager", swarm="", refusing=refusing), "w1": Node(swarm=""), "w2": Node(swarm="")}
+    on_each_host = {"*": {}, "host": CHANGED, "firewall": CHANGED, **changed}
+    on_manager = {"cluster": {"steps": [{"action": "init", "description": "create a swarm"}]}, "networks": CHANGED, "services": CHANGED}
+    volumes = {"swarm_volumes": [{"name": "data"}]} if "volumes" in changed else {}
+    return play("site", nodes, plans={"*": on_each_host, "m1": on_manager}, **OBJECTS, **volumes)
+
+
 def test_the_module_runs_of_a_first_site(play: Play) -> None:
     """The simulated manager never becomes a live one, so the comparison of the ports after the services is missing here."""
-    nodes = {"m1": Node("manager", swarm=""), "w1": Node(swarm=""), "w2": Node(swarm="")}
-    on_each_host = {"*": {}, "host": CHANGED, "firewall": CHANGED}
-    on_manager = {"cluster": {"steps": [{"action": "init", "description": "create a swarm"}]}, "networks": CHANGED, "services": CHANGED}
-    done = play("site", nodes, plans={"*": on_each_host, "m1": on_manager}, **OBJECTS)
+    done = first_site(play)
     assert done.returncode == 0, done.output
     assert runs(done, "w1") == runs(done, "w2") == [*OF_EACH_HOST, "membership", "cluster_info"]
     assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services"]
+    started = [module for host, module in done.runs if host == "m1"]
+    assert started == ["cluster_info", "preflight_host", "host_plan", "_prepare", "cluster", "cluster_info", "cluster_info", "_deploy"]
+    assert "_shared" not in done.of("firewall")["m1"]
+
+
+@pytest.mark.parametrize(("failing", "later"), [("host", "firewall"), ("networks", "services")])
+def test_a_shared_module_run_ends_with_its_first_failure(play: Play, failing: str, later: str) -> None:
+    done = first_site(play, refusing=failing)
+    assert done.returncode == 2, done.output
+    assert "The host has refused." in done.text
+    assert failing in runs(done, "m1")
+    assert later not in runs(done, "m1")
+
+
+def test_networks_do_not_pass_a_phase_that_is_before_the_services(play: Play) -> None:
+    done = first_site(play, volumes=CHANGED)
+    assert done.returncode == 0, done.output
+    assert [module for module in runs(done, "m1") if module in ("networks", "volumes", "services")][:2] == ["networks", "volumes"]
+    assert ("m1", "networks") in done.runs
 
 
 def test_the_first_services_of_a_swarm_are_compared_in_their_own_module_run(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:

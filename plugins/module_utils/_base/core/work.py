@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
-from typing import Any, Generic, TypeVar
+from typing import Any, Callable, Generic, TypeVar
 
 from .lock_holder import Holder, Lock
 from .plan import Plan, Step
@@ -164,3 +164,7 @@ class Outcome:
             "steps": [step.shown() for step in steps],
             "diff": self.diff,
         }
+
+
+Module = tuple[Mapping[str, Any], Callable[[Any], Reconciliation[Any]]]
+"""The argument spec of a module, and the function that builds its work."""

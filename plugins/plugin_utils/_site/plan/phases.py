@@ -12,7 +12,7 @@ from itertools import groupby
 
 from ....module_utils._base.core.table import Json
 from ..deploy import one_manager
-from ..deploy.shared_run import with_shared
+from ..deploy.shared_run import SHARED, current_shares
 from ..model.run import Run
 from ..options import earlier_roles
 from ..options.data import volume_backups, volume_users, volumes, waiting_data
@@ -92,7 +92,7 @@ TASKS = {
     "absent_networks": _swarm(networks.absent_networks),
     **{kind: _swarm(services.contents(kind), f"services_{kind}") for kind in services.USERS},
     "services": _swarm(
-        with_shared(waits.without_waits("services", services.services)),
+        waits.without_waits("services", services.services),
         "services_list",
         "services_registries",
         refused=access.service_problems,
@@ -136,6 +136,27 @@ def _in_check_mode(name: str, task: Task) -> Task:
 
 
 TASKS.update({name: _in_check_mode(name, TASKS[name]) for name in earlier_roles.TASKS})
+
+
+def _with_shared(task: Task) -> Task:
+    """Return a task with the options and the problems of the tasks that share its module run. A module with nothing to do has None."""
+
+    def options(run: Run) -> Json | None:
+        found = task.options(run)
+        shared: dict[str, Json] = {}
+        for share in current_shares(run):
+            for module, name in share.tasks.items():
+                shared.setdefault(share.side, {})[module] = TASKS[name].options(run)
+        return {**found, SHARED: shared} if found and shared else found
+
+    def problems(run: Run) -> list[str]:
+        others = [TASKS[name] for share in current_shares(run) for name in share.tasks.values()]
+        return [problem for each in (*others, task) for problem in each.problems(run)]
+
+    return replace(task, options=options, problems=problems)
+
+
+TASKS.update({name: _with_shared(TASKS[name]) for name in ("firewall", "services")})
 
 
 @dataclass(frozen=True)
