@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 import yaml
 from module_pages import is_internal
-from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, run
+from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import Ansible
 
 Task = dict[str, Any]
@@ -135,6 +135,8 @@ def test_the_examples_run(lab: Machines, tmp_path: Path) -> None:
     assert not done.succeeded().shows("tide-")
     assert [(result.host, result.message) for result in done.failures] == []
     web = lab.inspect("service", "web")["Spec"]["TaskTemplate"]["ContainerSpec"]
-    assert (web["Image"], web["Env"], len(lab.tasks("web"))) == ("localhost:5000/nginx:1.28", ["DEBUG=1"], 5)
+    assert (web["Image"], web["Env"]) == ("localhost:5000/nginx:1.28", ["DEBUG=1"])
+    # the last example has stopped the Engine of node1, so the swarm replaces its tasks
+    eventually(lambda: len(lab.tasks("web")), lambda count: count == 5, 180, "five tasks of web run")
     assert lab.inspect("node", "node2")["Spec"]["Availability"] == "drain"
     assert "encrypted" in lab.inspect("network", "front")["Options"]
