@@ -16,6 +16,7 @@ import sys
 import time
 import xml.etree.ElementTree as ET
 from collections.abc import Iterable, Sequence
+from itertools import chain
 from pathlib import Path
 
 from counts import report
@@ -33,19 +34,27 @@ WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "propertie
 
 SCENARIOS = tuple(sorted(path.parent.name for path in CHECKOUT.glob("molecule/*/molecule.yml")))
 
-WITH_NEW_CLUSTERS = ("test_credentials.py",)
-"""The stories of a release that begin without a swarm."""
-ON_THEIR_OWN_LABS = ("test_changes.py", "test_own_roles.py", "test_takeover.py", "test_guard.py")
-"""The guard's story measures seconds, so it runs last, when the least else runs."""
+WITH_NEW_CLUSTERS = (("test_credentials.py",),)
+"""The stories of a release that begin without a swarm. Each is a file, with the names of its tests if not all of them run."""
 ON_ONE_CLUSTER = (
-    "test_trace.py",
-    "test_life.py",
-    "test_volume_backups.py",
-    "test_network_replacement.py::test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
-    "test_ingress.py::test_the_role_replaces_the_network_while_a_client_works",
-    "test_package_upgrade.py",
+    (
+        # The credentials and the takeover have the drill, the dump and the undo, and the sweeps have the failures.
+        "test_volume_backups.py",
+        "test_site_installs_the_timers_and_shows_no_credentials",
+        "test_a_worker_backs_up_and_a_killed_backup_ends_its_pause",
+        "test_a_killed_move_is_completed_by_the_next_run",
+        "test_a_restore_onto_another_node_keeps_what_it_replaces",
+        "test_a_volume_on_a_disk_is_moved_and_site_restores_it_after_its_loss",
+        "test_site_keeps_the_data_that_a_node_has_and_pins_the_service_there",
+    ),
+    ("test_trace.py",),
+    ("test_network_replacement.py", "test_a_client_and_its_server_lose_requests_only_to_the_engines_race"),
+    ("test_ingress.py", "test_the_role_replaces_the_network_while_a_client_works"),
+    ("test_package_upgrade.py",),
 )
-"""The stories that use the cluster of molecule/default. Those that count lost requests run late, when a `make check` has ended."""
+"""The stories that use the cluster of molecule/default."""
+ON_THEIR_OWN_LABS = (("test_changes.py",), ("test_own_roles.py",), ("test_guard.py",), ("test_takeover.py",))
+"""The next free lab takes each of these, and each topology."""
 
 # The longest files run early, so that all labs finish at about the same time.
 LONGEST_STORIES = (
@@ -120,15 +129,22 @@ def git(*words: str) -> str:
     return subprocess.run(["git", "-c", "safe.directory=*", *words], cwd=CHECKOUT, check=True, capture_output=True, text=True).stdout
 
 
-def release() -> list[list[Phase]]:
-    """The phases of ``test-release``, in one list for each lab."""
+def release() -> list[Iterable[Phase]]:
+    """The phases of ``test-release`` for each lab. Both end with one queue, so that they finish at about the same time."""
 
-    def story(name: str) -> Phase:
-        return stories(name.partition(".")[0], f"tests/integration/{name}")
+    def story(selection: Sequence[str]) -> Phase:
+        file, *tests = selection
+        path = f"tests/integration/{file}"
+        return stories(Path(file).stem, *([f"{path}::{test}" for test in tests] or [path]))
 
+    def lab_down(number: int) -> Phase:
+        return Phase(f"remove lab {number}", ["make", "--no-print-directory", "lab-down"], RESULTS / f"lab-down-{number}.log")
+
+    longest, *others = map(story, ON_THEIR_OWN_LABS)
+    queue = iter([longest, *topologies(), *others])
     return [
-        [*map(story, WITH_NEW_CLUSTERS), make("lab-down", "remove the first lab"), *map(story, ON_THEIR_OWN_LABS)],
-        [*topologies(), make("molecule"), *map(story, ON_ONE_CLUSTER)],
+        chain(map(story, WITH_NEW_CLUSTERS), [lab_down(1)], queue),
+        chain([make("molecule")], map(story, ON_ONE_CLUSTER), [lab_down(2)], queue),
     ]
 
 

@@ -118,7 +118,7 @@ def bare(machines: Machines, ansible: Ansible) -> None:
 def building(machines: Machines, ansible: Ansible) -> list[Run]:
     """The runs that create the cluster, with -vvvv. The first one is interrupted."""
     reset(machines, ansible)
-    interrupted = ansible.playbook("site.yml", "-vvvv", interrupt_at="Create or update the networks of the swarm]")
+    interrupted = ansible.playbook("site.yml", "-vvvv", interrupt_at="Create, update or remove services]")
     return [interrupted, ansible.playbook("site.yml", "-vvvv").succeeded()]
 
 

@@ -162,9 +162,9 @@ def test_a_release_needs_a_clean_commit(monkeypatch):
 
 
 def test_the_stories_of_a_release_exist():
-    for story in (*suite.WITH_NEW_CLUSTERS, *suite.ON_THEIR_OWN_LABS, *suite.ON_ONE_CLUSTER):
-        file, _colons, test = story.partition("::")
-        assert f"def {test or 'test_'}" in (suite.STORIES / file).read_text()
+    for file, *tests in (*suite.WITH_NEW_CLUSTERS, *suite.ON_THEIR_OWN_LABS, *suite.ON_ONE_CLUSTER):
+        for test in tests or ["test_"]:
+            assert f"def {test}" in (suite.STORIES / file).read_text()
 
 
 def test_a_release_runs_all_scenarios_and_the_table_of_changes():
