@@ -55,8 +55,6 @@
         playbook: remove_node.yml
         managers: node1,node2,node3
         arguments: [-e, removal_node=node1, -e, removal_force=true]
-        # 4: the removed host is unreachable
-        ends_with: 4
 
     - name: Promote a worker
       ansible.builtin.include_tasks: tasks/playbook.yml

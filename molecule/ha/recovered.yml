@@ -33,8 +33,6 @@
         playbook: recover.yml
         managers: node1,node5
         arguments: [-e, recover_host=node1, -e, recover_confirmation='force a new cluster', -e, '{"recover_remove": ["node5"]}']
-        # 4: the stopped host is unreachable
-        ends_with: 4
 
     - name: Add two managers
       ansible.builtin.include_tasks: tasks/playbook.yml
