@@ -53,8 +53,8 @@ ON_ONE_CLUSTER = (
     ("test_package_upgrade.py",),
 )
 """The stories that use the cluster of molecule/default."""
-ON_THEIR_OWN_LABS = (("test_changes.py",), ("test_own_roles.py",), ("test_guard.py",), ("test_takeover.py",))
-"""The next free lab takes each of these, and each topology."""
+ON_THEIR_OWN_LABS = (("test_changes.py",), ("test_guard.py",), ("test_takeover.py",), ("test_own_roles.py",))
+"""The next free lab takes each of these."""
 
 # The longest files run early, so that all labs finish at about the same time.
 LONGEST_STORIES = (
@@ -140,11 +140,10 @@ def release() -> list[Iterable[Phase]]:
     def lab_down(number: int) -> Phase:
         return Phase(f"remove lab {number}", ["make", "--no-print-directory", "lab-down"], RESULTS / f"lab-down-{number}.log")
 
-    longest, *others = map(story, ON_THEIR_OWN_LABS)
-    queue = iter([longest, *topologies(), *others])
+    queue = map(story, ON_THEIR_OWN_LABS)
     return [
         chain(map(story, WITH_NEW_CLUSTERS), [lab_down(1)], queue),
-        chain([make("molecule")], map(story, ON_ONE_CLUSTER), [lab_down(2)], queue),
+        chain(topologies(), [make("molecule")], map(story, ON_ONE_CLUSTER), [lab_down(2)], queue),
     ]
 
 
