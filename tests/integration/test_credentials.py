@@ -260,7 +260,7 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
 
 def test_every_playbook_was_run(played: Story) -> None:
     assert set(played.runs) == {path.name for path in (CHECKOUT / "playbooks").glob("*.yml")}
-    assert all(len(run.output) > 10_000 for runs in played.runs.values() for run in runs), "the output has the details of -vvvv"
+    assert all("verbosity: 4" in run.output for runs in played.runs.values() for run in runs)
 
 
 def test_no_playbook_prints_or_returns_a_credential(played: Story) -> None:
