@@ -81,10 +81,12 @@ class Job:
     running: int
     nodes: int = 3
     lab_options: str = ""
+    with_tags: bool = True
+    """Whether the tools also run for the objects alone. With many of them, this takes the peer as long as the whole job."""
 
 
 SMALL = [Job(services=size, networks=size, running=size) for size in SIZES]
-LARGE = Job(services=200, networks=20, running=30, nodes=15, lab_options="--memory 900 --timeout 900")
+LARGE = Job(services=200, networks=20, running=30, nodes=15, lab_options="--memory 900 --timeout 900", with_tags=False)
 
 
 def objects(job: Job) -> Json:
@@ -154,7 +156,8 @@ def measure(job: Job) -> Json:
         again = Phase(f"{tool.name}: run again", tool.command, LOGS / f"{name}-converged.log")
         part = Phase(f"{tool.name}: only networks and services", [*tool.command, "--tags", tool.tags], LOGS / f"{name}-objects.log")
         results[tool.name] = {"first": create.seconds + wait.seconds, **converged(again, check_recap=True)}
-        results[tool.name]["objects"] = converged(part, check_recap=True)["converged"]
+        if job.with_tags:
+            results[tool.name]["objects"] = converged(part, check_recap=True)["converged"]
     return results
 
 
@@ -245,6 +248,8 @@ def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
     """The table of one kind of run, in seconds and as ratios."""
     rows = []
     for size, results in sorted(sizes.items()):
+        if kind not in results[SITE]:
+            continue
         seconds = {name: result[kind] for name, result in results.items()}
         row: Json = {"services": size, **{name: f"{each:.1f} s" for name, each in seconds.items()}}
         row[f"{SITE} / {COMMUNITY}"] = f"{seconds[SITE] / seconds[COMMUNITY]:.2f}"
