@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import base64
 import json
+import shlex
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -64,7 +65,8 @@ INVENTORY: dict[str, Any] = {
 OTHER_ENV = {"DB_PASSWORD": "planted-other", "LEVEL": "info", "MESSAGE": "second"}
 CHANGED = {**INVENTORY, "swarm_services": [{**SERVICE, "env": OTHER_ENV}, DATABASE]}
 COMPOSE = {"services": {"job": {"image": "meshwork-lab:1", "environment": {"PASSWORD": "planted-compose"}}}}
-WATCH = "systemd-run --quiet --unit=story-processes /bin/sh -c 'while sleep 1; do ps -eww -o args; done >/run/story-processes'"
+WATCHER = shlex.quote((Path(__file__).with_name("stories") / "command_lines.py").read_text())
+WATCH = f"printf %s {WATCHER} >/run/story-processes.py && systemd-run --quiet --unit=story-processes python3 /run/story-processes.py"
 REMOVE_DATA = f"""systemctl disable --now meshwork-backup-story-db.timer; docker volume rm story-db
 rm -rf /etc/systemd/system/meshwork-backup-story-db.* {{/etc,/var/lib}}/meshwork-swarm/backups/story-db* {REPOSITORY}"""
 ROWS = "for task in $(docker ps -qf 'name=^story-db[.]'); do docker exec $task cat /data/rows; done"
@@ -252,7 +254,7 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
             remove_and_restore(machines, story, files, folder / "archives")
             yield story
         finally:
-            machines.everywhere("systemctl stop story-processes; rm -f /run/story-processes")
+            machines.everywhere("systemctl stop story-processes; rm -f /run/story-processes*")
             ansible.playbook("reset.yml", *options(reset_confirmation="remove the swarm"), timeout=TIMEOUT)
             machines.everywhere(REMOVE_DATA, check=False)
             ansible.module("swarm", "daemon_config", {"settings": {"proxies": None}, "restart": True})
