@@ -50,6 +50,14 @@ def test_a_shared_module_run_ends_with_its_first_failure(play: Play, failing: st
     assert later not in runs(done, "m1")
 
 
+def test_a_new_swarm_with_secrets_and_without_services_gets_its_networks(play: Play) -> None:
+    on_manager = {"cluster": {"steps": [{"action": "init", "description": "create a swarm"}]}, "networks": CHANGED, "secrets": CHANGED}
+    objects = {"swarm_networks": OBJECTS["swarm_networks"], "swarm_secrets": [{"name": "key", "content": "of-the-shop"}]}
+    done = play("site", {"m1": Node("manager", swarm="")}, plans={"*": {"*": {}}, "m1": on_manager}, **objects)
+    assert done.returncode == 0, done.output
+    assert "networks" in runs(done, "m1")
+
+
 def test_networks_do_not_pass_a_phase_that_is_before_the_services(play: Play) -> None:
     done = first_site(play, volumes=CHANGED)
     assert done.returncode == 0, done.output
