@@ -27,7 +27,7 @@ WEB = {
     "env": {"MESSAGE": "tide", "OF_IMAGE": None},
     "publish": ["8090:8080"],
     "logging": {"driver": "splunk", "options": {"splunk-token": "tide"}},
-    "mounts": [{"source": "d", "target": "/d", "volume_options": {"driver": "local", "driver_opts": {"o": "password=tide"}}}],
+    "mounts": [{"source": "data", "target": "/d", "volume_options": {"driver": "local", "driver_opts": {"o": "password=tide"}}}],
 }
 ENTRIES = {
     "services": WEB,

@@ -45,6 +45,35 @@ def test_reservation(swarm: Swarm, entry: dict[str, Any], reservations: dict[str
     assert outcome.startswith("refused" if expected else "silent") and expected in outcome, outcome
 
 
+def volume(name: str, **options: Any) -> dict[str, Any]:
+    return {"mounts": [{"source": name, "target": "/data", "read_only": True, **options}]}
+
+
+@pytest.mark.parametrize("exists", [False, True])
+@pytest.mark.parametrize(
+    ("change", "kind"),
+    [
+        *((volume(name), "refused") for name in ("d", "_data", "my data", "shop/data", "shop/{{.Task.Slot}}")),
+        (volume("d", volume_options={"driver": "local"}), "refused"),
+        (volume("d") | {"mode": "replicated", "replicas": 0}, "warned"),
+        *((volume(name), "silent") for name in ("", "db", "d{{.Task.Slot}}", "{{ .Service.Name }}")),
+        (volume("server/share", volume_options={"driver": "nfs"}), "silent"),
+    ],
+)
+def test_name_of_a_volume(swarm: Swarm, exists: bool, change: dict[str, Any], kind: str) -> None:
+    if exists:
+        swarm.create(WEB)
+    outcome = swarm.deploy(WEB | change)
+    assert outcome.startswith(kind), outcome
+    assert ("cannot create a local volume" in outcome) == (kind != "silent")
+
+
+def test_a_plugin_can_have_a_volume_with_any_name(swarm: Swarm) -> None:
+    describe(swarm, "node2", Engine={"EngineVersion": "20.10.24", "Plugins": [{"Type": "Volume", "Name": "nfs"}]})
+    assert swarm.deploy(WEB | volume("server/share")).startswith("warned")
+    assert swarm.deploy(WEB | volume("server/share") | NEW_ENV) == "silent"
+
+
 @pytest.mark.parametrize(
     ("old", "new", "kind"),
     [

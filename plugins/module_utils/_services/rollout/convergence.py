@@ -42,7 +42,7 @@ LONG_DELAY = 300 * SECOND
 LASTING = re.compile(
     "No such image|pull access denied|manifest unknown|no matching manifest|failed to resolve reference.*(not found|authorization failed)"
     "|unauthorized|no basic auth credentials|invalid mount config|executable file not found|exec: .*: no such file|unable to find user"
-    "|toomanyrequests|429 Too Many Requests"
+    "|toomanyrequests|429 Too Many Requests|volume name is too short|invalid characters for a local volume name"
 )
 """Errors of tasks that repeat on the same node. Before Engine 29, each failed pull ends in "No such image"."""
 _ENDLESS = "; Docker restarts the job without end, in spite of its restart_policy. To stop it, change or remove the job"

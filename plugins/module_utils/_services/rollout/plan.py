@@ -42,6 +42,7 @@ from ..spec.spec import (
 )
 from ..spec.suspended_ports import has_suspended_ports
 from ..spec.traefik import traefik_gap, unreachable_by_traefik
+from ..spec.volume_names import check_volume_names
 from ..spec.windows import check_windows
 from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, update_impact
 from .exclusive import Unlisted, check_teams, find_unlisted
@@ -159,7 +160,9 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     for item in present:
         draft.warnings += label_warnings(item)
     entries = {item.name: item for item in present}
+    waits = requested.wait_timeout is not None
     for step in steps:
+        draft.note(*check_volume_names(entries[step.name], step.call.body, by_name.get(step.name), found.nodes, waits))
         draft.warnings += declaration_warnings(entries[step.name], step.call.body)
         draft.warnings += start_first_warnings(entries[step.name], step)
         if step.impact.startswith("replaces") or step.restore:
@@ -169,8 +172,8 @@ def _check(draft: _Draft, present: Sequence[Item], requested: RequestedServices,
     draft.note(of_changes.problems, of_changes.warnings)
     draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
-    draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), requested.wait_timeout is not None))
-    if requested.wait_timeout is not None and not requested.only_possible:
+    draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), waits))
+    if waits and not requested.only_possible:
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption)

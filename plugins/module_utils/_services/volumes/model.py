@@ -19,9 +19,8 @@ from ..._base.core.table import Row, Table, parse, read
 from ..._base.core.values import LABELS, TEXT
 from ..spec.file_mode import FILE_MODE
 from ..spec.model import SERVICE
+from ..spec.volume_names import TEMPLATE, VOLUME_NAME
 
-_NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]+")
-_TEMPLATE = re.compile(r"({{.*?}})")
 _OF_ONE_TASK = re.compile(r"\.Task\.(ID|Name)\b")
 DRIVER = replace(TEXT, same=lambda requested, found: requested.removesuffix(":latest") == str(found).removesuffix(":latest"))
 
@@ -67,7 +66,7 @@ def parse_volumes(entries: Sequence[Mapping[str, Any]]) -> tuple[tuple[Item, ...
 
 def _check_volume(item: Item) -> None:
     _refuse_options(item, FOLDER, "folders, which have a path")
-    if not _NAME.fullmatch(item.name):
+    if not VOLUME_NAME.fullmatch(item.name):
         raise InvalidOption(f"{item.where}.name", "two or more letters, digits, _, . or -. For a folder, use path", item.name)
     check_labels(item)
 
@@ -139,8 +138,8 @@ def _source_pattern(source: str, service_name: str) -> str:
     """Return a regular expression for the volumes that the source of a mount can name. An unknown template can stand for any text."""
     known = {".Service.Name": re.escape(service_name), ".Task.Slot": "[0-9]+"}
     pattern = ""
-    for part in _TEMPLATE.split(source):
-        if _TEMPLATE.fullmatch(part):
+    for part in TEMPLATE.split(source):
+        if TEMPLATE.fullmatch(part):
             pattern += known.get(part.strip("{} \t"), ".*")
         else:
             pattern += re.escape(part)

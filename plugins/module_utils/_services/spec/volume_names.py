@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Names of volumes that a swarm accepts, but the driver local does not. Docker stops the old task, and rejects each new one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from ..._base.core.item import Item
+from ..._base.core.plan import Problem
+from ..._base.core.table import Document, dig
+
+VOLUME_NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]+")
+TEMPLATE = re.compile(r"({{.*?}})")
+FIX = "use two or more letters, digits, _, . or -, and begin with a letter or a digit. For a folder, use its absolute path"
+
+
+def check_volume_names(
+    entry: Item, spec: Document, current: Item | None, nodes: Sequence[Item], waits: bool
+) -> tuple[list[Problem], list[str]]:
+    """Return the problems and warnings for such names that are new in the `spec` of a service. A run that `waits` would fail on them."""
+    known = _invalid_names(current.document.get("Spec", {})) if current else set()
+    names = sorted(_invalid_names(spec) - known)
+    problems = [Problem(f"{entry.where}.mounts", f"Docker cannot create a local volume with the name {name!r}", FIX) for name in names]
+    has_tasks = dig(spec, ("Mode", "Replicated", "Replicas")) != 0
+    does_harm = bool(names) and has_tasks and (waits or current is not None)
+    # a mount without a driver takes an existing volume of any driver
+    if does_harm and not any(map(_has_volume_plugin, nodes)):
+        return problems, []
+    return [], [str(problem) for problem in problems]
+
+
+def _invalid_names(spec: Document) -> set[str]:
+    mounts = dig(spec, ("TaskTemplate", "ContainerSpec", "Mounts")) or ()
+    names = {mount.get("Source") for mount in mounts if _is_local_volume(mount)}
+    return {name for name in names if name and not VOLUME_NAME.fullmatch(TEMPLATE.sub("any", name))}
+
+
+def _is_local_volume(mount: Document) -> bool:
+    driver = dig(mount, ("VolumeOptions", "DriverConfig", "Name")) or "local"
+    return mount.get("Type") == "volume" and driver == "local"
+
+
+def _has_volume_plugin(node: Item) -> bool:
+    plugins = dig(node.document, ("Description", "Engine", "Plugins")) or ()
+    return any(plugin["Type"] == "Volume" and plugin["Name"] != "local" for plugin in plugins)
