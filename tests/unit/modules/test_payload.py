@@ -61,3 +61,9 @@ def test_the_plan_of_a_deploy_has_no_planner_of_a_host() -> None:
     folders = {folder for file in payload("_deploy") for folder in file.parent.relative_to(PLUGINS).parts}
     assert {"spec", "secret_rotation", "network_replacement"} <= folders
     assert not folders & {"_firewall", "settings", "containers", "ingress", "maintenance", "evidence"}
+
+
+def test_the_read_of_each_host_has_no_planner_of_services() -> None:
+    of_rollout = {file.stem for file in payload("cluster_info") if file.parent.name == "rollout"}
+    assert "read_history" in of_rollout
+    assert not of_rollout & {"plan", "model", "convergence"}

@@ -26,11 +26,11 @@ from ..._operations.job_timers.read_results import last_result
 from ..._services.endpoints.stopped import IS_STOPPED, without_stops
 from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers
-from ..._services.rollout.convergence import tasks_by_service
 from ..._services.spec.completion import completed_tasks
 from ..._services.spec.local_data import ABANDON_LABEL, HOLD_LABEL, label_entries, local_data
 from ..._services.spec.names import aliases_of
 from ..._services.spec.placement import meets
+from ..._services.spec.tasks import tasks_by_service
 from .cluster import CURRENT, ENDED
 from .read_engine import Shown, owner_labels, without_prefix
 from .references import hosts_entries, references

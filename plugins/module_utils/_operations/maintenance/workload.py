@@ -16,9 +16,9 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import takes_tasks
 from ..._services.local_data.data_rule import must_stop_first
-from ..._services.rollout.convergence import tasks_by_service
 from ..._services.spec.local_data import LocalData, Storage, local_data
 from ..._services.spec.placement import has_platform, meets
+from ..._services.spec.tasks import tasks_by_service
 from .hold import read_hold, released_spec
 from .move import is_running, original_spec
 

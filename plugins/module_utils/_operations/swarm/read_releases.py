@@ -10,7 +10,7 @@ from ..._base.core.stack import stack_of
 from ..._base.core.table import Document, Json, dig
 from ..._base.engine.client import Engine
 from ..._services.local_data.database_mounts import Files
-from ..._services.rollout.read import ServiceList
+from ..._services.rollout.read_documents import ServiceDocuments
 from ..._services.rollout.read_history import Records
 from ..._services.spec.completion import is_periodic
 from ..._services.spec.model import has_completed, is_job, read_service
@@ -19,7 +19,7 @@ from ..._services.spec.schedule import schedule_of
 
 def read_releases(engine: Engine, details: bool) -> Json:
     """Return the `kept` variables by stack, those with which each of the `jobs` completed, and with `details` the `services`."""
-    records = Records(engine, ServiceList(engine))
+    records = Records(engine, ServiceDocuments(engine))
     services = records.services.values()
     kept = {}
     jobs = {}

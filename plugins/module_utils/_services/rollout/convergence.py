@@ -329,11 +329,3 @@ def _last_failure(ends: Sequence[Document], tasks: Sequence[Document], node_name
     waiting = [task for task in tasks if task["Status"].get("Err") and task["Status"]["State"] not in ENDED_STATES]
     last = last_created([*ends, *waiting])
     return error_of(last, node_names) if last else ""
-
-
-def tasks_by_service(tasks: Sequence[Document]) -> dict[str, list[Document]]:
-    """Return the tasks of each service, by the ID of the service."""
-    found: dict[str, list[Document]] = {}
-    for task in tasks:
-        found.setdefault(str(task.get("ServiceID")), []).append(task)
-    return found

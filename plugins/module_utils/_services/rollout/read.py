@@ -20,21 +20,20 @@ from ..._cluster.nodes.read import HELD_STATES, is_up, list_nodes, show_node
 from ..._networks.definitions.capacity import NetworkSpace
 from ..._networks.definitions.model import ENCRYPTED_OPTION, Networks, read_network
 from ..._networks.definitions.parallel import temporary_networks
-from ..._networks.definitions.read import network_names
 from ..._networks.definitions.read_containers import attachments
 from ..._networks.definitions.read_overlays import read_endpoints
 from ..endpoints.conflicts import blocking_tasks
 from ..endpoints.port_change import has_old_ports, skipped_tasks
-from ..endpoints.stopped import without_stops
 from ..secrets.model import CONFIG, SECRET, Family, names_by_id, newest_objects, planned_object, read_content
 from ..secrets.use import lost_objects, users
 from ..spec.model import PREDEFINED, SERVICE, named_networks, read_service
 from ..spec.references import config_names, secret_names, with_names
-from ..spec.schedule import between_runs, has_running_run
+from ..spec.schedule import has_running_run
 from ..spec.scheduling import Candidates
 from ..spec.suspended_ports import has_suspended_ports, holds_tasks, mesh_ports, restore_ports
-from .convergence import progress, tasks_by_service
+from .convergence import progress
 from .model import RequestedServices, Services, lists_needed, updating
+from .read_documents import ServiceDocuments
 from .service_progress import Progress
 from .stuck import is_overdue, is_stuck
 
@@ -56,19 +55,13 @@ def tasks_held(engine: Engine, services: Sequence[str]) -> int:
     return sum(1 for task in held if is_up(by_node.get(str(task.get("NodeID") or ""))))
 
 
-class ServiceList:
-    """The services of the swarm at one point in time: their documents, the names of their networks, and their tasks and nodes if needed."""
+class ServiceList(ServiceDocuments):
+    """The services as the planner and the waits need them, with their nodes, secrets and configs if needed."""
 
     def __init__(self, engine: Engine, has_swarm: bool = True) -> None:
-        self._engine = engine
-        self._read: dict[str, list[Document]] = {}
-        services = engine.get("/services", {"status": "true"}) if has_swarm else ()
-        networks = engine.get("/networks") if has_swarm else ()
-        self.documents: Sequence[Document] = [without_stops(between_runs(service)) for service in services or ()]
+        super().__init__(engine, has_swarm)
         self.by_id = {str(document["ID"]): document for document in self.documents}
         self.by_name = {str(document["Spec"]["Name"]): document for document in self.documents}
-        self._usable = [network for network in networks or () if network.get("Scope") == "swarm"]
-        self.network_names = network_names(engine, self._usable, self.documents)
         self.mesh = next((str(network["Id"]) for network in self._usable if network.get("Ingress")), None)
         self._parallel = temporary_networks(Networks(tuple(map(read_network, self._usable))))
         # The Engine refuses services that name the ingress network.
@@ -111,13 +104,6 @@ class ServiceList:
             ingress=self.network_names.get(self.mesh or "", "ingress"),
             tasks=self.tasks(pinned_ids) if requested else {},
         )
-
-    def tasks(self, services: Collection[str]) -> dict[str, list[Document]]:
-        """Return the tasks of these services, by the ID of the service. Reads those of each service once."""
-        missing = sorted(set(services) - set(self._read))
-        by_service = tasks_by_service(list_tasks(self._engine, "service", missing))
-        self._read.update({identity: by_service.get(identity, []) for identity in missing})
-        return {identity: self._read[identity] for identity in services}
 
     def stale(self, names: Collection[str], announced: dict[str, Sequence[str] | None]) -> dict[str, int]:
         """Return how many tasks of these services have old published ports, by service ID. 0 if a change of the ports was interrupted.

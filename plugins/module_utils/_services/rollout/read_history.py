@@ -19,13 +19,13 @@ from ..spec.suspended_ports import restore_ports
 from .fingerprints import keyed_digest
 from .history import History, parse_record
 from .old_records import old_unverified, record_of_labels
-from .read import ServiceList
+from .read_documents import ServiceDocuments
 
 
 class Records:
     """The records of a swarm, and its `services` by name, at one point in time."""
 
-    def __init__(self, engine: Engine, listed: ServiceList, clock: float | None = None) -> None:
+    def __init__(self, engine: Engine, listed: ServiceDocuments, clock: float | None = None) -> None:
         self._engine = engine
         self._listed = listed
         self.clock = clock

@@ -139,3 +139,11 @@ def _filled(value: Any) -> Any:
         filled = {key: _filled(inner) for key, inner in value.items()}
         return {key: inner for key, inner in filled.items() if inner not in (None, "", 0, [], {})}
     return value
+
+
+def tasks_by_service(tasks: Iterable[Document]) -> dict[str, list[Document]]:
+    """Return the tasks of each service, by the ID of the service."""
+    found: dict[str, list[Document]] = {}
+    for task in tasks:
+        found.setdefault(str(task.get("ServiceID")), []).append(task)
+    return found
