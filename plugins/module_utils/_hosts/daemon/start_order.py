@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from ..._base.core.commands import Action, Command, Commands, RemoveFile, WriteFile
+from ..._base.core.mount_paths import unescape
 from ..._base.core.plan import Step
 from .automounts import NOTE, UNITS, Mount, automount_file, automount_files, unit_name
 
@@ -69,11 +70,6 @@ def read_mount_unit(text: str) -> Iterator[Mount]:
 
 def _follows_docker(setting: str) -> bool:
     return bool(re.match(r"(x-systemd\.)?(after|requires|wants|bindsto)\s*=.*\bdocker\.service", setting, re.IGNORECASE))
-
-
-def unescape(path: str) -> str:
-    """Decode a path of fstab or /proc/mounts, in which a space is an octal number."""
-    return re.sub(r"\\([0-7]{3})", lambda found: chr(int(found[1], 8)), path)
 
 
 def late_mounts(mounts: Iterable[Mount], paths: Sequence[str]) -> tuple[Mount, ...]:

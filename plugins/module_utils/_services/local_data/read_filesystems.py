@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
+from ..._base.core.mount_paths import unescape
 from ..._base.system.host import Host
-from ..._hosts.daemon.start_order import unescape
 
 
 def filesystems() -> dict[str, str]:
