@@ -42,7 +42,7 @@ from ..spec.suspended_ports import mesh_ports
 from ..spec.taken_ports import with_taken_ports
 from .apply_cutovers import Cutovers
 from .apply_history import Recording
-from .apply_update import with_credentials, with_safe_previous
+from .apply_update import continue_update, continued_warning, with_credentials, with_safe_previous
 from .apply_verification import Verification
 from .apply_wait import Waiting
 from .descriptions import tasks_text
@@ -323,7 +323,8 @@ class ServicesWork(ManagerWork[Services]):
         # an old release that fails its checks must not stop the later changes of a playbook
         resumed = () if self._verification.is_compared else self.resumed
         checked = () if self._params["_skip_checks"] else (*self.updated, *self.created, *resumed)
-        self.waiting.look(self.engine, self.listed, self._progress(names), checked, monotonic())
+        progress = [self._continued(service) if service.name in self.updated else service for service in self._progress(names)]
+        self.waiting.look(self.engine, self.listed, progress, checked, monotonic())
         self.waiting.read_health_checks(self.engine, self.here)
         self.replacing.update({name: self.clock for name, seen in self.replacing.items() if seen is None})
         try:
@@ -337,6 +338,13 @@ class ServicesWork(ManagerWork[Services]):
             self._cutovers.complete(self.listed)
             self._verification.complete(names)
         return left
+
+    def _continued(self, found: Progress) -> Progress:
+        progress, has_continued = continue_update(self.engine, self.listed.by_name[found.name], found)
+        if has_continued:
+            self.replacing[found.name] = None
+            self._module.warn(continued_warning(found.name))
+        return progress
 
     @property
     def _released(self) -> list[str]:

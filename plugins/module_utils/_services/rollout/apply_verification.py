@@ -210,7 +210,7 @@ class Verification:
     def is_cli_rollback_safe(self, name: str) -> bool:
         """Return whether `docker service rollback` restores the last working spec of a service, without harm to its data."""
         service = self._services.get(name, {})
-        if not service.get("PreviousSpec") or WAS_STOPPED in service or self.ways_back([name]):
+        if service.get("PreviousSpec") in (None, service.get("Spec")) or WAS_STOPPED in service or self.ways_back([name]):
             return False
         return correction_of_rollback(service) is None
 

@@ -33,6 +33,7 @@ from ..spec.tasks import (
     of_template,
     slot,
     slots,
+    was_canceled,
 )
 from .service_progress import STARTS_WITHIN, Progress
 
@@ -102,6 +103,7 @@ def progress(
         stuck=stuck,
         completed=len(completed),
         skipped=any(map(has_failed, completed)),
+        canceled=bool(ends) and all(map(was_canceled, ends)),
         periodic=is_periodic(service["Spec"]),
         moved=len(moved_tasks(service, tasks)),
         old=sum(1 for task in tasks if is_running(task) and task not in up),

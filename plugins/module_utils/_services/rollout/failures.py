@@ -128,6 +128,9 @@ def failure_report(
     rows += [("Next", advice) for advice in _next_steps(found, bool(output), rolled_back, shows_logs)]
     if found.periodic and found.failed and not rolled_back:
         rows.append(("Next", f"docker service update --force --detach {found.name}   (runs it before restart_policy.delay has passed)"))
+    if found.canceled and found.updating in ("paused", "rollback_completed"):
+        again = "deploy the same release again" if rolled_back else f"docker service update --detach {found.name}"
+        rows.append(("Next", f"{again}   (Docker has canceled the start of the task itself)"))
     if offers_rollback and not rolled_back:
         rows.append(("Next", f"docker service rollback {found.name}"))
     if after_rollback is not None:

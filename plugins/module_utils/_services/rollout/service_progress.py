@@ -70,6 +70,8 @@ class Progress:
     periodic: bool = False
     skipped: bool = False
     """Whether Docker has canceled the last run of a periodic job before its start."""
+    canceled: bool = False
+    """Whether tasks have failed, and only because Docker canceled their start."""
     closed: str = ""
     fails_check: bool = False
     """Whether `closed` is about a check of the user."""

@@ -13,7 +13,7 @@ from ..._base.core.table import Document, dig
 from ..._cluster.membership.model import instant
 from ..http_checks.docker_health import health_check
 from .model import is_job
-from .tasks import created, last_created, of_iteration, of_template, slot, slots, stays_ended
+from .tasks import created, last_created, of_iteration, of_template, slot, slots, stays_ended, was_canceled
 
 ONE_SHOT_SECONDS = {"none": 3600, "command": 60, "image": 15}
 """A server also exits with 0 when it gets SIGTERM, so it differs from a one-shot service only in time. The more its spec looks like one,
@@ -42,16 +42,8 @@ def completed_tasks(service: Document, tasks: Sequence[Document]) -> list[Docume
         last.append(last_created(task for task in tasks if slot(service, task) == name))
     ended = [task for task in of_template(service, last) if task["Status"]["State"] == "complete" and task["DesiredState"] != "remove"]
     if is_periodic(service["Spec"]):
-        ended += filter(_was_skipped, of_template(service, last))
+        ended += filter(was_canceled, of_template(service, last))
     return [task for task in ended if (instant(str(task["Status"].get("Timestamp") or "")) or 0) - created(task) < seconds]
-
-
-def _was_skipped(task: Document) -> bool:
-    """Return whether Docker skipped a run.
-
-    Engine 29 can reject the new task of an update while it creates its container, if the old task needs no time to stop.
-    """
-    return bool(task["Status"]["State"] == "rejected" and "context canceled" in str(task["Status"].get("Err")))
 
 
 def is_periodic(spec: Document) -> bool:

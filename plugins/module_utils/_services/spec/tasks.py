@@ -31,6 +31,11 @@ def has_failed(task: Document) -> bool:
     return task["Status"]["State"] in FAILED_STATES
 
 
+def was_canceled(task: Document) -> bool:
+    """Return whether Engine 29 has rejected the new task of an update, because the old one stopped while it created the container."""
+    return bool(task["Status"]["State"] == "rejected" and "context canceled" in str(task["Status"].get("Err")))
+
+
 def is_stuck_in_pull(task: Document, clock: float | None) -> bool:
     """Return whether a task waits for a pull that has failed.
 

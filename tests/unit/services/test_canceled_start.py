@@ -1,0 +1,106 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Engine 29 cancels the start of a task of a good release, and pauses the update."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.apply_update import continue_update
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.convergence import progress
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.failures import failure_report
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.tasks import created
+from fakes.week import App
+
+from .test_failures import EXIT_3, NODES, service, task
+
+CANCELED = "failed to read config content: rpc error: code = Canceled desc = context canceled"
+
+
+@pytest.fixture
+def app(run_module, tmp_path):
+    app = App(run_module, tmp_path)
+    del app.services["migrate"], app.services["web"]
+    app.services["worker"].update(deploy={"replicas": 2}, environment={"RELEASE": "${APP_IMAGE}"}, secrets=["key"])
+    app.compose["secrets"]["key"] = {"content": "key of ${APP_IMAGE}"}
+    assert not app.deploy()["failed"]
+    return app
+
+
+def pause_next_update(app, error):
+    """The first new task is rejected and replaced, and the second old one stays."""
+    swarm = app.engine.managed()
+
+    def run_tasks(updated):
+        old = next(each for each in swarm.tasks if each["ServiceID"] == updated["ID"] and each["DesiredState"] == "running")
+        if old["Spec"]["ContainerSpec"]["Image"] == updated["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]:
+            return
+        del app.engine._run_tasks
+        old.update(DesiredState="shutdown", Status={"State": "shutdown"})
+        swarm.begin(updated, old["Slot"], old["NodeID"])
+        rejected = {"ID": "rejected", "DesiredState": "shutdown", "Status": {"State": "rejected", "Err": error}}
+        swarm.tasks.append({**swarm.tasks[-1], **rejected})
+        updated["UpdateStatus"] = {"State": "paused"}
+
+    app.engine._run_tasks = run_tasks
+
+
+def running_images(app):
+    tasks = [each for each in app.engine.managed().tasks if each["ID"] in app.tasks("worker") and each["DesiredState"] == "running"]
+    return sorted(each["Spec"]["ContainerSpec"]["Image"] for each in tasks)
+
+
+@pytest.mark.parametrize("on_failure", ["fail", "rollback"])
+def test_the_run_completes_the_update_and_the_playbook_can_undo_it(app, on_failure):
+    app.entry["on_failure"] = on_failure
+    before = app.container("worker")
+    pause_next_update(app, CANCELED)
+    result = app.deploy(APP_IMAGE="app:2")
+    assert not result["failed"], result["msg"]
+    assert "rejected" in app.tasks("worker")
+    assert running_images(app) == ["app:2", "app:2"]
+    assert not app.deploy(APP_IMAGE="app:2")["changed"]
+    result = app.rollback()
+    assert not result["failed"], result["msg"]
+    assert app.container("worker") == before
+
+
+def test_another_error_leaves_the_update_paused(app):
+    pause_next_update(app, "No such image: app:2")
+    assert app.deploy(APP_IMAGE="app:2")["failed"]
+    assert running_images(app) == ["app:1", "app:2"]
+
+
+def test_a_release_that_fails_afterwards_is_rolled_back(app):
+    app.entry["on_failure"] = "rollback"
+    before = app.container("worker")
+    pause_next_update(app, CANCELED)
+    pause = app.engine._run_tasks
+
+    def pause_and_break(updated):
+        pause(updated)
+        if "rejected" in app.tasks("worker"):
+            app.engine.managed().failing["app:2"] = 1
+
+    app.engine._run_tasks = pause_and_break
+    assert app.deploy(APP_IMAGE="app:2")["failed"]
+    assert app.container("worker") == before
+
+
+@pytest.mark.parametrize(("state", "status", "stopped"), [("ready", {}, False), ("running", {}, False), ("failed", EXIT_3, True)])
+def test_no_call_is_sent_before_the_next_task_has_run_for_its_monitor_time(state, status, stopped):
+    paused = service(UpdateStatus={"State": "paused"})
+    replacement = task(paused, 2, state, **status)
+    replacement["UpdatedAt"] = replacement["CreatedAt"]
+    found = progress(paused, [task(paused, 1, "rejected", Err=CANCELED), replacement], NODES, clock=created(replacement) + 1)
+    judged, has_continued = continue_update(None, paused, found)
+    assert (judged.done, judged.stopped, has_continued) == (False, stopped, False)
+
+
+@pytest.mark.parametrize(
+    ("state", "advice"), [("paused", "docker service update --detach app"), ("rollback_completed", "deploy the same release again")]
+)
+def test_the_advice_for_an_update_that_the_run_cannot_continue(state, advice):
+    stopped = service(UpdateStatus={"State": state})
+    found = progress(stopped, [task(stopped, 1, "rejected", Err=CANCELED)], NODES)
+    assert f"  Next:    {advice}   (Docker has canceled the start of the task itself)" in failure_report(found, None, None)
