@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from fakes.engine import FakeEngine
 from fakes.module import Runner
 from fakes.refusal import Refusal
 
@@ -72,6 +73,12 @@ def test_a_plugin_can_have_a_volume_with_any_name(swarm: Swarm) -> None:
     describe(swarm, "node2", Engine={"EngineVersion": "20.10.24", "Plugins": [{"Type": "Volume", "Name": "nfs"}]})
     assert swarm.deploy(WEB | volume("server/share")).startswith("warned")
     assert swarm.deploy(WEB | volume("server/share") | NEW_ENV) == "silent"
+
+
+def test_the_plugins_of_a_new_swarm_are_not_known(run_module: Runner) -> None:
+    result = run_module("services", FakeEngine(), {"services": [WEB | volume("server/share")]}, check=True)
+    assert not result["failed"], result["msg"]
+    assert "cannot create a local volume" in " ".join(run_module.warnings)
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,8 @@ def check_volume_names(
     has_tasks = dig(spec, ("Mode", "Replicated", "Replicas")) != 0
     does_harm = bool(names) and has_tasks and (waits or current is not None)
     # a mount without a driver takes an existing volume of any driver
-    if does_harm and not any(map(_has_volume_plugin, nodes)):
+    may_exist = not nodes or any(map(_has_volume_plugin, nodes))
+    if does_harm and not may_exist:
         return problems, []
     return [], [str(problem) for problem in problems]
 
