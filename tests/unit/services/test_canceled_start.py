@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import LockLost
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.apply_update import continue_update
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.convergence import progress
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.failures import failure_report
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.tasks import created
-from fakes.week import App
+from fakes.week import OPTIONS, App
 
 from .test_failures import EXIT_3, NODES, service, task
 
@@ -71,8 +73,9 @@ def test_another_error_leaves_the_update_paused(app):
     assert running_images(app) == ["app:1", "app:2"]
 
 
-def test_a_release_that_fails_afterwards_is_rolled_back(app):
-    app.entry["on_failure"] = "rollback"
+@pytest.mark.parametrize("on_failure", ["rollback", "rollback_all"])
+def test_a_release_that_fails_afterwards_is_rolled_back(app, on_failure):
+    app.entry["on_failure"] = on_failure
     before = app.container("worker")
     pause_next_update(app, CANCELED)
     pause = app.engine._run_tasks
@@ -85,6 +88,37 @@ def test_a_release_that_fails_afterwards_is_rolled_back(app):
     app.engine._run_tasks = pause_and_break
     assert app.deploy(APP_IMAGE="app:2")["failed"]
     assert app.container("worker") == before
+
+
+def test_rollback_all_of_another_service_returns_it(app, run_module):
+    def services(entries, **options):
+        return run_module("services", app.engine, {"services": entries, **OPTIONS, **options})
+
+    def release(image):
+        entries = [{"name": "worker", "image": image, "replicas": 2}, {"name": "web", "image": "web:1", "on_failure": "rollback_all"}]
+        return [{**entry, "check_image": False} for entry in entries]
+
+    def image():
+        specs = {each["Spec"]["Name"]: each["Spec"] for each in app.engine.get("/services")}
+        return specs["worker"]["TaskTemplate"]["ContainerSpec"]["Image"]
+
+    services(release("app:1"))
+    pause_next_update(app, CANCELED)
+    services(release("app:2"), _keep_unproved=True)
+    assert image() == "app:2"
+    services([], _roll_back=["worker"])
+    assert image() == "app:1"
+
+
+def test_a_run_that_has_lost_its_lock_does_not_continue(app, monkeypatch):
+    def confirm_locks(_work):
+        if "rejected" in app.tasks("worker"):
+            raise LockLost
+
+    monkeypatch.setattr(Reconciliation, "confirm_locks", confirm_locks)
+    pause_next_update(app, CANCELED)
+    assert app.deploy(APP_IMAGE="app:2")["failed"]
+    assert running_images(app) == ["app:1", "app:2"]
 
 
 @pytest.mark.parametrize(("state", "status", "stopped"), [("ready", {}, False), ("running", {}, False), ("failed", EXIT_3, True)])

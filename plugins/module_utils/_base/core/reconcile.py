@@ -192,12 +192,6 @@ def _lock(work: Reconciliation[State]) -> bool:
         _pause(work)
 
 
-def _confirm_locks(work: Reconciliation[State]) -> None:
-    """Raise LockLost if another run can have changed the swarm since the plan."""
-    for lock in work.locks:
-        lock.confirm()
-
-
 def _pause(work: Reconciliation[State], uninterruptible: bool = False, longest: float = POLL_SECONDS) -> None:
     """Wait before the next read. Raises Interrupted, unless the module must apply its remaining steps."""
     if work.controller and not uninterruptible:
@@ -215,7 +209,7 @@ def _apply(work: Reconciliation[State], steps: Sequence[Step], outcome: Outcome)
         if not (work.uninterruptible and outcome.done):
             if work.controller:
                 work.controller.check()
-            _confirm_locks(work)
+            work.confirm_locks()
         if len(group) > 1:
             _apply_in_parallel(work, group, outcome)
             continue
@@ -241,7 +235,7 @@ def _apply_in_parallel(work: Reconciliation[State], steps: Sequence[Step], outco
     def apply(step: Step) -> None:
         nonlocal confirmed
         if not work.uninterruptible and monotonic() - confirmed >= CONFIRM_SECONDS:
-            _confirm_locks(work)
+            work.confirm_locks()
             confirmed = monotonic()
         work.apply(step)
 

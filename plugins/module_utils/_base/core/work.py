@@ -40,6 +40,11 @@ class Reconciliation(ABC, Generic[State]):
         """Return the locks besides that of the host."""
         return ()
 
+    def confirm_locks(self) -> None:
+        """Raise LockLost if another run can have changed the swarm since the plan."""
+        for lock in self.locks:
+            lock.confirm()
+
     @abstractmethod
     def read(self) -> State:
         """Read the current state."""

@@ -340,7 +340,7 @@ class ServicesWork(ManagerWork[Services]):
         return left
 
     def _continued(self, found: Progress) -> Progress:
-        progress, has_continued = continue_update(self.engine, self.listed.by_name[found.name], found)
+        progress, has_continued = continue_update(self, self.listed.by_name[found.name], found)
         if has_continued:
             self.replacing[found.name] = None
             self._module.warn(continued_warning(found.name))

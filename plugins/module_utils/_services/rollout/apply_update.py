@@ -12,7 +12,7 @@ from ..._base.core.errors import OutOfSequence
 from ..._base.core.plan import Call, Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
-from ..._cluster.membership.apply_manager import apply_call
+from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..endpoints.apply import ServiceUpdates
 from ..endpoints.plan import Cutover
 from ..endpoints.port_change import PortChange
@@ -24,6 +24,7 @@ from ..spec.image_names import image_of, registry_of
 from ..spec.model import is_job, read_service
 from ..spec.spec import has_placement, with_placement
 from ..spec.tasks import moved_tasks
+from .model import Services
 from .read import ServiceList
 from .service_progress import Progress
 
@@ -72,7 +73,7 @@ def with_credentials(step: Step, logins: Logins) -> Step:
     return replace(step, call=replace(step.call, auth=auth)) if auth else step
 
 
-def continue_update(engine: Engine, service: Document, found: Progress) -> tuple[Progress, bool]:
+def continue_update(work: ManagerWork[Services], service: Document, found: Progress) -> tuple[Progress, bool]:
     """Continue an update that Docker has paused only for tasks that it canceled itself. Returns the progress, and whether it did.
 
     It continues only when all new tasks have run for their monitor time, so a bad release stops no further task.
@@ -83,8 +84,9 @@ def continue_update(engine: Engine, service: Document, found: Progress) -> tuple
     in_progress = replace(found, updating="updating")
     if found.failed or found.stages:
         return in_progress, False
+    work.confirm_locks()
     try:
-        engine.do(Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, service["Spec"]))
+        work.engine.do(Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, service["Spec"]))
     except OutOfSequence:
         return in_progress, False
     return in_progress, True

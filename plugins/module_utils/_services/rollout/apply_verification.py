@@ -183,6 +183,9 @@ class Verification:
             return True
         if step.action == "update" and (is_global(planned) or not runs):
             return True
+        # another service can roll this one back, and a continued update loses Docker's previous spec
+        if step.action == "update" and ROLLBACK_ALL in self._policies.values():
+            return True
         return step.name in self.recorded or self._policies[step.name] in ROLLBACKS
 
     def with_lost_nodes(self, progress: Progress, listed: ServiceList) -> Progress:
