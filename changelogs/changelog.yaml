@@ -204,8 +204,8 @@ releases:
           shows each step. The run includes only the phases that have steps.
         - site - the time of the controller grows linearly with the number of hosts.
         - stacks - read Compose files and env files in UTF-16, and the variable ``COMPOSE_PROFILES``.
-        - stacks - refuse files above the limits in ``docs/deploy/stacks.md`` with a clear
-          message. Below them, the time is linear.
+        - stacks - refuse files above the limits in ``docs/deploy/stacks.md`` with
+          a clear message. Below them, the time is linear.
         - stacks - warn about ``restart`` with the value ``no``, and about ``encrypted``
           with the value ``false``, which encrypts a network in Docker.
         - stacks - warn if quotes, a comment or spaces in an ``env_file`` become a
@@ -1128,7 +1128,8 @@ releases:
           and refuses to replace its running task.
         - services, stacks - the plan refuses a new major version of PostgreSQL, an
           image with another data folder, and a renamed stack that leaves its database
-          behind. ``docs/data/databases.md`` has the steps for the upgrade and the new name.
+          behind. ``docs/data/databases.md`` has the steps for the upgrade and the
+          new name.
         - services, stacks - the plan refuses an update whose reservation fits no
           node, whose image has the architecture of no node, or whose image a rate
           limit withholds.
@@ -1176,22 +1177,22 @@ releases:
   1.6.0:
     changes:
       bugfixes:
-        - stacks - files in Ansible Vault and ``!vault`` values are decrypted. The
-          first deploy replaces a secret that has the encrypted text, which a database
-          can have as its password.
+        - checks - a check that failed during a wait must pass three times in a row.
+        - engine, reboot - on RHEL 10, the next kernel gets ``kernel-modules-extra``
+          before it boots.
         - playbooks - extra variables such as ``check=true`` or ``target=swarm_workers``
           stop a run that would ignore them. An inventory without hosts ends with
           the exit code 2.
-        - services, stacks - the record of a failed release counts only for one day,
-          and only for the spec that its run wrote.
         - services, stacks - a pin follows its node to a new hostname, and the plan
           refuses to take it from a stopped service with a volume.
+        - services, stacks - the record of a failed release counts only for one day,
+          and only for the spec that its run wrote.
+        - site - docker_gwbridge of a new host gets the MTU of its default route.
+        - stacks - files in Ansible Vault and ``!vault`` values are decrypted. The
+          first deploy replaces a secret that has the encrypted text, which a database
+          can have as its password.
         - undo_restore - the playbook reverts only the last restore, and no longer
           reports success on a stale copy.
-        - checks - a check that failed during a wait must pass three times in a row.
-        - site - docker_gwbridge of a new host gets the MTU of its default route.
-        - engine, reboot - on RHEL 10, the next kernel gets ``kernel-modules-extra``
-          before it boots.
         - volume_backups - the timers survive an upgrade of the distribution.
       deprecated_features:
         - The role ``drain`` and the 15 filters that no role uses are deprecated.
@@ -1206,14 +1207,14 @@ releases:
         - services, stacks - a ``replicated-job`` with the label ``meshwork.swarm.schedule``
           runs at a fixed time.
       minor_changes:
+        - Messages and ``verify_report`` call a node by its name in the inventory.
         - Variables can use facts, and ``swarm_ignored_variables`` lists the variables
           of other roles.
-        - Messages and ``verify_report`` call a node by its name in the inventory.
         - site - a host behind NAT needs no ``swarm_address``.
-        - stacks - ``keep_env`` keeps values of the last deploy, such as the tag that
-          a pipeline set.
         - stacks - Compose files and env files that end with ``.j2`` are rendered,
           and so are secrets and configs with ``x-template``.
+        - stacks - ``keep_env`` keeps values of the last deploy, such as the tag that
+          a pipeline set.
         - volume_backups - backups and drills report their end to Healthchecks and
           ntfy. ``swarm_job_notifications`` does so for jobs.
       release_summary: Run ``site`` once after the upgrade. Files in Ansible Vault
@@ -1222,11 +1223,11 @@ releases:
         ordinary day, and a deploy takes two module runs. ``docs/upgrading.md`` lists
         what behaves differently.
       security_fixes:
+        - engine - the role installs ``apparmor`` if the kernel has it enabled. Without
+          it, containers ran unconfined.
         - firewall - a peer that a run has removed no longer returns with saved rules.
         - firewall - an encrypted network sent cleartext if another rule overruled
           Docker's mark, or while its peer dropped out of the gossip.
-        - engine - the role installs ``apparmor`` if the kernel has it enabled. Without
-          it, containers ran unconfined.
         - restore, images - the plain text of an archive in Ansible Vault no longer
           passes through a temporary file.
     fragments:
@@ -1259,3 +1260,117 @@ releases:
       - vault-archives.yml
       - week.yml
     release_date: '2026-12-31'
+  1.7.0:
+    changes:
+      bugfixes:
+        - A run that replaced the task of a database without ``pinned`` could start
+          it empty on another node, and a job could run on an empty copy of the volume
+          of a pinned service. The run now pins both to the node with the data.
+        - Modules now return their objects in the order of the entries, and read an
+          unquoted port such as ``80:22`` as it was typed.
+        - The archive no longer contains the Makefile and other files that work only
+          in a checkout.
+        - The roles now compare the ports of the services that they update, install
+          the timers of jobs, warn about misspelled variables, and print what they
+          remove. With ``site_approved_plan`` or ``site_fail_on_changes``, they no
+          longer change anything.
+        - The roles services, stacks, networks and ingress did nothing in a play without
+          a manager. They now use a live manager.
+        - cluster, networks - ``subnet_size`` works without a pool. ``replace`` keeps
+          the VNI and recreates unused local networks. The plan names the nodes that
+          lack a network or IPAM plugin.
+        - firewall - ``encrypted``, ``data_path_port`` and ``block_local_vxlan`` stay
+          if they are not set. A warning names each port that loses its limit.
+        - host, readdress, reboot - a container is not refused for the neighbor tables
+          of its outer host, a route keeps an IPv6 or onlink gateway, and Ubuntu does
+          not boot a kernel without VXLAN.
+        - jobs - a schedule works on hosts in GMT, pauses with ``replicas`` 0, and
+          does not block the replacement of a network. A job that cannot start sends
+          its failure notice, and a redirect no longer loses a notice silently.
+        - jobs - the ``HEALTHCHECK`` of the image no longer stops a job, and before
+          Engine 29.6, its reservations no longer make Docker stop other services.
+          ``reboot``, ``upgrade``, restores and moves wait for a running job.
+        - modules - a command as one text now means the same as in the inventory.
+          A returned entry can be given back, and ``(hidden)`` keeps the current value.
+        - networks - a play on some of the nodes created an encrypted network although
+          their own firewall drops ESP.
+        - playbooks - a run now stops if YAML would drop a value that a ``.j2`` file
+          inserts, and in AWX for ``dry_run`` or ``target``.
+        - restore_volume - after an interruption, the next run compares the checks
+          with those from before the restore.
+        - rollback playbook - it no longer gives a client the old password of its
+          database.
+        - rollback playbook - it undid an earlier deploy after a new external secret,
+          a prune or an automatic rollback, and succeeded without a change after ``docker
+          stack deploy``. It now returns to the release before the last deploy, finds
+          it running, or fails without a change. Each stack and each updated lone
+          service has one record for that, in a Docker config without secrets.
+        - services - a port could not move from the routing mesh to host mode with
+          several tasks. The run now stops all old tasks first.
+        - services - after a change of ``endpoint_mode``, or of aliases before Engine
+          29.5, a name did not resolve or led to another service. The run now stops
+          all old tasks first.
+        - services, stacks - on Engine 29, a good release could fail with "context
+          canceled" if its old task stopped at once. The run now continues the update.
+        - services, stacks - the plan refuses a name that no local volume can have.
+          Before, Docker stopped the old task, and the run waited until its timeout.
+        - site, cluster, membership, networks - a new docker0, docker_gwbridge or
+          other network could cover the address of the controller or of another host,
+          which ended SSH. The run now chooses another subnet.
+        - site, membership - the old node of a reinstalled manager loses its vote.
+          Before, it counted as reachable, and ``reboot`` could lose the majority.
+        - stacks - ``keep_env`` no longer overrules a change of another client, keeps
+          the value of a release that was rolled back, forgets a value that only a
+          config uses, or runs an old migration in the deploy of another variable.
+      minor_changes:
+        - Several application roles can bring their entries as dependencies, in their
+          defaults, as role parameters and under ``when``. Compose files are also
+          found in the calling role and beside the playbook.
+        - The page "Test your own roles" has a molecule scenario for a role that uses
+          this collection.
+        - nodes - a unique hostname selects a node, and ``null`` removes a label.
+          ``cluster_info`` also returns secrets, configs and stacks.
+        - services - ``exclusive_team``, in the role ``services_exclusive_team``,
+          limits ``exclusive`` to one team. In a role, ``exclusive`` keeps the services
+          and networks of the other roles of the run.
+        - services, stacks - ``allow_interruption`` (in playbooks ``swarm_allow_interruption``)
+          accepts the downtime of these changes.
+        - site - with only the tags ``networks``, ``services`` and ``stacks``, it
+          reads one manager, unless a change needs the other hosts. A first run needs
+          fewer module runs.
+        - validate - the new playbook and role check an inventory and its Compose
+          files without hosts and without a vault password.
+      release_summary: Upgrade all controllers together, and run ``site`` once. Publishing
+        modes and hosts can change in a swarm in use, the rules of ``site`` also hold
+        in roles and modules, and ``rollback`` returns to the release before the last
+        deploy. The new playbook ``validate`` checks an inventory without hosts. ``docs/upgrading.md``
+        lists what behaves differently.
+      security_fixes:
+        - Runs without the role firewall opened a new port to any client although
+          ``swarm_published`` limits it. They now set the limit first, or stop. ``rollback``
+          refuses to move a service from a limited port to an open one.
+        - firewall - encrypted networks sent cleartext after ``ip xfrm policy flush``,
+          or if a rule replaced Docker's mark. The guard now drops what would leave
+          unencrypted, and the role restores lost tunnels.
+        - plans, diffs and results showed a value from the vault or the content of
+          a secret if it was in a command, a health check or a label.
+    fragments:
+      - 1.7.0.yml
+      - canceled-start.yml
+      - firewall.yml
+      - jobs.yml
+      - members.yml
+      - module-entries.yml
+      - modules.yml
+      - publishing-modes.yml
+      - releases.yml
+      - roles.yml
+      - speed.yml
+      - validate.yml
+      - volume-names.yml
+    objects:
+      role:
+        - description: Check an inventory and its Compose files without hosts.
+          name: validate
+          namespace: null
+    release_date: '2027-01-01'
