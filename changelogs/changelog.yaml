@@ -1266,6 +1266,8 @@ releases:
         - A run that replaced the task of a database without ``pinned`` could start
           it empty on another node, and a job could run on an empty copy of the volume
           of a pinned service. The run now pins both to the node with the data.
+        - A run that restarted the only manager, such as ``reboot``, could stop with
+          "the run has lost its lock" although it still had the lock.
         - Modules now return their objects in the order of the entries, and read an
           unquoted port such as ``80:22`` as it was typed.
         - The archive no longer contains the Makefile and other files that work only
@@ -1364,6 +1366,7 @@ releases:
       - modules.yml
       - publishing-modes.yml
       - releases.yml
+      - replayed-lock.yml
       - roles.yml
       - speed.yml
       - validate.yml

@@ -65,14 +65,13 @@ class SwarmLock:
         """Raise LockLost if the run no longer has the lock. While it cannot be read, no other run can take it through this manager."""
         if self._taken:
             with contextlib.suppress(EngineError, EngineUnreachable, NoControl):
-                self._check(self._read())
+                self._read_checked()
         if self._lost:
             raise self._lost
 
     def renew(self, write: bool, idle: bool = False) -> None:
         """Check the lock that the run has kept, and update it on request. Raises LockLost and other SwarmErrors."""
-        config = self._read()
-        self._check(config)
+        config = self._read_checked()
         if not write or not config:
             return
         labels = config["Spec"]["Labels"]
@@ -171,23 +170,34 @@ class SwarmLock:
                 return self._try_to_hold(idle)
         return self._other
 
-    def _check(self, config: Document | None) -> None:
-        """Raise LockLost if the run had the lock, and this config does not have the run. A lost lock stays lost."""
+    def _read_checked(self) -> Document | None:
+        """Read the config. Raises LockLost if the run had the lock, and the config does not have the run. A lost lock stays lost."""
+        config = self._read()
         if self._lost:
             raise self._lost
+        if self._lacks_run(config):
+            config = self._read_after_start()
+            if self._lacks_run(config):
+                self._lost = LockLost(Holder.read(config["Spec"]["Labels"] if config else None))
+                raise self._lost
+        return config
+
+    def _lacks_run(self, config: Document | None) -> bool:
         holder = Holder.read(config["Spec"]["Labels"] if config else None)
         runs = {holder.run, *(ticket.run for ticket in _queue_of(config) or ())}
         if self._holder.run in runs or not (self._kept or self._taken):
-            return
+            return False
         # another module of the same run removes the config when it ends
-        if not config and not self._kept and time.monotonic() - self._written < STALE_SECONDS:
-            return
-        self._lost = LockLost(holder)
-        raise self._lost
+        return bool(config) or self._kept or time.monotonic() - self._written >= STALE_SECONDS
+
+    def _read_after_start(self) -> Document | None:
+        """Raise NoLeader while the manager starts: it replays its log, and answers with past states."""
+        if self._engine.get("/info")["Swarm"]["LocalNodeState"] == "pending":
+            raise NoLeader("GET /configs", UNAVAILABLE, "the manager is still starting")
+        return self._read()
 
     def _try_to_hold(self, idle: bool) -> Holder | None:
-        config = self._read()
-        self._check(config)
+        config = self._read_checked()
         queue = _queue_of(config)
         if config and queue == []:
             self._remove(config["ID"])

@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import HELD, LOST, STALE_SECONDS, LockLost
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.kept_lock import Renewal
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import SwarmLock
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock import NAME, SwarmLock
 
 from .test_one_run import ALICE, BOB, WEB, locks, second_manager, swarm
 
@@ -193,6 +193,26 @@ def test_the_host_stays_locked_while_docker_restarts():
         raise EngineUnreachable("no Engine")
 
     assert (Renewal(connect, this_process(ALICE, "")).run(), holders) == (HELD, {"alice@laptop"})
+
+
+@pytest.mark.parametrize("earlier_run", [None, BOB], ids=["no lock", "an earlier lock"])
+@pytest.mark.parametrize("old_answers", [1, 5])
+@pytest.mark.parametrize("state", [HELD, LOST])
+def test_what_a_manager_answers_while_it_replays_its_log_does_not_count(lock, engine, monkeypatch, earlier_run, old_answers, state):
+    past = [{"Spec": {"Name": NAME, "Labels": this_process(earlier_run, "").shown()}}] if earlier_run else []
+    remaining = [past] * old_answers
+    get = engine.get
+
+    def replaying(path, query=None):
+        if not remaining:
+            return get(path, query)
+        return remaining.pop() if path == "/configs" else {"Swarm": {"LocalNodeState": "pending"}}
+
+    if state == LOST:
+        remove_lock(engine)
+    monkeypatch.setattr(engine, "get", replaying)
+    assert lock("renew")["lock"] == state
+    assert not remaining
 
 
 @pytest.mark.usefixtures("lock")
