@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import shlex
 import shutil
 import subprocess
 import time
@@ -150,6 +151,7 @@ class _Clock:
 
 def _bootstrap(recipe: Recipe, kernel: Kernel | None, root: Path, public_key: Path, log: Path) -> None:
     modules = kernel.modules if kernel else ""
+    arguments = shlex.join([str(modules), str(RECIPE_FOLDER), str(public_key), recipe.iptables, *recipe.in_apt_source])
     argv = [
         "mmdebstrap",
         "--mode=root",
@@ -159,7 +161,7 @@ def _bootstrap(recipe: Recipe, kernel: Kernel | None, root: Path, public_key: Pa
         '--aptopt=Acquire::Languages "none"',
         *(f"--aptopt={line}" for line in _proxies()),
         *(f"--dpkgopt={line}" for line in _EXCLUDED),
-        f'--customize-hook="{RECIPE_FOLDER}/customize" "$1" "{modules}" "{RECIPE_FOLDER}" "{public_key}" {" ".join(recipe.in_apt_source)}',
+        f'--customize-hook="{RECIPE_FOLDER}/customize" "$1" {arguments}',
         recipe.suite,
         str(root),
     ]

@@ -39,6 +39,7 @@ class Recipe:
     packages: tuple[str, ...]
     in_apt_source: tuple[str, ...]
     kernel: str
+    iptables: str
     public_key: str
     parts: str
 
@@ -78,9 +79,10 @@ def read_recipe(suite: str, *, bare: bool, kernel: str, public_key: str, nf_tabl
     return Recipe(
         suite=suite,
         bare=bare,
-        packages=base + nft if bare else base + engine,
+        packages=base + nft if bare else base + nft + engine,
         in_apt_source=engine + ALSO_IN_APT_SOURCE if bare else (),
         kernel=kernel,
+        iptables="default" if nf_tables else "legacy",
         public_key=public_key,
         parts=digest_of(folder),
     )
