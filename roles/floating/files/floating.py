@@ -162,7 +162,8 @@ class Check:
             network = docker(f"/networks/{ingress}?verbose=true") if ingress else {}
         except UNANSWERED:
             return "Docker does not list the published ports"
-        if "ingress-sbox" not in (network.get("Containers") or {}):
+        # Docker names the sandbox after its network
+        if not any(key.endswith("-sbox") for key in network.get("Containers") or ()):
             return "the node has no ingress network"
         published = " ".join(port for service in (network.get("Services") or {}).values() for port in service.get("Ports") or ())
         self._ports = sorted(

@@ -5,7 +5,7 @@
 """The plan of docker_gwbridge, the local bridge through which tasks reach networks outside of the swarm.
 
 Docker creates it when it is first needed, and uses an existing one. On a member of a swarm, the sandbox of the routing mesh
-(ingress-sbox) is connected to it. Docker only makes this connection when it creates the sandbox. So after a replacement of the bridge,
+is connected to it. Docker only makes this connection when it creates the sandbox. So after a replacement of the bridge,
 published ports answer only after a restart of Docker (seen with Engine 20.10: `Failed to add ingress: failed to find gateway bridge
 interface name`).
 """
@@ -33,7 +33,6 @@ from ..definitions.model import MTU_OPTION, NETWORK, check_network, subnets_of
 from ..definitions.steps import create_step, network_body, predicted_network, remove_step
 
 NAME = GWBRIDGE
-SANDBOX = "ingress-sbox"
 TABLE: Table = tuple(row for row in NETWORK if row.option in ("subnets", "mtu", "driver_opts", "labels"))
 RESTART_MARKER = "/run/meshwork-swarm-gwbridge"
 """This file exists from the start of a replacement until Docker is restarted. A boot removes it, and restarts Docker, too."""
@@ -48,7 +47,7 @@ SHOWN_NAMES = 5
 class GatewayBridge:
     """The bridge (None if it does not exist) and its users.
 
-    `endpoints` are connected to it, except for the sandbox of the routing mesh (`mesh`). `containers` run on this host. `managers` has
+    `endpoints` are connected to it, except for that of the routing mesh (`mesh`). `containers` run on this host. `managers` has
     the node IDs of the managers, and whether each is reachable, if this host can read them. `used_subnets` are those of this host by
     their user. `needs_restart` is set after an interrupted replacement. `saved_availability` is the availability of the node before an
     interrupted run drained it. `standalone` are the containers that no drain stops.
@@ -57,7 +56,7 @@ class GatewayBridge:
     network: Item | None
     membership: Membership = field(default_factory=Membership)
     endpoints: tuple[str, ...] = ()
-    mesh: bool = False
+    mesh: str = ""
     containers: tuple[str, ...] = ()
     managers: Mapping[str, bool] = field(default_factory=dict)
     used_subnets: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
@@ -160,7 +159,7 @@ def _steps(requested: Item, current: GatewayBridge, create: bool) -> tuple[Step,
             description = "record that Docker must be restarted, in case this run is interrupted"
             steps.append(Step("record", NAME, description, RecordRestart()))
         if existing is not None and current.mesh:
-            disconnect = Call("POST", f"/networks/{existing.id}/disconnect", body={"Container": f"gateway_{SANDBOX}", "Force": True})
+            disconnect = Call("POST", f"/networks/{existing.id}/disconnect", body={"Container": current.mesh, "Force": True})
             impact = "published ports do not answer on this node until Docker is restarted"
             steps.append(Step("disconnect", NAME, f"disconnect the routing mesh from {NAME}", disconnect, impact))
         if existing is not None:

@@ -22,7 +22,7 @@ from ..._hosts.daemon.read_saved_availability import read_saved_availability
 from ..definitions.address_plan import DEFAULT_ROUTE_PREFIX
 from ..definitions.model import TASK_LABEL, read_network, subnets_of
 from ..definitions.read_containers import container_name
-from .plan import NAME, RESTART_MARKER, SANDBOX, GatewayBridge
+from .plan import NAME, RESTART_MARKER, GatewayBridge
 
 
 def read_bridge(engine: Engine, host: Host) -> GatewayBridge:
@@ -34,13 +34,16 @@ def read_bridge(engine: Engine, host: Host) -> GatewayBridge:
     connected: Mapping[str, Any] = (bridge.document.get("Containers") or {}) if bridge else {}
     running = engine.get("/containers/json") or ()
     managers = [node for node in list_nodes(engine) if manager(node)] if membership.live_manager else []
-    endpoints = [str((endpoint or {}).get("Name") or key) for key, endpoint in connected.items() if key != SANDBOX]
+    names = {key: str((endpoint or {}).get("Name") or key) for key, endpoint in connected.items()}
+    # Docker names the sandbox after the ingress network. The key of a container is its ID.
+    mesh = next((name for key, name in names.items() if key.endswith("-sbox")), "")
+    endpoints = [name for name in names.values() if name != mesh]
     standalone = [container for container in running if TASK_LABEL not in (container.get("Labels") or {})]
     return GatewayBridge(
         network=bridge,
         membership=membership,
         endpoints=tuple(sorted(endpoints)),
-        mesh=SANDBOX in connected,
+        mesh=mesh,
         containers=tuple(sorted(map(container_name, running))),
         managers={node.id: reachable(node) for node in managers},
         used_subnets={**_network_subnets(networks), **_route_subnets()},

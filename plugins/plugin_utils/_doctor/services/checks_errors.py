@@ -66,7 +66,7 @@ ERRORS: Mapping[str, Cause] = {
     r"addresses may be exhausted|could not find an available IP": Cause(
         "F19", "the network has no free address", "Recreate the network with a larger subnet"
     ),
-    r"container ingress-sbox is already present": Cause(
+    r"container \S+-sbox is already present": Cause(
         "F54", "the host still has the state of a removed ingress network", "Restart Docker on the host"
     ),
     r"network (\S+) not found": Cause(

@@ -56,6 +56,7 @@ def test_a_listener_on_the_host_is_not_the_routing_mesh(program):
     ("network", "open_ports", "reason"),
     [
         (INGRESS, [8080], ""),
+        ({**INGRESS, "Containers": {"my-ingress-sbox": {}}}, [8080], ""),
         (INGRESS, [], "no published port answers through the routing mesh"),
         ({**INGRESS, "Services": None}, [], ""),
         ({**INGRESS, "Services": None, "Peers": [1]}, [], "the node knows no other node of the ingress network"),

@@ -35,7 +35,7 @@ def network(subnet: str = "172.18.0.0/16", **options: str) -> Any:
     return read_network({**document, "Options": {**DOCKER_OPTIONS, **options}})
 
 
-JOINED = GatewayBridge(network(), MEMBER, mesh=True, managers={"n1": True})
+JOINED = GatewayBridge(network(), MEMBER, mesh="gateway_ingress-sbox", managers={"n1": True})
 
 
 def plan(options: dict[str, Any], found: GatewayBridge, drained: bool = False, assume_drained: bool = False) -> Plan[GatewayBridge]:
@@ -101,7 +101,7 @@ def test_on_a_drained_member_docker_is_restarted() -> None:
 
 
 def test_an_interrupted_replacement_is_completed() -> None:
-    removed = replace(JOINED, network=None, mesh=False, needs_restart=True)
+    removed = replace(JOINED, network=None, mesh="", needs_restart=True)
     assert [step.action for step in plan(SUBNET, removed, drained=True).steps] == ["create", "restart"]
     planned = replace(removed, network=network("172.31.240.0/24"))
     assert [step.action for step in plan(SUBNET, planned, drained=True).steps] == ["restart"]
