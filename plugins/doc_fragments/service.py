@@ -302,8 +302,8 @@ options:
             type: float
           order:
             description:
-              - Whether Docker first stops the old task or first starts the new one. V(start-first) does not work with ports in host mode,
-                because the old task still uses the port.
+              - Whether Docker first stops the old task or first starts the new one. With a port in host mode, V(start-first) needs a node
+                on which this port is free.
             type: str
             choices: [stop-first, start-first]
       rollback_config:

@@ -89,6 +89,7 @@ from typing import Any
 from ansible.errors import AnsibleParserError
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError, sentence
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.stale import stale_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.windows import WINDOWS
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read import READERS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.hosts import GROUPS, Node, named_nodes
@@ -122,8 +123,12 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
             inventory.add_group(group)
         for group in GROUPS.values():
             inventory.add_child(SWARM, group)
+        addresses = {node["id"]: node["address"] for node in nodes}
+        # the host of such a node would be a second name for the machine of a live one
+        aliases = {old for old, new in stale_nodes(nodes).items() if addresses[old] == addresses[new]}
         for name, node in named_nodes(nodes).items():
-            self._add_host(name, node)
+            if node["id"] not in aliases:
+                self._add_host(name, node)
 
     def _read_nodes(self, path: str) -> list[dict[str, Any]]:
         managers, failures = self.get_option("managers"), []

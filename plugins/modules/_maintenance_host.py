@@ -111,6 +111,14 @@ floating:
   description: The floating addresses that are on this host.
   returned: for V(read), if the host shares any
   type: list
+foreign_addresses:
+  description: The virtual addresses of another keepalived, each with its file.
+  returned: for V(read)
+  type: dict
+interfaces:
+  description: The addresses of each interface.
+  returned: for V(read)
+  type: dict
 sources:
   description: The source address of the route to each destination.
   returned: for V(read)

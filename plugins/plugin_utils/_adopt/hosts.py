@@ -14,8 +14,10 @@ from ...module_utils._base.core.errors import SwarmError, sentence
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.nodes.model import DATA_LABELS
+from ...module_utils._cluster.nodes.stale import removal_advice, stale_name, stale_nodes
 from ...module_utils._cluster.nodes.windows import WINDOWS
 from ...module_utils._networks.definitions.model import SHORT_ID
+from ...module_utils._operations.swarm.read_documents import VIRTUAL_ADDRESSES
 from .._site.model.groups import MANAGERS, SWARM, WORKERS
 from .model import Host, filled
 
@@ -70,23 +72,46 @@ def members(nodes: Sequence[Node], hosts: Sequence[Host], notes: list[str]) -> d
     known = {node["id"] for node in nodes}
     notes += [f"{host.name} was not read: {sentence(host.error)}" for host in hosts if host.error]
     notes += [f"{host.name} is not a node of this swarm." for host in hosts if not host.error and host.membership.node_id not in known]
-    ready = {(node["hostname"], node["address"]) for node in nodes if node["state"] == "ready"}
+    stale = stale_nodes(nodes, read)
+    by_name = named_nodes(nodes)
+    names = {node["id"]: name for name, node in by_name.items()}
     found = {}
-    for name, node in named_nodes(nodes).items():
+    for name, node in by_name.items():
         if node["os"] == WINDOWS:
             notes.append(f"node {name}: it runs Windows, which `site` does not configure. It has no host, and stays in the swarm.")
             continue
-        if node["state"] != "ready" and (node["hostname"], node["address"]) in ready:
-            notes.append(f"node {name}: its host has joined again as another node. Remove it with `docker node rm {node['id']}`.")
+        if node["id"] in stale:
+            notes.append(_stale_note(node, names[stale[node["id"]]]))
             continue
         if node["state"] != "ready":
-            notes.append(f"node {name} is {node['state']}, and `site` must reach all hosts. Start it, or remove the node and its host.")
+            fix = f"Start it, or delete its host and run the playbook remove_node (removal_node={node['id']})."
+            notes.append(f"node {name} is {node['state']}, and `site` must reach all hosts. {fix}")
         found[name] = (node, read.get(node["id"]))
     unread = [name for name, (_node, host) in found.items() if host is None]
     if unread:
         what = "containers, volumes, local networks and the address for container traffic"
         notes.append(f"{', '.join(unread)}: a manager does not know their {what}. To read them, add these hosts to -i.")
     return found
+
+
+def _stale_note(node: Node, successor: str) -> str:
+    name = stale_name(node["hostname"], node["id"])
+    return (
+        f"{name}: it is {node['state']}, and {successor} has its hostname or its address. "
+        f"{removal_advice(node['id'])}. If it is another machine that will return, add a host for it."
+    )
+
+
+def virtual_address_notes(hosts: Sequence[Host]) -> list[str]:
+    """Return a note for each address of the user's own keepalived."""
+    notes = []
+    for host in hosts:
+        for address, path in host.documents.get(VIRTUAL_ADDRESSES, {}).items():
+            notes.append(
+                f"The virtual address {address} of {path}: no playbook moves it. "
+                "Stop keepalived on a host before you remove its node, or use swarm_floating_addresses instead."
+            )
+    return notes
 
 
 def host_tree(found: Mapping[str, tuple[Node, Host | None]]) -> Json:

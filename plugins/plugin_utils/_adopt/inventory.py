@@ -20,7 +20,7 @@ from ...module_utils._services.spec.references import config_names
 from .compose_service import own_labels
 from .containers import host_objects
 from .credentials import to_review
-from .hosts import host_tree, live_manager, members, node_variables
+from .hosts import host_tree, live_manager, members, node_variables, virtual_address_notes
 from .model import Host, accepted, filled, without_defaults
 from .networks import check_complete, ingress_network, local_networks, short_network, swarm_networks
 from .private import Private, add_variable, marked, private, with_texts
@@ -78,6 +78,7 @@ def adopt(hosts: Sequence[Host]) -> Adopted:
     manager, result = live_manager(hosts), Adopted()
     check_complete(manager)
     found = members(READERS["nodes"](cast(Engine, manager)), hosts, result.notes)
+    result.notes += virtual_address_notes([host for _node, host in found.values() if host])
     result.add(HOSTS, host_tree(found))
     variables = filled({"swarm_settings": _settings(manager, result.notes), "swarm_ingress": ingress_network(manager, result.notes)})
     lists = _objects(manager, result)

@@ -6,9 +6,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.membership.addresses import resolved
+from ...module_utils._cluster.nodes.stale import own_address, stale_nodes
 from .reported import Cluster, ReportedHost
+
+
+def successors(cluster: Cluster) -> dict[str, str]:
+    """Return the ID of each stale node with that of its successor."""
+    return stale_nodes(cluster.nodes, {host.membership.node_id for host in cluster.hosts if host.member})
 
 
 def old_managers(cluster: Cluster, by_hostname: bool = True) -> dict[str, str]:
@@ -17,23 +25,30 @@ def old_managers(cluster: Cluster, by_hostname: bool = True) -> dict[str, str]:
     Hostnames are not unique, so one can also belong to a manager that is only switched off.
     After a forced new cluster, the old managers have no reachability, and do not count.
     """
+    lost = [node for node in cluster.nodes if node["role"] == "manager" and node.get("reachability") == "unreachable"]
+    return _hosts_of(lost, cluster, by_hostname)
+
+
+def managers_without_vote(cluster: Cluster) -> dict[str, str]:
+    """Return the IDs of such nodes that were managers before a forced new cluster, each with its host."""
+    lost = [node for node in cluster.nodes if node["role"] == "manager" and node.get("reachability") == "" and node["state"] != "ready"]
+    return _hosts_of(lost, cluster, by_hostname=True)
+
+
+def _hosts_of(nodes: Sequence[Document], cluster: Cluster, by_hostname: bool) -> dict[str, str]:
     current = {host.membership.node_id for host in cluster.hosts if host.member}
     # a host in any other state can still be its old node
     hosts = [host for host in cluster.hosts if not host.member or host.membership.node_id in cluster.ids]
     found = {}
-    for node in cluster.nodes:
-        if node["id"] in current or not _is_lost_manager(node):
+    for node in nodes:
+        if node["id"] in current:
             continue
-        same = [host for host in hosts if _address(host) == node["address"]]
+        same = [host for host in hosts if _address(host) == own_address(node)]
         if not same and by_hostname:
             same = [host for host in hosts if host.membership.hostname == node["hostname"]]
         if len(same) == 1:
             found[str(node["id"])] = same[0].name
     return found
-
-
-def _is_lost_manager(node: Document) -> bool:
-    return bool(node["role"] == "manager" and node.get("reachability") == "unreachable")
 
 
 def _address(host: ReportedHost) -> str:

@@ -191,9 +191,14 @@ def _restart(host: EngineHost, by_id: Mapping[str, Node], method: str, live: Seq
     )
 
 
+def _voters(nodes: Sequence[Node]) -> list[Node]:
+    """Return the managers that count for the majority. Those from before a forced new cluster have no reachability."""
+    return [node for node in nodes if node["role"] == "manager" and node["reachability"]]
+
+
 def _majority_lost(restarts: Sequence[Restart], nodes: Sequence[Node], role: str) -> list[Problem]:
     """Return a problem if the swarm would have no majority while one of these managers restarts."""
-    managers = {str(node["id"]): node for node in nodes if node["role"] == "manager"}
+    managers = {str(node["id"]): node for node in _voters(nodes)}
     reachable = sum(1 for node in managers.values() if node["reachability"] == "reachable")
     for restart in restarts:
         node = managers.get(restart.node_id)
@@ -210,7 +215,7 @@ def _majority_lost(restarts: Sequence[Restart], nodes: Sequence[Node], role: str
 
 def why_not_now(nodes: Sequence[Node], node_id: str, allow_interruption: bool | None = None) -> str:
     """Return why a node must not stop now, "" if it can. One or two managers cannot keep a majority, so by default they can stop."""
-    managers = [node for node in nodes if node["role"] == "manager"]
+    managers = _voters(nodes)
     remaining = sum(node["reachability"] == "reachable" and node["id"] != node_id for node in managers)
     allowed = not tolerance(len(managers)) if allow_interruption is None else allow_interruption
     if allowed or remaining >= majority(len(managers)):

@@ -27,8 +27,9 @@ from ...module_utils._cluster.membership.problems import (
     own_problem,
 )
 from ...module_utils._cluster.membership.quorum import majority
+from ...module_utils._cluster.nodes.stale import removal_advice
 from . import address_states
-from .old_nodes import old_managers
+from .old_nodes import managers_without_vote, old_managers, successors
 from .reported import CLOCK_WARNING, Cluster, ReportedHost, read_host
 
 IN_ANOTHER_SWARM = "in_another_swarm"
@@ -220,8 +221,19 @@ def _hosts_with_same_id(cluster: Cluster) -> dict[str, list[ReportedHost]]:
     return {node_id: hosts for node_id, hosts in owners.items() if len(hosts) > 1}
 
 
+def one_machine(names: Sequence[str], address: str) -> HostProblem:
+    """Return the problem of several names in the inventory for one machine."""
+    reason = f"these hosts have the same address {address}, so they are one machine"
+    return HostProblem(CLONED_IDENTITY, ", ".join(names), reason, "Keep one of them in the inventory, or correct their ansible_host")
+
+
 def _cloned_hosts(cluster: Cluster) -> Iterator[HostProblem]:
     for node_id, hosts in _hosts_with_same_id(cluster).items():
+        # a copy can advertise the address of the original, but its interfaces do not have it
+        address = hosts[0].membership.node_addr
+        if all(host.address_here and host.membership.node_addr == address for host in hosts):
+            yield one_machine([host.name for host in hosts], address)
+            continue
         reason = (
             f"these hosts are the same node ({node_id}), because one is a copy of the other's disk or of its /var/lib/docker/swarm. The "
             "swarm sees only one node, at changing addresses"
@@ -268,23 +280,23 @@ def _duration(seconds: float) -> str:
 def _duplicate_nodes(cluster: Cluster, demoted: Collection[str]) -> Iterator[HostProblem]:
     """Yield the old nodes of hosts that left without being removed, and join or have joined again."""
     hosts = {host.membership.node_id: host.name for host in cluster.hosts if host.member}
-    ready = {node["hostname"]: node["id"] for node in cluster.nodes if node["state"] == "ready"}
-    managers = old_managers(cluster)
+    hostnames = {node["id"]: str(node["hostname"]) for node in cluster.nodes}
+    stale = successors(cluster)
+    managers = {**old_managers(cluster), **managers_without_vote(cluster)}
     for node in cluster.nodes:
-        old, new = node["id"], ready.get(node["hostname"])
-        if node["state"] == "down" and old not in hosts and new:
-            name = hosts.get(new, str(node["hostname"]))
-            reason = f"this host has two nodes in the swarm: {new} is ready, and {old} is down"
+        old, new = node["id"], stale.get(node["id"])
+        if new:
+            name = hosts.get(new, hostnames[new])
+            reason = f"this host has two nodes in the swarm: {new} is ready, and {old} is {node['state']}"
         elif old in managers:
             name = managers[old]
             reason = f"the old node {old} of this host stays in the list of nodes"
         else:
             continue
-        votes = node["role"] == "manager" and old not in demoted
+        votes = node["role"] == "manager" and node.get("reachability") != "" and old not in demoted
         if votes:
             reason += " and still counts for the majority of the managers"
-        fix = f"Remove the old node with the playbook remove_node (removal_node={old})"
-        yield HostProblem(DOWN_DUPLICATE, name, reason, fix, warning=True)
+        yield HostProblem(DOWN_DUPLICATE, name, reason, removal_advice(old), warning=True)
 
 
 def read_cluster(hosts: Sequence[Mapping[str, Any]], manager: str, unlock_key: bool = False) -> Cluster:

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ...module_utils._cluster.nodes.stale import MANAGER_ADDRESS
+
 CAPITAL_BOOLEAN = "Ansible begins the text of a boolean with a capital letter. Put the value in quotes."
 BOOLEAN_PROGRAM = "YAML reads the name of this program as a boolean. Put it in quotes."
 REMOVALS = {
@@ -36,7 +38,7 @@ def without_status(entry: Mapping[str, Any], options: Mapping[str, Any]) -> Mapp
     """Return the options of an entry that a module returned. In any other entry, `ports` is a mistake."""
     for names in STATUS:
         if all(name in entry for name in names):
-            return _without(entry, *names)
+            return _without(entry, *names, MANAGER_ADDRESS)
     if "restart" in options and "restart" in entry and isinstance(entry.get("running"), bool):
         state = "present" if entry["running"] else "stopped"
         return {"state": state, **_without(entry, "running")}

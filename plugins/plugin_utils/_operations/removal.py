@@ -12,9 +12,11 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._cluster.membership.leftovers import leftovers
+from ...module_utils._cluster.nodes.stale import own_address
 from ...module_utils._operations.maintenance.data import REMOVAL
 from .._site.model.node_names import node_names
 from .._site.model.run import Run
+from .kept_addresses import kept_addresses
 from .turns import detached
 
 UNCHANGED = "Nothing was changed."
@@ -44,7 +46,7 @@ def plan_removal(run: Run) -> Json:
     has_left = members.get(name, {}).get("state") == "inactive"
     if len(ids) > 1 or not (ids or has_left):
         names = node_names(run, nodes)
-        known = ", ".join(f"{node['id']} {names[node['id']]} {node['address']}" for node in nodes)
+        known = ", ".join(f"{node['id']} {names[node['id']]} {node['address']} ({node['state']})" for node in nodes)
         found = "several nodes" if ids else "no node"
         raise SwarmError(f"removal_node: {name} matches {found} of the swarm. Use one of these IDs: {known}. {UNCHANGED}")
     if is_host and name not in run.active and not (force and ids):
@@ -53,7 +55,8 @@ def plan_removal(run: Run) -> Json:
     availability = {node["id"]: node["availability"] for node in nodes if node["id"] not in ids}
     remaining = [host for host in run.active if members[host]["node_id"] in availability]
     headline = f"Drain {name}, and remove it from the swarm." if ids else f"{name} is not in the swarm."
-    summary = [headline, *detached(run, leaving)]
+    kept = [warning for host in leaving for warning in kept_addresses(run, host)]
+    summary = [headline, *detached(run, leaving), *kept]
     removed = [node for node in nodes if node["id"] in ids]
     # HAProxy must keep the server of a host that is in the swarm again
     hostnames = {members[host]["hostname"] for host in remaining}
@@ -75,12 +78,13 @@ def plan_removal(run: Run) -> Json:
         "leaving": leaving,
         "remove": remove,
         "successors": successors,
+        "_kept_addresses": kept,
     }
 
 
 def _has_replaced(membership: Json, node: Json) -> bool:
     """Return whether a member is the host of an old node."""
-    return bool(membership["node_addr"] == node["address"] or membership["hostname"] == node["hostname"])
+    return bool(membership["node_addr"] == own_address(node) or membership["hostname"] == node["hostname"])
 
 
 def _is_named(name: str, host: str, membership: Json) -> bool:

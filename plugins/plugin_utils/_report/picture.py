@@ -15,6 +15,7 @@ from typing import Any
 
 from ...module_utils._base.core.item import of_users
 from ...module_utils._base.core.table import Document
+from ...module_utils._cluster.nodes.stale import with_stale_names
 from .sources import BAD, GOOD, UNKNOWN, WARNING, Sources
 
 COLORS = 8
@@ -142,7 +143,7 @@ def natural(name: str) -> list[Any]:
 
 def draw(sources: Sources) -> Picture:
     """Return the picture of the swarm. Without a live manager, it has only the hosts."""
-    nodes = [_node(node, sources) for node in sources.listed("nodes")] or list(_hosts(sources))
+    nodes = [_node(node, sources) for node in with_stale_names(sources.listed("nodes"))] or list(_hosts(sources))
     nodes.sort(key=lambda node: (not node.zone, natural(node.zone), node.role not in ("leader", "manager"), natural(node.name)))
     users = Counter(network["name"] for service in sources.listed("services") for network in service.get("networks") or ())
     listed = sorted(

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 
 from ...module_utils._backups.schedules.report import BackupReport, backup_states
 from ...module_utils._base.core.table import Document
+from ...module_utils._cluster.nodes.stale import with_stale_names
 from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer
 from ...module_utils._services.http_checks.certificates import expires_soon, first_to_expire, time_left
 from ...module_utils._services.spec.schedule import JobResult
@@ -67,7 +68,7 @@ def status_lines(status: Status) -> list[Line]:
     services = [service for service in status.services if not service["is_job"]]
     jobs = [service for service in status.services if service["is_job"]]
     backups = [backup for backup in backup_states(status.hosts) if status.shows(backup.service)]
-    node_rows = [_node(status, node) for node in status.swarm["nodes"]]
+    node_rows = [_node(status, node) for node in with_stale_names(status.swarm["nodes"])]
     service_rows = [_service(status, service) for service in services]
     job_rows = [_job(status, job) for job in jobs]
     check_rows = _checks([answer for answer in status.answers if status.shows(answer.service)])

@@ -81,6 +81,10 @@ def _recover(run: Run) -> Outcome:
     removed = run.site[host].result("recover_lost").get("names", ())
     if removed:
         done.append(f"Removed the lost nodes {', '.join(removed)}.")
+    silent = [f"{name}: {problem} yet." for name in run.active for problem in run.site[name].result("__recover_mesh").get("problems", ())]
+    if silent:
+        done += silent
+        following.append(_command("If this stays so, find the cause", "doctor"))
     if run.site[host].value("recover_unlock_key"):
         following.append(f"Save the new unlock key: run `docker swarm unlock-key` on {host}.")
     if plan["moved"]:
@@ -102,7 +106,8 @@ def _remove_node(run: Run) -> Outcome:
         "The firewall rules and their guard stay on its host, and admit only the old peers. To remove both: "
         "ansible HOST --become -m meshwork.swarm.firewall -a state=absent"
     )
-    return Outcome([done], (), [_command("Remove its host from the inventory, then update the firewalls", "site"), guard])
+    kept = run.result("removal_plan").get("_kept_addresses", ())
+    return Outcome([done], (), [*kept, _command("Remove its host from the inventory, then update the firewalls", "site"), guard])
 
 
 def _readdress(run: Run) -> Outcome:

@@ -68,3 +68,10 @@
     - inventory_hostname == recover_waits.node
     - recover_plan.lost | length > 0
     - not ansible_check_mode
+
+- name: Test the published ports
+  ansible.builtin.include_tasks: ports.yml
+  when:
+    - recover_waits.node in ansible_play_hosts
+    - not recover_plan.moved
+    - not ansible_check_mode

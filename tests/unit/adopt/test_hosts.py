@@ -68,7 +68,7 @@ def test_hostnames_become_unique_names_of_files() -> None:
     assert [name for name in adopted.files if name.startswith("host_vars")] == [
         f"host_vars/{name}.yml" for name in ("a----1-9", "node1", "node1-zzzzzzzzzzzz")
     ]
-    assert f"docker node rm {old['ID']}" in adopted.notes[0]
+    assert f"removal_node={old['ID']}" in adopted.notes[0]
     assert adopted.notes[1].startswith("node node3: it runs Windows")
 
 

@@ -18,7 +18,7 @@ from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import argument_spec, show
 from ..._base.engine import client
 from ..membership.apply_manager import ManagerWork
-from .model import NODE, Nodes, hostname, manager, node_name, reachable, running_tasks
+from .model import NODE, Nodes, hostname, is_stale, manager, node_name, reachable, running_tasks
 from .plan import (
     EMPTY,
     RELEASED,
@@ -121,7 +121,7 @@ class NodesWork(ManagerWork[Nodes]):
         return waiting
 
     def show(self, state: Nodes) -> Mapping[str, Any]:
-        return {hostname(node): show(NODE, node.values) for node in state}
+        return {node_name(node) if is_stale(node) else hostname(node): show(NODE, node.values) for node in state}
 
     def results(self, state: Nodes) -> Mapping[str, Any]:
         return {"nodes": [show_node(node) for node in state]}

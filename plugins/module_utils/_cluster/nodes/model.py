@@ -6,13 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..._base.core.item import OUR_LABELS, Item
 from ..._base.core.node_names import with_hostname
 from ..._base.core.table import Row, Table, read
 from ..._base.core.values import LABELS, choice
+from .stale import stale_name
 
 Nodes = tuple[Item, ...]
 
@@ -25,6 +26,8 @@ DATA_LABELS = OUR_LABELS + "pinned."
 """The prefix of the labels that say which pinned services have their data on a node. The module `services` manages them."""
 INVENTORY_NAME = "InventoryName"
 """The key that `list_nodes` adds to the document of a node."""
+SUCCESSOR = "Successor"
+"""The key that `list_nodes` adds to the document of a stale node."""
 
 
 def read_node(document: Mapping[str, Any]) -> Item:
@@ -43,13 +46,29 @@ def hostname(node: Item) -> str:
     return str((node.document.get("Description") or {}).get("Hostname") or node.id)
 
 
+def is_stale(node: Item) -> bool:
+    """Return whether the node is down, and a ready one has taken its place."""
+    return SUCCESSOR in node.document
+
+
+def as_one_machine(nodes: Sequence[Item]) -> Sequence[Item]:
+    """Return only the live node if all others are its stale ones, as those that match a hostname can be. Otherwise return all."""
+    live = [node for node in nodes if not is_stale(node)]
+    machines = {node.document.get(SUCCESSOR, node.id) for node in nodes}
+    return live if live and len(machines) == 1 else nodes
+
+
 def node_name(node: Item) -> str:
-    """Return what messages call the node: its name in the inventory, or else its hostname."""
+    """Return what messages call the node: its name in the inventory, or else its hostname. A stale one has its ID."""
+    if is_stale(node):
+        return stale_name(hostname(node), node.id)
     return str(node.document.get(INVENTORY_NAME) or hostname(node))
 
 
 def name_and_hostname(node: Item) -> str:
     """Return the name of the node for a message whose fix needs its hostname."""
+    if is_stale(node):
+        return node_name(node)
     return with_hostname(node_name(node), hostname(node))
 
 

@@ -15,7 +15,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Difference, differences, merged, read, write
 from ..membership.quorum import arithmetic, majority, spread
-from .model import DATA_LABELS, NODE, Nodes, hostname, leader, manager, node_name, reachable, ready, running_tasks
+from .model import DATA_LABELS, NODE, Nodes, hostname, is_stale, leader, manager, node_name, reachable, ready, running_tasks
 
 REACHABLE = "reachable:"
 EMPTY = "empty:"
@@ -125,7 +125,8 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
         steps += _removal(node, node.id in requested.forced)
     changed_nodes = {change.node.id: _after(change) for change in changes}
     after = tuple(changed_nodes.get(node.id, node) for node in found if node.id not in removed_ids)
-    managers = [node for node in after if node.values["role"] == "manager"]
+    # after a forced new cluster, the lost managers keep their role without a vote
+    managers = [node for node in after if node.values["role"] == "manager" and (manager(node) or ready(node))]
     warnings = list(spread([str(node.values["labels"].get(requested.zone_label) or "") for node in managers]))
     if any(manager(node) and not reachable(node) for node in after):
         # these numbers hold only for managers that all work
@@ -204,7 +205,7 @@ def _before_removal(node: Item) -> dict[str, Any]:
 
 def _removal(node: Item, forced: bool) -> list[Step]:
     """Wait until the host has left the swarm, and remove the node. A forced removal does not wait."""
-    name = node_name(node)
+    name = hostname(node) if is_stale(node) else node_name(node)
     steps = []
     if ready(node) and not forced:
         until = f"node {name} is down: make its host leave the swarm (meshwork.swarm.membership, state: left), or set force: true"

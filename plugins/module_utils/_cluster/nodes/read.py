@@ -18,14 +18,15 @@ from ..._base.engine.client import Engine
 from ..._base.engine.tasks import list_tasks
 from ..membership.addresses import host_part
 from ..membership.replaced_managers import replaced_managers
-from .model import INVENTORY_NAME, Nodes, hostname, read_node, ready
+from .model import INVENTORY_NAME, SUCCESSOR, Nodes, hostname, read_node, ready
+from .stale import MANAGER_ADDRESS, stale_nodes
 
 HELD_STATES = frozenset({"assigned", "accepted", "preparing", "ready", "starting", "running"})
 """The states in which a task occupies its node."""
 
 
 def list_nodes(engine: Engine) -> Nodes:
-    """Return the nodes of the swarm, with their names in the inventory.
+    """Return the nodes of the swarm, with their names in the inventory and the successors of stale ones.
 
     A manager whose address another one has is unreachable, whatever Docker reports.
     """
@@ -37,9 +38,11 @@ def list_nodes(engine: Engine) -> Nodes:
             document = {**document, "ManagerStatus": {**document["ManagerStatus"], "Reachability": "unreachable"}}
         nodes.append(read_node(document))
     names = match_names(HOSTS, [_identity(node) for node in nodes]) if HOSTS else {}
-    for index, node in enumerate(nodes):
-        if node.id in names:
-            nodes[index] = replace(node, document={**node.document, INVENTORY_NAME: names[node.id]})
+    successors = stale_nodes([show_node(node) for node in nodes], {host.node_id for host in HOSTS.values()})
+    for key, values in ((INVENTORY_NAME, names), (SUCCESSOR, successors)):
+        for index, node in enumerate(nodes):
+            if node.id in values:
+                nodes[index] = replace(node, document={**node.document, key: values[node.id]})
     return tuple(nodes)
 
 
@@ -75,7 +78,7 @@ def show_node(node: Item) -> dict[str, Any]:
     document = node.document
     manager: Mapping[str, Any] = document.get("ManagerStatus") or {}
     status: Mapping[str, Any] = document.get("Status") or {}
-    return {
+    shown = {
         "id": node.id,
         "hostname": hostname(node),
         "role": node.values["role"],
@@ -87,3 +90,7 @@ def show_node(node: Item) -> dict[str, Any]:
         "reachability": str(manager.get("Reachability") or ""),
         "engine_version": str(((document.get("Description") or {}).get("Engine") or {}).get("EngineVersion") or ""),
     }
+    advertised = host_part(str(manager.get("Addr") or ""))
+    if advertised not in ("", "0.0.0.0", "::", shown["address"]):
+        shown[MANAGER_ADDRESS] = advertised
+    return shown

@@ -13,6 +13,8 @@ from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
 from ..._cluster.membership.model import instant
+from ..._cluster.nodes.model import is_stale
+from ..._cluster.nodes.read import list_nodes
 from ..evidence.cluster import SETTLED_SECONDS, WAITING_SECONDS
 
 SECONDS = 90.0
@@ -22,7 +24,11 @@ def wait_for_tasks(engine: Engine, removed: Sequence[str]) -> list[str]:
     """Wait for the tasks, and return what is still not stable at the deadline."""
 
     def look() -> list[str]:
-        return [*unstable(engine.get("/nodes"), engine.get("/tasks") or (), removed, time.time())]
+        nodes = list_nodes(engine)
+        stale = {node.id for node in nodes if is_stale(node)}
+        live = [node.document for node in nodes if node.id not in stale]
+        tasks = [task for task in engine.get("/tasks") or () if task.get("NodeID") not in stale]
+        return [*unstable(live, tasks, removed, time.time())]
 
     return look_until(look, lambda left: not left, SECONDS)
 

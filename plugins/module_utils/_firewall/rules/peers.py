@@ -13,6 +13,7 @@ from typing import Any
 
 from ..._base.core.errors import SwarmError
 from ..._cluster.membership.addresses import host_part, is_address, resolved
+from ..._cluster.nodes.stale import with_stale_names
 
 
 def peers(hosts: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -62,7 +63,8 @@ def members(hosts: Sequence[Mapping[str, Any]]) -> Members:
     addresses += [address for overlay in overlays for address in overlay.get("peers") or ()]
     inventory_nodes = {_membership(host).get("node_id") for host in hosts}
     inventory_addresses = {host_part(value) for host in hosts for value in _inventory_addresses(host)}
-    unlisted = [node for node in nodes.values() if node["id"] not in inventory_nodes and node["address"] not in inventory_addresses]
+    named = with_stale_names(list(nodes.values()))
+    unlisted = [node for node in named if node["id"] not in inventory_nodes and node["address"] not in inventory_addresses]
     encrypted = {name for overlay in overlays for name in overlay.get("encrypted") or ()}
     complete = bool(nodes) or all(_membership(host).get("state", "inactive") == "inactive" for host in hosts)
     return Members(

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import glob
 import sys
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -23,6 +22,7 @@ from .files import digest
 from .model import AWAY, CONFIGURATION, OPTIONS, PROGRAM, SETTINGS, UNIT, UNIT_FILE, parse_floating
 from .plan import Observed, plan_floating, unapplied
 from .read import read_floating, read_settings, read_status
+from .read_foreign import keepalived_files
 
 LEAVE_SECONDS = 30.0
 ELECTION_SECONDS = 5.0
@@ -42,14 +42,12 @@ class FloatingWork(Reconciliation[Observed]):
         shown = Command(("systemctl", "show", "--property=ActiveState,UnitFileState", UNIT))
         unit = host.output(shown).split() if UNIT_FILE in files else []
         links = {name: link["addresses"] for name, link in netlink.links().items()}
-        keepalived_files = sorted(glob.glob("/etc/keepalived/**/*.conf", recursive=True))
-        foreign = {path: host.read(path) or "" for path in keepalived_files}
         return Observed(
             links=links,
             files=files,
             settings=read_settings(host),
             status=read_status(host),
-            foreign=foreign,
+            foreign=keepalived_files(),
             python=Observed.python if host.exists(Observed.python) else sys.executable,
             installed=host.has("keepalived"),
             enabled="UnitFileState=enabled" in unit,

@@ -36,6 +36,7 @@ class Node:
     state: str
     role: str
     windows: bool = False
+    is_stale: bool = False
 
 
 @dataclass(frozen=True)

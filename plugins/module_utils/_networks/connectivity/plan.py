@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from typing import TypeVar, Union
 
 from ..._cluster.membership.ingress_sandbox import INGRESS_SANDBOX
+from ..._cluster.nodes.stale import removal_advice, stale_name
 from ..._cluster.nodes.windows import WINDOWS_REASON
 from .model import (
     ENCRYPTION,
@@ -344,6 +345,9 @@ def _skipped_encryption(cluster: Cluster, hostname: str) -> list[Result]:
 
 
 def _node_result(node: Node, hostname: str) -> Result:
+    if node.is_stale:
+        reason = f"a ready node has its hostname or its address. {removal_advice(node.id)}"
+        return skip(NODES, stale_name(node.hostname, node.id), hostname, reason)
     ok = node.state == "ready"
     fix = f"Check `systemctl status docker` on {node.hostname}, and open 2377/tcp and 7946/tcp+udp between the nodes."
     return Result(NODES, node.hostname, hostname, node.hostname, ok, "ready" if ok else f"{node.hostname}: the node is {node.state}. {fix}")

@@ -20,6 +20,7 @@ from ..._base.kernel.links import egress_interfaces, mtu_by_address, vteps
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from ..._cluster.membership.ingress_sandbox import sandbox_problem
 from ..._cluster.membership.model import read_membership
+from ..._cluster.nodes.stale import stale_nodes
 from .attempts import parse_attempts
 from .encryption import CapturedPackets, Peer, encryption_results, loss
 from .model import INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
@@ -215,9 +216,13 @@ def probe_node(engine: Engine, params: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _with_inventory_names(cluster: Cluster) -> Cluster:
-    """Return the cluster with the names of the inventory in place of the hostnames, which only messages use."""
+    """Return the cluster with the names of the inventory in place of the hostnames, which only messages use.
+
+    Stale nodes are marked first, since that needs the hostnames.
+    """
+    stale = stale_nodes([vars(node) for node in cluster.nodes], {host.node_id for host in HOSTS.values()})
     names = match_names(HOSTS, [Identity(node.id, node.hostname, node.address, node.state == "ready") for node in cluster.nodes])
-    nodes = tuple(replace(node, hostname=names.get(node.id, node.hostname)) for node in cluster.nodes)
+    nodes = tuple(replace(node, hostname=names.get(node.id, node.hostname), is_stale=node.id in stale) for node in cluster.nodes)
     return replace(cluster, nodes=nodes)
 
 

@@ -26,10 +26,11 @@ from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine, connect
 from ..._base.engine.plain import reading_engine
 from ..._base.kernel import routing
-from ..._base.kernel.host_network import source_address
+from ..._base.kernel.host_network import interfaces, source_address
 from ..._base.system.host import Host
 from ..._hosts.daemon.read_saved_availability import FILE, read_saved_availability
 from ..._hosts.floating_addresses.model import AWAY, SETTINGS
+from ..._hosts.floating_addresses.read_foreign import foreign_addresses
 from ..._networks.definitions.model import TASK_LABEL
 from .baseline import HostBaseline, read_service_baselines, show_service_baselines
 from .read_storage import read_storage
@@ -63,6 +64,8 @@ class HostStep:
         left["noted"] = baseline is not None
         left["noted_node_id"] = baseline.node_id if baseline else ""
         left["sources"] = {address: source for address in self._params["destinations"] if (source := source_address(address))}
+        left["foreign_addresses"] = foreign_addresses()
+        left["interfaces"] = interfaces()
         if self._host.exists(SETTINGS):
             from ..._hosts.floating_addresses.read import read_floating
 

@@ -37,6 +37,7 @@ def read_storage(engine: Engine) -> dict[str, Any]:
         "volumes": volumes,
         "filesystems": {point: kind for point, kind in mounts.items() if kind not in OWN_MOUNTS},
         "sockets": list(filter(_is_socket, local)),
+        "docker_root": engine.get("/info").get("DockerRootDir") or "",
     }
 
 

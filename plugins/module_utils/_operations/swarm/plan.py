@@ -159,6 +159,8 @@ def _update(requested: RequestedCluster, found: Cluster, swarm: Item) -> Plan[Cl
     problems += _unlock_key_problems(requested, values, swarm)
     if root_ca.OPTION in values:
         problems += root_ca.signer_problems(values[root_ca.OPTION], requested.signing_ca_key, result["external_cas"])
+    if "ca" in requested.rotate or root_ca.OPTION in values:
+        problems += root_ca.stale_node_problems(found.nodes)
     if "ca" in requested.rotate:
         ca_config = document["Spec"].setdefault("CAConfig", {})
         ca_config["ForceRotate"] = int(ca_config.get("ForceRotate") or 0) + 1

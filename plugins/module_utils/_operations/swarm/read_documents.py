@@ -20,6 +20,7 @@ from ..._base.engine.plain import UNIX, PlainEngine, unix_socket
 from ..._base.engine.releases import is_record
 from ..._cluster.membership.model import read_membership
 from ..._cluster.membership.read import joined_with
+from ..._hosts.floating_addresses.read_foreign import foreign_addresses
 from ..._networks.definitions.model import TASK_LABEL
 from ..._networks.definitions.read import NOT_FOUND, network_names
 from ..._networks.definitions.read_config_only import with_stored_subnets
@@ -28,6 +29,7 @@ from ..._services.containers.read_defaults import DEFAULTS, read_defaults
 
 JOINED_WITH, NETWORK_SPECS = "joined with", "network specs"
 """Keys beside the paths of the API: the options of the join, and the networks by ID as they were requested."""
+VIRTUAL_ADDRESSES = "virtual addresses"
 
 
 def read_packed(params: Mapping[str, Any]) -> Json:
@@ -54,6 +56,7 @@ def read_documents(engine: Engine) -> Json:
     found.update(_containers(engine))
     found["/networks"] = with_stored_subnets(engine, found["/networks"] or ())
     found[DEFAULTS] = read_defaults() if engine.on_this_host else {}
+    found[VIRTUAL_ADDRESSES] = foreign_addresses() if engine.on_this_host else {}
     if not read_membership(info).live_manager:
         return found
     found.update({path: engine.get(path) or [] for path in ("/nodes", "/services", "/secrets", "/configs")})

@@ -19,7 +19,8 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Json, Kind, Unfit
 from ..._base.core.values import labels
-from ..._cluster.nodes.model import node_name, ready
+from ..._cluster.nodes.model import is_stale, node_name, ready
+from ..._cluster.nodes.stale import removal_advice
 
 _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
 _KEY = re.compile(r"-----BEGIN ((?:EC |RSA )?PRIVATE KEY)-----.+?-----END \1-----", re.DOTALL)
@@ -181,6 +182,12 @@ def rotation_problems(values: Mapping[str, Any], rotate: Sequence[str]) -> list[
     reason = "rotate: [ca] creates a new root certificate, but signing_ca_cert requests a specific one"
     fix = "To use your own certificate, change signing_ca_cert and its key. To let the swarm create one, remove signing_ca_cert"
     return [Problem("swarm", reason, fix)]
+
+
+def stale_node_problems(nodes: Sequence[Item]) -> list[Problem]:
+    """Return a problem for each node that would keep a new rotation from ending."""
+    reason = "it is down, and Docker cannot complete a rotation of the root CA without it"
+    return [Problem(node_name(node), reason, removal_advice(node.id)) for node in nodes if is_stale(node)]
 
 
 def pending_nodes(swarm: Item, nodes: Sequence[Item], also_down: bool) -> list[str]:

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import node_name
+from ..._cluster.nodes.model import is_stale, node_name
 
 FIXED_IN = (29, 6)
 RESOURCES = {"MemoryBytes": "memory", "NanoCPUs": "CPUs"}
@@ -39,7 +39,7 @@ def counts_completed_tasks(nodes: Sequence[Item]) -> bool:
     for node in nodes:
         text = str(dig(node.document, ("Description", "Engine", "EngineVersion")) or "")
         version = tuple(map(int, re.findall(r"\d+", text)[:2]))
-        if node.values["role"] == "manager" and version and version < FIXED_IN:
+        if node.values["role"] == "manager" and not is_stale(node) and version and version < FIXED_IN:
             return True
     return False
 

@@ -19,7 +19,7 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.table import Document, dig, write
-from ..._cluster.nodes.model import DATA_LABELS, hostname, name_and_hostname, node_name
+from ..._cluster.nodes.model import DATA_LABELS, hostname, is_stale, name_and_hostname, node_name
 from ..spec.auto_pin import AUTO, BY_HOSTNAME, ONE_NODE
 from ..spec.local_data import ABANDON_LABEL, HOLD_LABEL, STOPPED_LABEL, Storage, label_entries, local_data, unknown_declarations
 from ..spec.model import JOBS, SERVICE
@@ -224,7 +224,7 @@ class Pins:
 
     def _bound_node(self, item: Item, current: Item, pin: str) -> Item | None:
         """Find the node that a pin means. After a new hostname, that is the one with the label."""
-        named = next((node for node in self.nodes if meets(pin, node)), None)
+        named = min((node for node in self.nodes if meets(pin, node)), key=is_stale, default=None)
         labeled = next(iter(labeled_nodes(item.name, self.nodes)), None)
         if labeled is None or meets(pin, labeled) or not pin.startswith(BY_HOSTNAME):
             return named

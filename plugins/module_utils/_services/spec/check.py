@@ -82,9 +82,16 @@ def _port_conflicts(values: Values) -> Iterator[Conflict]:
         duplicates = [number for (number, used_protocol), count in counted.items() if used_protocol == protocol and count > 1]
         if duplicates:
             yield Conflict("publish", "each published port only once", f"{ranges(duplicates)}/{protocol}")
-    if values.get("update_config.order") == "start-first" and any(port.mode == "host" and port.published for port in ports):
+    # the new task of a replicated service can start on another node
+    if values.get("mode") == "global" and needs_free_port(values):
         expected = "stop-first with ports in host mode, because the old task uses the port until it stops"
         yield Conflict("update_config.order", expected, "start-first")
+
+
+def needs_free_port(values: Values) -> bool:
+    """Return whether an update starts a new task while the old one still has a port in host mode."""
+    has_host_port = any(port.mode == "host" and port.published for port in values.get("publish") or ())
+    return has_host_port and values.get("update_config.order") == "start-first"
 
 
 def _container_conflicts(values: Values) -> Iterator[Conflict]:

@@ -40,6 +40,8 @@ NETWORK_FILESYSTEMS = frozenset(
 )
 _WITHOUT_DATA = ("/dev", "/proc", "/sys", "/run", "/var/run", "/etc/localtime", "/etc/timezone")
 """Paths of the host that hold devices, sockets and settings. Many Compose files mount them without `:ro`."""
+_WATCHED = ("/", "/var/log", "/var/lib/containerd")
+_DOCKER_ROOT = "/var/lib/docker"
 _MEDIA = ("/run/media", "/run/mount")
 _FOR_EACH_TASK = re.compile(r"\{\{[^}]*\.Task\.(ID|Name)\b")
 
@@ -54,6 +56,7 @@ class Storage:
     volumes: Mapping[str, Document] = field(default_factory=dict)
     filesystems: Mapping[str, str] = field(default_factory=dict)
     sockets: Collection[str] = ()
+    docker_root: str = ""
 
 
 @dataclass(frozen=True)
@@ -70,16 +73,33 @@ class LocalData:
 
 def local_data(spec: Document, storage: Storage | None = None) -> tuple[LocalData, ...]:
     """Return the mounts of a service (its `Spec`) that are local data."""
-    return _undeclared(
-        spec, [mount for mount in mounts_of(spec) if _is_local(mount, storage or Storage())], (DISPOSABLE_LABEL, SHARED_LABEL)
-    )
+    storage = storage or Storage()
+    local = [mount for mount in _own_mounts(spec, storage) if _is_local(mount, storage)]
+    return _undeclared(spec, local, (DISPOSABLE_LABEL, SHARED_LABEL))
 
 
 def written_data(spec: Document) -> tuple[LocalData, ...]:
     """Return the `local_data`, and the mounts on shared storage. Two tasks that run at the same time would both write to these."""
-    mounts = [mount for mount in mounts_of(spec) if dig(mount, ("VolumeOptions", "DriverConfig", "Options", "type")) != "tmpfs"]
+    own = _own_mounts(spec, Storage())
+    mounts = [mount for mount in own if dig(mount, ("VolumeOptions", "DriverConfig", "Options", "type")) != "tmpfs"]
     written = [mount for mount in mounts if _is_local({**mount, "VolumeOptions": None}, Storage())]
     return _undeclared(spec, written, (DISPOSABLE_LABEL,))
+
+
+def _own_mounts(spec: Document, storage: Storage) -> list[Document]:
+    """Return the mounts without those through which a global agent watches its node."""
+    if not {"Global", "GlobalJob"}.intersection(spec.get("Mode") or ()):
+        return mounts_of(spec)
+    return [mount for mount in mounts_of(spec) if not _belongs_to_node(str(mount.get("Source") or ""), storage)]
+
+
+def _belongs_to_node(source: str, storage: Storage) -> bool:
+    """Return whether a path is a folder of the system or of Docker. One volume in Docker's folder is data."""
+    path = posixpath.normpath(source)
+    for root in filter(None, (_DOCKER_ROOT, storage.docker_root)):
+        if path in (root, f"{root}/volumes", f"{root}/containers", f"{root}/image", f"{root}/overlay2", f"{root}/plugins"):
+            return True
+    return path in _WATCHED
 
 
 def _undeclared(spec: Document, mounts: Iterable[Document], labels: Collection[str]) -> tuple[LocalData, ...]:

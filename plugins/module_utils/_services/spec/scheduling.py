@@ -12,7 +12,8 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
-from ..._cluster.nodes.model import node_name, takes_tasks
+from ..._cluster.nodes.model import as_one_machine, node_name, takes_tasks
+from .check import needs_free_port
 from .model import JOBS
 from .placement import has_platform, hostname_hint, meets
 from .ports import ranges
@@ -43,6 +44,15 @@ def check_placement(
     texts += [_start_first_warning(item, after[item.name], candidates) for item in present if item.name in changed]
     warnings = [text for text in texts if text]
     problems: list[Problem] = []
+    for item in present:
+        if item.name in changed and _has_no_free_port(after[item.name].values, candidates):
+            reason = "with start-first, a new task needs a node on which its port in host mode is free, and there is none"
+            problem = Problem(item.where, reason, "lower replicas, or set `update_config.order: stop-first`")
+            # an entry can change something else of a service that others created like this
+            if "update_config.order" in item.values:
+                problems.append(problem)
+            else:
+                warnings.append(str(problem))
     limits = [limit for item in present for limit in _replica_limits(after[item.name], item.where, candidates)]
     for limit in [*limits, *_port_limits(present, after, candidates)]:
         if limit.tasks > limit.capacity and limit.services & changed:
@@ -77,6 +87,13 @@ def check_new_constraints(
             reason = f"{_why_no_node(new, candidates.nodes)}, so no new task would replace the one that the update stops"
             problems.append(Problem(item.where, reason, "correct the placement, or prepare such a node first"))
     return problems
+
+
+def _has_no_free_port(values: Mapping[str, Any], candidates: Candidates) -> bool:
+    """Return whether an update with start-first would wait forever, since each node has a task with a port in host mode."""
+    if values["mode"] != "replicated" or not needs_free_port(values):
+        return False
+    return int(values["replicas"] or 0) >= len(candidates.active(values)) > 0
 
 
 def _nodes_with_other_platform(values: Mapping[str, Any], candidates: Candidates) -> list[str]:
@@ -125,7 +142,7 @@ class Candidates:
             suitable = tuple(
                 node for node in self.nodes if all(meets(constraint, node) for constraint in constraints) and has_platform(platforms, node)
             )
-            self._found[key] = (suitable, tuple(filter(takes_tasks, suitable)))
+            self._found[key] = (tuple(as_one_machine(suitable)), tuple(filter(takes_tasks, suitable)))
         return self._found[key]
 
 

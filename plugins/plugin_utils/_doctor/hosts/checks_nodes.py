@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 
 from ....module_utils._cluster.membership import problems
 from ....module_utils._cluster.membership.addresses import host_part
+from ....module_utils._cluster.nodes.stale import stale_nodes
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ....module_utils._hosts.daemon.data_folder import stranded_problem
 from ..._hosts import reported
@@ -143,10 +144,10 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
 def check_nodes(cluster: Cluster) -> Iterator[Case]:
     """Report nodes that the managers list as down or unknown."""
     managers = [cluster.host_name(node["id"]) for node in cluster.nodes if node["role"] == "manager"]
-    ready = {node["hostname"] for node in cluster.nodes if node["state"] == "ready"}
+    stale = stale_nodes(cluster.nodes, cluster.by_node)
     for node in cluster.nodes:
-        # also the old node of a host that has joined again
-        if node["hostname"] in ready:
+        # check_membership reports the stale ones
+        if node["state"] == "ready" or node["id"] in stale:
             continue
         name = cluster.host_name(node["id"])
         cause, fix, change = _why_down(cluster.by_node.get(node["id"]), node["id"])

@@ -2,6 +2,7 @@
 services:
   - name: web
     image: nginx:1.27
+    mode: global
     publish:
       - target_port: 80
         published_port: 8080
