@@ -5,13 +5,14 @@
 """Finds all calls of one of our roles in the playbooks of this run, also those that come later.
 
 Ansible has no public interface for the tasks of a playbook. This file loads its own copy of them.
+It does not run them, so it reports what it cannot resolve, and never takes that for empty.
 """
 
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -21,7 +22,7 @@ from ansible.playbook import Playbook
 from ansible.playbook.block import Block
 from ansible.playbook.role_include import IncludeRole
 from ansible.playbook.task_include import TaskInclude
-from ansible.template import Templar
+from ansible.template import Templar, trust_as_template
 
 from .ansible_internals import (
     COLLECTION,
@@ -36,60 +37,92 @@ from .ansible_internals import (
 )
 from .output import PLAYBOOKS
 
-UNKNOWN_LOOP: Sequence[Mapping[str, Any]] = ({}, {})
-"""A loop whose items are not known yet can have several."""
+UNKNOWN = trust_as_template("{{ undef() | mandatory }}")
+"""The value of a variable that a later task computes. Each template that uses it fails, also with the filter `default`."""
+DEPLOYING = tuple(PLAYBOOKS / f"{name}.yml" for name in ("site", "service", "stack"))
+"""Our playbooks that count as a call of each role."""
+REGROUPING = ("group_by", "add_host")
 
 
 class RoleCall(NamedTuple):
-    """One call of a role. It has several `readings` of its variables if a task can still change them."""
+    """One call of a role or of its module. It has several `readings` of its variables if a task can still change them.
 
+    `depends_on` is the place of a task that can still set any variable. Calls in a loop look alike, so several `can_be_current`.
+    """
+
+    place: str
     readings: Sequence[Mapping[str, Any]]
     call: Call
+    depends_on: str = ""
+    can_be_current: bool = False
 
 
-def role_calls(task: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
-    """Return each call of a role, with its variables on the first of the `hosts` that its play has.
+@dataclass
+class Calls:
+    """The calls that were `found`, and the places of the includes that are `unread`. These can have any call."""
 
-    Conditions and tags do not count. The playbook site is a call of each role.
+    found: list[RoleCall] = field(default_factory=list)
+    unread: list[str] = field(default_factory=list)
+
+
+@dataclass
+class _Progress:
+    """What the walk carries from play to play. It `is_ahead` once it has passed the current task.
+
+    `pending` are the variables of tasks that have not run. `depends_on` is the place of such a task whose variables are not known.
     """
-    loader, manager = task.get_loader(), task.get_variable_manager()
-    current_folder = loader.get_basedir()
-    calls: list[RoleCall] = []
-    try:
-        for path in playbooks_of_user():
-            for play in Playbook.load(path, variable_manager=manager, loader=loader).get_plays():
-                loader.set_basedir(imported_folder(play) or os.path.dirname(path))
-                # an earlier play can define the hosts or the files of this one
-                with suppress(AnsibleError):
-                    calls += _calls_in_play(play, role, hosts)
-    finally:
-        loader.set_basedir(current_folder)
+
+    is_ahead: bool
+    set_by_tasks: dict[str, Any] = field(default_factory=dict)
+    pending: dict[str, Any] = field(default_factory=dict)
+    depends_on: str = ""
+    regroups: bool = False
+
+
+def other_calls(task: Any, role: str, hosts: Sequence[str]) -> Calls:
+    """Return the calls of a role beside that of the task, each with its variables on the first of the `hosts` that its play has.
+
+    Conditions and tags do not count.
+    """
+    if not any(playbooks_of_user()):
+        return Calls()
+    calls = _walk_playbooks(task, role, hosts, _Progress(is_ahead=False))
+    current = [call for call in calls.found if call.can_be_current]
+    if not current:
+        # any task can be a later one
+        return _walk_playbooks(task, role, hosts, _Progress(is_ahead=True))
+    if len(current) == 1:
+        calls.found = [call for call in calls.found if not call.can_be_current]
     return calls
 
 
 def playbooks_of_user() -> Iterator[str]:
     """Yield the playbooks of the command line that are not ours."""
-    for name in context.CLIARGS.get("args") or ():
-        path = Path(playbook_path(name)).absolute()
-        if path.is_file() and path.resolve().parent != PLAYBOOKS:
-            yield str(path)
+    return (str(path) for path in _playbooks() if path.resolve().parent != PLAYBOOKS)
 
 
-def _calls_in_play(play: Any, role: str, hosts: Sequence[str]) -> list[RoleCall]:
-    manager = play.get_variable_manager()
-    file = _file_of(play).resolve()
-    if file == PLAYBOOKS / "site.yml":
-        return [RoleCall([manager.get_vars(play=play, host=inventory_of(play).get_host(hosts[0]))], Call())]
-    if file.parent == PLAYBOOKS:
-        return []
-    pattern = Templar(play.get_loader(), manager.get_vars(play=play)).template(play.hosts)
-    members = inventory_of(play).get_hosts(pattern, ignore_limits=True, ignore_restrictions=True)
-    by_name = {host.name: host for host in members}
-    host = next((by_name[name] for name in hosts if name in by_name), None)
-    if host is None:
-        return []
-    walk = _Walk(play, host, COLLECTION + role)
-    return [RoleCall(list(walk.readings(task)), call_of(task)) for task in walk.first_tasks(play.compile())]
+def _playbooks() -> list[Path]:
+    paths = [Path(playbook_path(name)).absolute() for name in context.CLIARGS.get("args") or ()]
+    return [path for path in paths if path.is_file()]
+
+
+def _walk_playbooks(task: Any, role: str, hosts: Sequence[str], progress: _Progress) -> Calls:
+    loader, manager = task.get_loader(), task.get_variable_manager()
+    current_folder = loader.get_basedir()
+    calls = Calls()
+    try:
+        for path in _playbooks():
+            try:
+                for play in Playbook.load(str(path), variable_manager=manager, loader=loader).get_plays():
+                    loader.set_basedir(imported_folder(play) or os.path.dirname(path))
+                    of_play = _Walk(play, hosts, role, task, progress).calls()
+                    calls.found += of_play.found
+                    calls.unread += of_play.unread
+            except AnsibleError:
+                calls.unread.append(str(path))
+    finally:
+        loader.set_basedir(current_folder)
+    return calls
 
 
 def _file_of(node: Any) -> Path:
@@ -97,56 +130,178 @@ def _file_of(node: Any) -> Path:
     return Path(file)
 
 
+def _includes_of(task: Any) -> list[str]:
+    """Return the places of the includes that lead to a task, from the nearest one."""
+    include = task.get_first_parent_include()
+    return [include.get_path(), *_includes_of(include)] if include else []
+
+
+def _role_names(task: Any) -> set[str]:
+    return {role.get_name() for role in task.get_dep_chain() or ()}
+
+
 class _Walk:
     """The tasks of a play for one host, with those of its dynamic includes."""
 
-    def __init__(self, play: Any, host: Any, role: str) -> None:
+    def __init__(self, play: Any, hosts: Sequence[str], role: str, current: Any, progress: _Progress) -> None:
         self._play = play
-        self._host = host
+        self._hosts = hosts
+        self._host = inventory_of(play).get_host(hosts[0])
         self._role = role
+        self._current = current
+        self._is_current_play = play.get_path() == current.get_play().get_path()
+        self._progress = progress
         self._loader = play.get_loader()
         self._manager = play.get_variable_manager()
-        self._set_by_tasks: dict[str, Any] = {}
+        self._calls = Calls()
+        self._is_for_swarm = True
+        self._depends_on = ""
 
-    def variables(self, task: Any) -> Mapping[str, Any]:
-        """Return the variables of a task, not yet templated."""
+    def calls(self) -> Calls:
+        """Return the calls of the play. A play for other hosts has none, but it can change the groups."""
+        play = self._play
+        file = _file_of(play).resolve()
+        if file in DEPLOYING:
+            self._add(play.get_path(), self._readings(None), Call(), self._is_current_play)
+        elif file.parent != PLAYBOOKS:
+            self._read_play()
+            self._visit([*play.compile(), *play.compile_roles_handlers(), *play.handlers])
+        return self._calls if self._is_for_swarm else Calls()
+
+    def _read_play(self) -> None:
+        """Choose the host. An earlier play can define the hosts or the files of this one."""
+        play, progress = self._play, self._progress
+        try:
+            pattern = Templar(self._loader, self._manager.get_vars(play=play)).template(play.hosts)
+            members = inventory_of(play).get_hosts(pattern, ignore_limits=True, ignore_restrictions=True)
+            by_name = {host.name: host for host in members}
+            ours = [by_name[name] for name in self._hosts if name in by_name]
+            self._is_for_swarm = bool(ours) or progress.regroups
+            self._host = next(iter([*ours, *members]), self._host)
+            # Ansible leaves out a file whose name has an undefined variable
+            self._template(None, play.vars_files)
+        except AnsibleError:
+            self._depends_on = play.get_path()
+        if not self._is_current_play and self._is_for_swarm and progress.is_ahead:
+            progress.pending.update({prompt["name"]: UNKNOWN for prompt in play.vars_prompt or ()})
+
+    def _readings(self, task: Any) -> list[Mapping[str, Any]]:
+        """Return the variables of a task, not yet templated: as they are now, and as the tasks before it can set them."""
+        progress = self._progress
         found = self._manager.get_vars(play=self._play, host=self._host, task=task)
-        search_path = [*task.get_search_path(), self._loader.get_basedir()]
-        return {**self._set_by_tasks, **found, "ansible_search_path": search_path}
+        folders = task.get_search_path() if task else []
+        now = {**progress.set_by_tasks, **found, "ansible_search_path": [*folders, self._loader.get_basedir()]}
+        if not progress.set_by_tasks and not progress.pending:
+            return [now]
+        return [now, {**now, **progress.set_by_tasks}, {**now, **progress.pending}]
 
-    def readings(self, task: Any) -> Iterator[Mapping[str, Any]]:
-        """Yield the variables of a call as they are now, and as the tasks before it can set them."""
-        current = self.variables(task)
-        yield current
-        if self._set_by_tasks:
-            yield {**current, **self._set_by_tasks}
+    def _variables(self, task: Any) -> Mapping[str, Any]:
+        return self._readings(task)[-1]
 
-    def first_tasks(self, nodes: Iterable[Any], inside: Collection[str] = ()) -> Iterator[Any]:
-        """Yield the include in main.yml for each call of the role. `inside` ends a recursive include."""
+    def _add(self, place: str, readings: Sequence[Mapping[str, Any]], call: Call, can_be_current: bool = False) -> None:
+        depends_on = self._depends_on or self._progress.depends_on
+        self._calls.found.append(RoleCall(place, readings, call, depends_on, can_be_current))
+        self._progress.is_ahead |= can_be_current
+
+    def _visit(self, nodes: Iterable[Any], inside: Sequence[str] = ()) -> None:
+        """Note each call, by the include in main.yml of the role. `inside` are the places of the includes around the nodes."""
         for node in nodes:
             if isinstance(node, Block):
-                yield from self.first_tasks([*node.block, *node.rescue, *node.always], inside)
+                self._visit([*node.block, *node.rescue, *node.always], inside)
                 continue
             role, entry_point = role_of(node)
-            if not role.startswith(COLLECTION):
-                self._note_variables(node)
-            if not isinstance(node, TaskInclude) or node.get_path() in inside:
+            is_include = isinstance(node, TaskInclude)
+            if is_include and (role, entry_point) == (COLLECTION + self._role, "main"):
+                place = inside[-1] if inside else self._play.get_path()
+                self._add(place, self._readings(node), call_of(node), self._can_be_current(node, inside))
+            elif role.startswith(COLLECTION):
                 continue
-            if role == self._role and entry_point == "main":
-                yield node
-            elif not role.startswith(COLLECTION):
-                yield from self.first_tasks(self._included(node), {*inside, node.get_path()})
+            elif is_include:
+                self._visit_include(node, inside)
+            else:
+                self._visit_task(node)
 
-    def _note_variables(self, task: Any) -> None:
-        """Record what set_fact or include_vars sets."""
+    def _can_be_current(self, node: Any, inside: Sequence[str]) -> bool:
+        has_same_includes = {node.get_path(), *inside} <= set(_includes_of(self._current))
+        return self._is_current_play and has_same_includes and _role_names(node) <= _role_names(self._current)
+
+    def _visit_include(self, include: Any, inside: Sequence[str]) -> None:
+        place = include.get_path()
+        # The second pass of a recursive include stands for all further ones.
+        if inside.count(place) > 1:
+            return
+        outer = self._depends_on
+        if place in inside:
+            self._depends_on = place
+        for item in self._loop(include):
+            one = include.copy(exclude_tasks=True)
+            one.vars = {**include.vars, **item}
+            try:
+                self._visit(self._load(one), [*inside, place])
+            except (AnsibleError, OSError):
+                self._calls.unread.append(place)
+        self._depends_on = outer
+
+    def _visit_task(self, task: Any) -> None:
+        """Note what a task of the user sets, and its entries if it runs the module of the role."""
+        progress = self._progress
+        is_pending = progress.is_ahead or not self._is_selected(task)
         action = task.action.rpartition(".")[2]
+        if is_pending and (action in REGROUPING or task.args.get("_raw_params") == "refresh_inventory"):
+            # a new group also brings its variables
+            progress.regroups = True
+            progress.depends_on = task.get_path()
+        if not self._is_for_swarm:
+            return
+        if is_pending and task.resolved_action == COLLECTION + self._role and task.args.get("scope") != "local":
+            self._add_module(task)
+        values = self._set_by(task, action)
+        progress.set_by_tasks.update(values or {})
+        if is_pending:
+            self._note_pending(task, values)
+
+    def _is_selected(self, task: Any) -> bool:
+        try:
+            return bool(task.evaluate_tags(self._play.only_tags, self._play.skip_tags, all_vars={}))
+        except AnsibleError:
+            return False
+
+    def _note_pending(self, task: Any, values: Mapping[str, Any] | None) -> None:
+        progress = self._progress
+        if values is None:
+            progress.depends_on = task.get_path()
+        for name, value in (values or {}).items():
+            is_one_of_several = task.when and name in progress.pending
+            progress.pending[name] = UNKNOWN if is_one_of_several else value
+        if task.register:
+            progress.pending[task.register] = UNKNOWN
+
+    def _add_module(self, task: Any) -> None:
+        as_role = {
+            f"{self._role}_list": task.args.get(self._role, UNKNOWN),
+            "services_exclusive_team": task.args.get("exclusive_team"),
+        }
+        for item in self._loop(task):
+            readings = [{**variables, **item, **as_role} for variables in self._readings(task)]
+            self._add(task.get_path(), readings, Call())
+
+    def _set_by(self, task: Any, action: str) -> Mapping[str, Any] | None:
+        """Return what set_fact or include_vars sets. None if not even the names are known."""
         if action == "set_fact":
-            self._set_by_tasks.update(task.args)
-        elif action == "include_vars" and "name" not in task.args and "dir" not in task.args:
-            with suppress(AnsibleError, OSError):
-                content = self._read_file(task, "vars")
-                if isinstance(content, Mapping):
-                    self._set_by_tasks.update(content)
+            if any("{{" in name for name in task.args):
+                return None
+            return dict(task.args) if task.loop is None else dict.fromkeys(task.args, UNKNOWN)
+        if action != "include_vars":
+            return {}
+        if "name" in task.args:
+            return {task.args["name"]: UNKNOWN}
+        if "dir" in task.args or task.loop is not None:
+            return None
+        try:
+            content = self._read_file(task, "vars")
+        except (AnsibleError, OSError):
+            return None
+        return content if isinstance(content, Mapping) else {}
 
     def _read_file(self, task: Any, subfolder: str) -> Any:
         name = self._template(task, task.args.get("_raw_params") or task.args.get("file"))
@@ -156,37 +311,38 @@ class _Walk:
         path = self._loader.path_dwim_relative_stack(folders, subfolder, name)
         return self._loader.load_from_file(path, trusted_as_template=True)
 
-    def _included(self, include: Any) -> Iterator[Any]:
-        for item in self._loop(include):
-            one = include.copy(exclude_tasks=True)
-            one.vars = {**include.vars, **item}
-            # the name of the role or the file can depend on a later task
-            with suppress(AnsibleError, OSError):
-                yield from self._load(one)
-
-    def _loop(self, include: Any) -> Sequence[Mapping[str, Any]]:
-        """Return the loop variable for each pass of an include."""
-        if include.loop is None:
+    def _loop(self, task: Any) -> Sequence[Mapping[str, Any]]:
+        """Return the loop variable for each pass of a task. A loop whose items are not known yet can have several."""
+        if task.loop is None:
             return [{}]
+        items = self._items(task)
+        if items is None:
+            items = [UNKNOWN, UNKNOWN]
+        return [{task.loop_control.loop_var: item} for item in items]
+
+    def _items(self, task: Any) -> Sequence[Any] | None:
+        if isinstance(task.loop, str) and (self._depends_on or self._progress.depends_on):
+            return None
         try:
-            items = self._template(include, include.loop)
+            items = self._template(task, task.loop)
         except AnsibleError:
-            return UNKNOWN_LOOP
-        if include.loop_with == "dict" and isinstance(items, Mapping):
-            items = [{"key": key, "value": value} for key, value in items.items()]
-        elif include.loop_with not in (None, "items", "list") or not isinstance(items, list):
-            return UNKNOWN_LOOP
-        return [{include.loop_control.loop_var: item} for item in items]
+            return None
+        if task.loop_with == "dict" and isinstance(items, Mapping):
+            return [{"key": key, "value": value} for key, value in items.items()]
+        if task.loop_with not in (None, "items", "list") or not isinstance(items, list):
+            return None
+        is_flattened = task.loop_with == "items" and any(isinstance(item, list) for item in items)
+        return None if is_flattened else items
 
     def _load(self, include: Any) -> Any:
         """Return the blocks that an include adds to the play."""
         tools = {"play": self._play, "variable_manager": self._manager, "loader": self._loader}
         if isinstance(include, IncludeRole):
-            render_role_name(include, Templar(self._loader, self.variables(include)))
-            blocks, _handlers = include.get_block_list(**tools)
-            return blocks
+            render_role_name(include, Templar(self._loader, self._variables(include)))
+            blocks, handlers = include.get_block_list(**tools)
+            return [*blocks, *handlers]
         tasks = self._read_file(include, "tasks")
         return included_blocks(include, tasks, **tools)
 
     def _template(self, task: Any, value: Any) -> Any:
-        return Templar(self._loader, self.variables(task)).template(value)
+        return Templar(self._loader, self._variables(task)).template(value)

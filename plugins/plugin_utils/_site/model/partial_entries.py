@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from contextlib import suppress
 
 from ansible.errors import AnsibleError
 
@@ -24,8 +23,10 @@ def partial_entries(variables: Variables, name: str, keys: Collection[str]) -> P
             raw = [_with_only(entry, keys) for entry in raw]
         spec = VARIABLES[OF_INVENTORY[name]]
         options = {key: {**option, "required": False} for key, option in spec["options"].items()}
-        with suppress(AnsibleError):
+        try:
             return parse_variable(source, raw, variables.template, {**spec, "options": options})
+        except AnsibleError:
+            return Parsed([], (f"{source}: its template fails.",), (), undefined=True)
     return Parsed([], (), ())
 
 

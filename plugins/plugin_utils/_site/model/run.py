@@ -88,11 +88,11 @@ class OwnPlay:
 class Declared:
     """The services or networks of all roles of a run.
 
-    `unknown_teams` has the team of each call whose names depend on a later task. None stands for any team.
+    `unknown` says for a team why its names are not all known, with the fix. None stands for any team.
     """
 
     names: Collection[str] = ()
-    unknown_teams: Collection[str | None] = ()
+    unknown: Mapping[str | None, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)

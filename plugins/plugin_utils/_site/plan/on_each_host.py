@@ -15,6 +15,7 @@ from ..._inventory.variables import locate
 from ..._runtime.messages import with_variables
 from ..._stacks.request import load_stacks
 from ..model.run import Run
+from ..options import exclusive
 from ..options.data.backup_warnings import backup_warnings
 from ..options.hosts.bridges import bridge_warnings
 from ..options.hosts.gwbridge_mtu import mtu_warnings
@@ -58,6 +59,8 @@ def requested_plans(run: Run) -> HostPlans:
     for phase in PHASES:
         if phase.module and selected(run, phase) and (acts or not phase.manager):
             found.problems += TASKS[phase.name].problems(run)
+            if phase.name in exclusive.ROLES:
+                found.warnings += exclusive.exclusive_warnings(run, phase.name)
             for entry in _entries(run, phase, found):
                 found.entries.append(entry)
                 found.phases[entry["name"]] = phase.name

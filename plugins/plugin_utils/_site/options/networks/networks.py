@@ -23,7 +23,7 @@ from ...._hosts.local_networks import local_network_problems, parse_host
 from ...._preflight.hosts import route_mtu
 from ...model.run import Run
 from ...model.variables import Variables
-from ..exclusive import exclusive_options
+from ..exclusive import exclusive_options, is_exclusive
 from ..hosts.bridges import bridge_option
 from .network_needs import plugin_users, remote_addresses
 
@@ -284,7 +284,8 @@ def attachments(run: Run) -> Json | None:
         "attachments": own.attachments_list,
         **usable_networks(run),
         **planned,
-        **own.options("attachments", "exclusive", "wait_timeout"),
+        "exclusive": is_exclusive(run, "attachments"),
+        **own.options("attachments", "wait_timeout"),
     }
 
 
