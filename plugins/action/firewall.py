@@ -72,7 +72,9 @@ class ActionModule(ActionBase):
         return reduce(merge_results, outcomes_of(result, task_vars["inventory_hostname"]))
 
     def _needs_confirmation(self, result: Mapping[str, Any]) -> bool:
-        return bool(result.get("confirmation_pending")) and not self._task.check_mode and not result.get("failed")
+        # A rollback would not restore the rules of Docker, and would delay their repair.
+        is_applied = not result.get("failed") or bool(result.get("lost_docker_rules"))
+        return bool(result.get("confirmation_pending")) and not self._task.check_mode and is_applied
 
     def _confirm(self, task_vars: dict[str, Any] | None) -> dict[str, Any]:
         """Cancel the rollback. If that fails, the module reports the reason."""

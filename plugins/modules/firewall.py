@@ -19,8 +19,9 @@ description:
     ports in host mode.
   - The module reads the rules themselves. So it restores its rules if a user or a program has changed them. Other rules stay as they are,
     including those of Docker.
-  - With firewalld, the rules are the policy C(meshwork-swarm), the ipsets C(meshwork-swarm-4) and C(meshwork-swarm-6), and direct rules for
-    published ports.
+  - With firewalld, the rules are the policy C(meshwork-swarm) and the ipsets C(meshwork-swarm-4) and C(meshwork-swarm-6). The limits of
+    published ports are in the table C(inet meshwork_swarm) of nftables. With C(FirewallBackend=iptables), they are direct rules.
+  - The module compares the rules of Docker before and after its change, and fails if they do not return. See RV(lost_docker_rules).
   - With nftables, they are the table C(inet meshwork_swarm). C(meshwork-swarm-nftables.service) loads it at boot, and after each start and
     reload of C(nftables.service).
   - In nftables, each chain can drop a packet, even if another one accepts it. So each C(input) chain of yours that drops or rejects packets
@@ -36,7 +37,8 @@ requirements:
   - For iptables and ufw, the programs C(iptables) and C(ipset).
   - For nftables, the program C(nft), tested with 1.0.6. If it is installed, the module also runs it for the other backends. It must support
     JSON.
-  - For firewalld, version 0.9.0 or newer.
+  - For firewalld, version 0.9.0 or newer. With its backend nftables, O(published) and O(block_local_vxlan) also need C(nft). Without it,
+    the module uses direct rules, unless firewalld would remove the rules of Docker for them.
 attributes:
   check_mode:
     description: Returns the changes that a real run would make, and changes nothing.
@@ -174,6 +176,11 @@ options:
         inject packets into these networks (CVE-2026-92542).
       - If it is not set, this rule stays as it is.
     type: bool
+  _can_install:
+    description: Private. The caller installs the RV(missing_packages), and runs the module again.
+    type: bool
+    default: false
+    version_added: 1.8.0
   _leaving:
     description: Private. The ports that keep their limits, because their services have not left them yet.
     type: list
@@ -314,6 +321,15 @@ missing_docker_rules:
   elements: str
   returned: when the options are valid
   sample: [8080/tcp, isolation]
+lost_docker_rules:
+  description:
+    - Rules of Docker that the change has removed, and that have not returned. The module then fails, and its own rules stay.
+    - Restart Docker to restore them. The role P(meshwork.swarm.firewall#role) does this on one host at a time.
+  type: list
+  elements: str
+  returned: when rules are lost
+  sample: [8080/tcp, forwarding]
+  version_added: 1.8.0
 confirmation_pending:
   description:
     - Whether the host will restore its previous rules unless they are confirmed with O(state=confirmed) within O(confirm_within) seconds.
@@ -322,8 +338,7 @@ confirmation_pending:
   returned: when the options are valid
 reloads_firewalld:
   description:
-    - Whether the module reloads firewalld. Docker can lose rules then. Restart Docker if
-      RV(docker_rules) of the next run has fewer of them.
+    - Whether the module reloads firewalld. Docker can lose rules then. See RV(lost_docker_rules).
   type: bool
   returned: when the options are valid
 starts_firewalld:

@@ -19,12 +19,14 @@ from .._base.system.host import Host
 from . import apply_rollback
 from .apply_guard_setup import pause_guard, read_guard
 from .backends.apply_firewalld import RELOAD, Firewalld, reload_firewalld
+from .backends.apply_firewalld_nftables import FirewalldOnNftables, uses_nftables
 from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
 from .guard_service.read_overlays import read_options_in_use
 from .limits import limit_of, removal_warning, without
-from .read_backend import choose, nftables_file_warnings, previous_backends, read_active
+from .read_backend import Active, choose, nftables_file_warnings, previous_backends, read_active
+from .read_docker_losses import loss_message, read_losses
 from .read_published_ports import DockerRules, open_to_all, read_docker_rules
 from .rules import guard
 from .rules.model import ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
@@ -43,6 +45,7 @@ from .rules.plan import (
     with_current,
 )
 from .rules.ssh_guard import read_connection, ssh_problems
+from .summary import Line, summarize
 
 
 class HostBackend(Backend, Protocol):
@@ -78,6 +81,7 @@ class FirewallWork(Reconciliation[Observed]):
         self._warn = warn
         self._missing: list[str] = []
         self._docker: DockerRules | None = None
+        self._lost: list[str] = []
         self._removed_limits: list[Published] = []
         self._kept_limits: list[Published] = []
         self._reloads = False
@@ -92,11 +96,27 @@ class FirewallWork(Reconciliation[Observed]):
             blocked = ssh_problems(self._desired, self._connection, self._starts)
             self._problems = blocked + apply_rollback.rollback_problems(host, self._desired.confirm_within)
         self._backend: HostBackend = BACKENDS[self._name](host)
-        self._previous = previous_backends(self._name, self._active) if self._desired.present else ()
+        if self._name == "firewalld" and uses_nftables(host):
+            self._backend = FirewalldOnNftables(host, bool(options.get("_only_limits")), bool(options.get("_can_install")))
+        self._previous = self._previous_backends(self._active)
         self._file_warnings = nftables_file_warnings(host, self._active) if self._desired.present and options["role"] != "edge" else ()
         self._systemd = host.exists("/run/systemd/system")
         # None leaves the guard as it is
         self._guard: bool | None = options.get("keep_rules") if self._desired.present and self._systemd else False
+
+    def _previous_backends(self, active: Active) -> tuple[str, ...]:
+        """Return the other backends whose rules this run removes."""
+        names = previous_backends(self._name, active)
+        if isinstance(self._backend, FirewalldOnNftables):
+            return tuple(name for name in names if name != "nftables" and self._desired.present)
+        if self._desired.present:
+            return names
+        # the table with the limits outlasts a stop of firewalld
+        has_table = "firewalld" in active.ours and self._options["backend"] == "auto"
+        return tuple(name for name in names if name == "nftables" and has_table)
+
+    def _read_docker(self) -> DockerRules:
+        return read_docker_rules(self._host, self._name == "firewalld", self._active.docker)
 
     def read(self) -> Observed:
         """Read the current rules. If there is a problem already, nothing is read."""
@@ -104,9 +124,9 @@ class FirewallWork(Reconciliation[Observed]):
             return Observed(self._name, problems=self._problems)
         # Docker's rules before a reload: rules that are missing afterwards were lost.
         if self._docker is None or self._docker.corrections:
-            current = read_docker_rules(self._host, self._name == "firewalld", self._active.docker)
+            current = self._read_docker()
             self._docker = replace(self._docker or current, corrections=current.corrections)
-        previous = previous_backends(self._name, read_active(self._host)) if self._previous else ()
+        previous = self._previous_backends(read_active(self._host)) if self._previous else ()
         others = {name: BACKENDS[name](self._host).read() for name in previous}
         installed = read_guard(self._host, bool(self._guard))
         found = replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
@@ -120,11 +140,12 @@ class FirewallWork(Reconciliation[Observed]):
 
     def plan(self, found: Observed) -> Plan[Observed]:
         """Plan the steps from the current to the requested rules."""
-        self._missing = list(found.missing)
         if self._desired.present:
             self._complete_options(found)
             found = replace(found, problems=found.problems or ssh_problems(self._desired, self._connection, self._starts))
         own = plan(self._desired, found, self._backend)
+        required = [step.call.package for step in own.steps if isinstance(step.call, Requires)]
+        self._missing = required or list(found.missing)
         self._reloads |= any(step.action == RELOAD for step in own.steps)
         others = {name: BACKENDS[name](self._host) for name in found.previous}
         removals = {name: plan(ABSENT, found.previous[name], other) for name, other in others.items()}
@@ -187,10 +208,24 @@ class FirewallWork(Reconciliation[Observed]):
         return tuple(warnings)
 
     def final_results(self, found: Observed) -> Mapping[str, Any]:
-        """Return the values that are known only after the last step. Only a guard that has started knows what the kernel supports."""
+        """Check what is known only after the last step. Raises SwarmError if the change has removed rules of Docker."""
+        # only a guard that has started knows what the kernel supports
         for warning in self._warnings(found):
             self._warn(warning)
+        # with start_firewalld, the caller restarts Docker in any case
+        if self._docker and not self._starts:
+            self._lost = read_losses(self._docker, self._read_docker, self._reloads, found.guard.running)
+        if self._lost:
+            raise SwarmError(loss_message(self._lost))
         return {}
+
+    def apply_results(self) -> Mapping[str, Any]:
+        """Return the rules of Docker that the change has removed."""
+        return {"lost_docker_rules": self._lost} if self._lost else {}
+
+    def summary(self, planned: Plan[Observed]) -> list[Line]:
+        """Return the lines that stand for the steps of the backend in the plan of `site`."""
+        return summarize(self._desired, planned)
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises CommandFailed, and SwarmError if a package is not installed."""

@@ -48,7 +48,9 @@ class LimitsWork(FirewallWork):
         limits = [*without(current, lacking), *lacking]
         self._options = {**unchanged, "published": [limit.shown() for limit in limits]}
         planned = super().plan(replace(found, corrections=(), in_use={}))
-        if found.missing or any(step.action == RELOAD for step in planned.steps):
+        if self._missing:
+            return _refused(found, f"it lacks the package {' and '.join(self._missing)}, which the role firewall installs")
+        if any(step.action == RELOAD for step in planned.steps):
             return _refused(found, "the role firewall has not run on this host")
         return replace(planned, warnings=())
 

@@ -151,7 +151,9 @@ def _stopped(active: Active, present: bool, start: bool) -> Problem | None:
 def _running(active: Active) -> str:
     if active.firewalld or active.ufw:
         return "firewalld" if active.firewalld else "ufw"
-    return "nftables" if active.nftables or "nftables" in active.ours else "iptables"
+    # beside the policy of firewalld, our table has only limits
+    was_chosen = "nftables" in active.ours and "firewalld" not in active.ours
+    return "nftables" if active.nftables or was_chosen else "iptables"
 
 
 def _conflicts(backend: str, chosen: str, active: Active) -> tuple[Problem, ...]:

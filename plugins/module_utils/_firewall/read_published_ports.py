@@ -54,7 +54,8 @@ class DockerRules:
 
     `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
     ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports of the mesh.
-    `corrections` are for the rules of encrypted networks that another rule overrules.
+    `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
+    the chains of Docker.
     """
 
     published: Ports = frozenset()
@@ -63,6 +64,7 @@ class DockerRules:
     missing: tuple[str, ...] = ()
     corrections: tuple[Correction, ...] = ()
     user_rules: str = ""
+    forwards: bool = False
 
     @property
     def names(self) -> list[str]:
@@ -120,7 +122,8 @@ def _read_ipv6(host: Host) -> str:
 def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
     writes = not nftables and _must_have_rules(host)
-    flushed = writes and not all(jump.search(saved) for jump in _JUMPS)
+    forwards = all(jump.search(saved) for jump in _JUMPS)
+    flushed = writes and not forwards
     found = parse_rules(saved, _read_mesh(host) if firewalld or flushed else None)
     missing = list(found.missing)
     if flushed:
@@ -129,7 +132,9 @@ def _read_ipv4(host: Host, firewalld: bool, nftables: bool) -> DockerRules:
         missing.append(ENCRYPTION)
     others = found.others if firewalld else ()
     corrections = _corrections(saved, 4)
-    return DockerRules(found.published, others=others, missing=tuple(missing), corrections=corrections, user_rules=user_rules(saved))
+    return DockerRules(
+        found.published, others=others, missing=tuple(missing), corrections=corrections, user_rules=user_rules(saved), forwards=forwards
+    )
 
 
 def _must_have_rules(host: Host) -> bool:

@@ -188,7 +188,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any) ->
         "steps": [step.shown() for step in plan.steps],
         "problems": [str(problem) for problem in plan.problems],
         "warnings": [*renamed, *plan.warnings],
-        "first_rules": name == "firewall" and not (work.show(current) or current.previous or options.get("published")),
+        "summary": work.summary(plan) if name == "firewall" else [],
         "prepared": name == "host" and bool(current.files),
         "results": {} if name in LARGE_RESULTS else outcome.returned,
         "diff": outcome.diff[1:],

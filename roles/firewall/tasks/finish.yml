@@ -21,12 +21,16 @@
     _phase: docker_rules
   check_mode: true
   register: firewall_docker
-  # New Engines restore their rules one by one. A restart would interrupt more than this wait. Only firewalld notifies Docker of a reload.
-  until: >-
-    firewall_docker is failed or firewall_docker.lost | length == 0 or firewall_docker.attempts > 9
-    or firewall_result.backend | default('firewalld') != 'firewalld'
+  # New Engines restore their rules one by one. A restart would interrupt more than this wait.
+  until: firewall_docker is failed or not firewall_docker.returning or firewall_docker.attempts > 9
   retries: 10
   delay: 2
+
+- name: Stop the run if Docker has lost rules and must not restart
+  ansible.builtin.fail:
+    msg: "{{ firewall_result.msg }}"
+  any_errors_fatal: true
+  when: firewall_docker.stops
 
 - name: Start firewalld and restart Docker, one host at a time
   ansible.builtin.include_tasks: docker.yml

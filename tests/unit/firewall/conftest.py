@@ -111,6 +111,7 @@ class Firewalld:
         self.files = files
         self.reloads = 0
         self.slow = 0
+        self.version = "2.3.1"
         self.direct: list[list[str]] = []
         self.policies: dict[str, dict[str, list[str]]] = {}
         self.sets: dict[str, list[str]] = {}
@@ -145,6 +146,8 @@ class Firewalld:
             return self._direct([word for word in words if word != "--direct"])
         if words == ["--state"]:
             return "running\n"
+        if words == ["--version"]:
+            return f"{self.version}\n"
         if words == ["--get-default-zone"]:
             return "public\n"
         if words == ["--list-all-policies"]:
@@ -264,6 +267,7 @@ class FakeHost(Host):
     def __init__(self) -> None:
         super().__init__()
         self.files: dict[str, str] = {}
+        self.firewalld_backend = "iptables"
         self.paths = {"/proc/net/if_inet6", "/run/systemd/system"}
         self.programs = {"iptables-save", "iptables-restore", "ipset", "systemctl"}
         self.tables = {4: Tables(), 6: Tables()}
@@ -294,6 +298,8 @@ class FakeHost(Host):
         return self.connection
 
     def read(self, path: str) -> str | None:
+        if path == "/etc/firewalld/firewalld.conf":
+            return f"# FirewallBackend=iptables\nFirewallBackend={self.firewalld_backend}\n"
         return self.files.get(path)
 
     def write(self, action: WriteFile) -> None:

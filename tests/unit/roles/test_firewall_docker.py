@@ -72,3 +72,23 @@ def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
     planned, output = play(role, answer, hosts, failing=("firewall",), check=True, **swarm)
     assert "node2: firewalld starts, and Docker restarts. The role changes one host at a time." in output
     assert [line.split()[0] for line in planned[len(done) :]] == ["firewall", "firewall"]
+
+
+LOSS = {"backend": "firewalld", "docker_rules": ["8081/tcp"], "lost_docker_rules": ["8081/tcp"], "msg": "removed rules of Docker"}
+APPLY = [
+    {"ansible.builtin.include_role": {"name": "meshwork.swarm.firewall", "tasks_from": "apply"}},
+    {"ansible.builtin.debug": {"msg": "the run deploys"}},
+]
+
+
+@pytest.mark.parametrize("answer", [LOSS, {"backend": "firewalld", "missing_docker_rules": ["8081/tcp"]}], ids=["now", "long ago"])
+def test_rules_that_do_not_return_are_repaired_without_a_wait(play: Play, answer: dict) -> None:
+    done, output = play(APPLY, answer, {"one": {"ansible_host": "10.0.0.1"}})
+    assert [line.split()[0] for line in done] == ["firewall", "firewall", "reset-failed", "restart"], output
+    assert "the run deploys" in output
+
+
+def test_a_loss_without_a_repair_stops_the_run(play: Play) -> None:
+    done, output = play(APPLY, LOSS, {"one": {"ansible_host": "10.0.0.1"}}, firewall_restart_docker=False)
+    assert "restart docker" not in done
+    assert "removed rules of Docker" in output and "the run deploys" not in output

@@ -37,11 +37,11 @@ def read_own_rules(host: Host) -> OwnRules:
     """Read the state of this collection's firewall rules, and change nothing."""
     try:
         stored = StoredRules(host)
-        layers = next(iter(stored.backends.values()), {})
+        layers = [layer for families in stored.backends.values() for layer in families.values()]
         repairs = stored.repairs()
         if stored.errors and not repairs:
             return OwnRules(error="; ".join(stored.errors))
-        blocks_others = any(entry.verb == "block" for layer in layers.values() for entry in layer.entries or ())
+        blocks_others = any(entry.verb == "block" for layer in layers for entry in layer.entries or ())
         uses_fallback = not repairs and any(f"-j {FALLBACK.name}" in text for text in stored.saved.values())
         return OwnRules(
             backends=list(stored.backends),

@@ -5,8 +5,9 @@
 """The backend for firewalld: one policy and two ipsets.
 
 The permanent configuration is written as files in firewalld's own format. The runtime configuration is changed with firewall-cmd. firewalld
-reads new policies and sets only during a reload, so only the first run needs one. A reload interrupts new connections for a moment. It also
-removes Docker's rules for the ingress network, encryption and isolation. Engine 29 restores them, except for those of encryption.
+reads new policies and sets only during a reload, so only the first run needs one. A reload interrupts new connections for a moment. With
+the backend iptables, with a direct rule, and before firewalld 2.0, it also removes Docker's rules for the ingress network, encryption and
+isolation. Engine 29 restores them, except for those of encryption.
 """
 
 from __future__ import annotations
@@ -176,7 +177,7 @@ class Firewalld:
                 return [*stop, *permanent, *_remove_files(found)]
             return [*stop, *permanent, _write_files(desired, found, requested)]
         runtime = firewalld_direct.runtime_steps(desired, found.runtime, requested.runtime)
-        found, requested = _without_direct(found), _without_direct(requested)
+        found, requested = without_direct(found), without_direct(requested)
         if not desired.present:
             return [*permanent, *runtime, *_change_rules(desired, found, requested), *_change_sets(found, requested), *_remove_files(found)]
         steps = list(permanent)
@@ -214,7 +215,8 @@ def _start(desired: Desired, found: Observed, requested: Observed) -> Step:
     return Step(RELOAD, POLICY, description, Commands((check, *(Command(call) for call in calls), _STATE)), impact=START_IMPACT)
 
 
-def _without_direct(state: Observed) -> Observed:
+def without_direct(state: Observed) -> Observed:
+    """Return the state with only the policy and its sets."""
     runtime, permanent = (
         {family: replace(layer, published=None, output=None) for family, layer in side.items()} for side in (state.runtime, state.permanent)
     )

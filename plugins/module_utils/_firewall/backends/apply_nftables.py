@@ -44,15 +44,17 @@ class Reading:
 class Nftables:
     """The backend. `read` runs one program, for any number of peers and rules."""
 
-    def __init__(self, host: Host) -> None:
+    def __init__(self, host: Host, admits_peers: bool = True) -> None:
+        """Without `admits_peers`, the tables of others get no rule."""
         self._host = host
+        self._admits_peers = admits_peers
 
     def read(self) -> Observed:
         """Read the ruleset and the files. Raises CommandFailed."""
         families = (4, 6) if self._host.exists("/proc/net/if_inet6") else (4,)
         missing = () if self._host.has("nft") else ("nftables",)
         ruleset = {} if missing else read_ruleset(self._host.output(Command(("nft", "-j", "list", "ruleset"))))
-        blocking = nftables_table.blocking_chains(ruleset, families)
+        blocking = nftables_table.blocking_chains(ruleset, families) if self._admits_peers else {}
         others, jumps = nftables_table.read_other_tables(ruleset)
         layers, attached = nftables_table.read_table(ruleset, families)
         runtime = {}

@@ -5,7 +5,8 @@
 """The rules for published ports as direct rules of firewalld: rendered, and read from its output and its file. Pure.
 
 A policy cannot limit published ports. It sees packets after Docker's DNAT, when they no longer have the published port, and firewalld
-accepts everything for Docker's zone. Direct rules (firewalld.direct(5)) come first with both backends of firewalld, and survive a reload.
+accepts everything for Docker's zone. Direct rules (firewalld.direct(5)) come first, and survive a reload. They are for its backend
+iptables; see apply_firewalld_nftables.py for the other one.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from ..._base.core.commands import Action, Command, Commands, RemoveFile, WriteF
 from ..._base.core.errors import CommandFailed
 from ..._base.core.plan import Step
 from ..rules.model import PEERS, Desired, Entry, Layer, Published, port_range, range_text
-from ..rules.plan import describe_rules, join_words
+from ..rules.plan import DIRECT_RULES, describe_rules, join_words
 from .iptables_chain import MARK, OUTPUT, PUBLISHED, canonical, render_output
 
 FILE = "/etc/firewalld/direct.xml"
@@ -139,7 +140,7 @@ def permanent_steps(desired: Desired, found: Mapping[int, Layer], requested: Map
     """Return the step that changes the permanent rules. `text` is the new content of the file."""
     write: Action = RemoveFile(FILE) if text is None else WriteFile(FILE, text)
     changes = _describe(desired, found, requested)
-    return [Step("direct rules", "firewalld", f"permanent: {changes}", Commands((write,)))] if changes else []
+    return [Step(DIRECT_RULES, "firewalld", f"permanent: {changes}", Commands((write,)))] if changes else []
 
 
 def runtime_steps(desired: Desired, found: Mapping[int, Layer], requested: Mapping[int, Layer]) -> list[Step]:
@@ -151,7 +152,7 @@ def runtime_steps(desired: Desired, found: Mapping[int, Layer], requested: Mappi
         for entry in entries
     ]
     changes = _describe(desired, found, requested)
-    return [Step("direct rules", "firewalld", f"runtime: {changes}", Commands(tuple(actions)))] if changes else []
+    return [Step(DIRECT_RULES, "firewalld", f"runtime: {changes}", Commands(tuple(actions)))] if changes else []
 
 
 def _describe(desired: Desired, found: Mapping[int, Layer], requested: Mapping[int, Layer]) -> str:

@@ -32,6 +32,7 @@ OPTIONS: dict[str, Any] = {
     "block_others": {"type": "bool", "default": True},
     "persistent": {"type": "bool", "default": True},
     "block_local_vxlan": {"type": "bool"},
+    "_can_install": {"type": "bool", "default": False},
     "_leaving": {"type": "list", "elements": "dict", "default": []},
     "_only_limits": {"type": "bool", "default": False},
     "_without_swarm": {"type": "bool", "default": False},
@@ -48,6 +49,7 @@ OPTIONS: dict[str, Any] = {
 }
 ESP = "ESP"
 """The subject of the rule for encrypted networks."""
+INSIDE_IPSEC = " inside IPsec"
 BARE_PROTOCOLS = {"50": "esp", "112": "vrrp"}
 """The protocols without ports by their numbers. Firewalls print the one or the other."""
 PEERS = "peers"
@@ -73,7 +75,7 @@ class Rule:
         """The port or protocol as users write it: "7946/udp"."""
         if self.port is None:
             return self.protocol.upper()
-        return f"{self.port}/{self.protocol}" + (" inside IPsec" if self.ipsec else "")
+        return f"{self.port}/{self.protocol}" + (INSIDE_IPSEC if self.ipsec else "")
 
     def shown(self) -> dict[str, Any]:
         """Return the rule as a return value of the module."""

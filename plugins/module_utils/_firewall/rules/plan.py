@@ -162,18 +162,21 @@ def plan(desired: Desired, found: Observed, backend: Backend) -> Plan[Observed]:
     requested = backend.requested(desired, found)
     if found.missing and not desired.present:
         return Plan(before=found, after=found)
-    required = tuple(Step("require", package, f"install package {package}", Requires(package)) for package in found.missing)
+    required = tuple(Step("require", package, f"install package {package}", Requires(package)) for package in requested.missing)
     steps = tuple(backend.steps(desired, found, requested))
     return Plan(before=found, after=replace(requested, missing=()), steps=required + steps)
 
 
 ABSENT = Desired(present=False, peers={4: (), 6: ()})
+DIRECT_RULES = "direct rules"
+"""The action of a step that changes direct rules of firewalld."""
 
 
 def replace_previous(removals: Sequence[Plan[Observed]], planned: Plan[Observed]) -> Plan[Observed]:
     """Return the plan of a backend, with the removal of the rules in previous backends right before its last step.
 
     With firewalld, the last step is its start or reload. The rules of iptables must be gone by then, since the sets have the same names.
+    Direct rules come before the removal of the limits that they replace.
     """
     removal_problems = [problem for removal in removals for problem in removal.problems]
     problems = (*planned.problems, *removal_problems)
@@ -183,6 +186,8 @@ def replace_previous(removals: Sequence[Plan[Observed]], planned: Plan[Observed]
     for removal in removals:
         removal_steps += [replace(step, description=f"{removal.before.backend}: {step.description}") for step in removal.steps]
     last = max(len(planned.steps) - 1, 0)
+    if planned.steps and planned.steps[-1].action == DIRECT_RULES:
+        last += 1
     steps = (*planned.steps[:last], *removal_steps, *planned.steps[last:])
     return replace(planned, after=replace(planned.after, previous={}), steps=steps)
 

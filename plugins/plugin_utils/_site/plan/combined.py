@@ -22,6 +22,8 @@ MAX_PLACES = 3
 NOT_APPLIED, INCOMPLETE, APPLIED = "not_applied", "incomplete", "applied"
 """The `outcome` of a run."""
 RESTORES = "restarts Docker, unless it restores them"
+BESIDE_RULES = ("require", "guard", "update")
+"""The steps of the firewall that keep their own line: a package, the guard, and a rule of Docker."""
 MOVES_TASKS = "its tasks move to other nodes"
 
 
@@ -29,7 +31,8 @@ MOVES_TASKS = "its tasks move to other nodes"
 class Change:
     """One change of the site. `where` has the hosts on which it is made, or the swarm.
 
-    The table has one line for all changes with the same `topic`, such as the files and values that prepare a kernel.
+    The table has one line for all changes with the same topic, such as the files and values that prepare a kernel. Each of the `topics`
+    has an action and a description.
     The `digest` stands for all values that the change writes. `hidden` is true if no output shows some of them.
     `options` decide how the change ends, such as "on_failure=rollback".
     `digest_with_passwords` is the digest of versions before 1.4.0. `only_credentials` is true if the change only renews a registry login.
@@ -41,7 +44,7 @@ class Change:
     description: str
     impact: str = ""
     call: str = ""
-    topic: str = ""
+    topics: tuple[tuple[str, str], ...] = ()
     digest: str = field(default="", compare=False)
     hidden: bool = field(default=False, compare=False)
     options: Sequence[str] = field(default=(), compare=False)
@@ -184,8 +187,8 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
         begins = step["action"] == "init" or (phase.name, step["action"]) == ("cluster", "create")
         where = (host,) if begins else place
         impact = step.get("impact") or ""
-        topic = "" if impact else _topic(phase, step["action"], plan)
-        yield Change(phase.name, where, step["action"], step["description"], impact, step.get("call") or "", topic, **values)
+        topics = () if impact else _topics(phase, step["action"], plan)
+        yield Change(phase.name, where, step["action"], step["description"], impact, step.get("call") or "", topics, **values)
     if results.get("_restart_reason"):
         yield Change(phase.name, place, "restart", f"restart Docker: {results['_restart_reason']}", MOVES_TASKS)
     if results.get("saved_availability"):
@@ -201,10 +204,10 @@ def _changes(phase: Phase, host: str, plan: Json) -> Iterator[Change]:
         yield Change(LATER.get(phase.name, phase.name), place, "wait", f"wait: {pending}")
 
 
-def _topic(phase: Phase, action: str, plan: Json) -> str:
-    """Return what a step is part of, if every host of a swarm needs it, and it takes nothing away. Later changes stay visible."""
+def _topics(phase: Phase, action: str, plan: Json) -> tuple[tuple[str, str], ...]:
+    """Return what a step is part of: the first preparation of a kernel, or the requested changes of the firewall."""
     if phase.name == "host" and not plan.get("prepared") and action in ("load", "set", "write", "unmanage"):
-        return "prepare the kernel and the network services for the swarm, now and at boot"
-    if plan.get("first_rules") and action != "require":
-        return "allow the ports of the swarm only between its hosts, now and at boot"
-    return ""
+        return (("create", "prepare the kernel and the network services for the swarm, now and at boot"),)
+    if action in BESIDE_RULES:
+        return ()
+    return tuple((verb, text) for verb, text in plan.get("summary", ()))

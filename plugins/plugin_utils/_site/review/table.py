@@ -86,18 +86,20 @@ def summary(plan: SitePlan, details: bool = False) -> str:
     shown = shown_changes(plan, details)
     counts = Counter(map(sign_of, shown))
     numbers = f"{counts[CREATE]} to create, {counts[CHANGE] + counts[REPLACE]} to change, {counts[REMOVE]} to remove"
-    details_hint = "Add -v for details." if any(change.topic for change in shown) else ""
+    details_hint = "Add -v for details." if any(change.topics for change in shown) else ""
     return " ".join(filter(None, (f"Plan for {plan.subject or hosts}: {numbers}.", plan.scope, details_hint)))
 
 
 def shown_changes(plan: SitePlan, details: bool) -> list[Change]:
     """Return the changes with one for each topic. A topic with a single change is not shorter than this change."""
-    topics = Counter(change.topic for change in plan.changes)
+    counts = Counter(topic for change in plan.changes for topic in change.topics)
     found: dict[Change, dict[str, None]] = {}
     for change in plan.changes:
-        merged = change.topic and topics[change.topic] > 1 and not details
-        shown = Change(change.phase, (), "create", change.topic, topic=change.topic) if merged else replace(change, topic="")
-        found.setdefault(shown, {}).update(dict.fromkeys(change.where))
+        lines = [replace(change, where=(), topics=())]
+        if not details and any(counts[topic] > 1 for topic in change.topics):
+            lines = [Change(change.phase, (), *topic, topics=(topic,)) for topic in change.topics]
+        for line in lines:
+            found.setdefault(line, {}).update(dict.fromkeys(change.where))
     return [replace(change, where=tuple(places)) for change, places in found.items()]
 
 

@@ -45,7 +45,7 @@ def node(host: Any) -> Iterator[Any]:
     host.listed = ""
 
     def run(command: Command) -> Finished:
-        if command.argv[0] == "systemctl":
+        if command.argv[0] in ("systemctl", "firewall-cmd", "firewall-offline-cmd"):
             return simulated(command)
         if command.argv[0] == "/bin/sh" and command.argv[1] in host.files:
             command = Command(("/bin/sh", "-c", host.files[command.argv[1]]))

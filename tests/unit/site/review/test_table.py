@@ -13,8 +13,15 @@ HOSTS = ("node1", "node2", "node3")
 SWARM = frozenset(("networks",))
 CHANGES = (
     Change("engine", ("node2",), "restart", "restart Docker: ipv6", "its tasks move to other nodes"),
-    Change("host", HOSTS, "load", "load the kernel modules ip_vs and esp4", call="modprobe --all ip_vs esp4", topic="prepare the kernel"),
-    Change("host", HOSTS[:2], "set", "set net.ipv4.ip_forward=1", topic="prepare the kernel"),
+    Change(
+        "host",
+        HOSTS,
+        "load",
+        "load the kernel modules ip_vs and esp4",
+        call="modprobe --all ip_vs esp4",
+        topics=(("create", "prepare the kernel"),),
+    ),
+    Change("host", HOSTS[:2], "set", "set net.ipv4.ip_forward=1", topics=(("create", "prepare the kernel"),)),
     Change("networks", ("swarm",), "create", "create overlay network back", call="POST /networks/create"),
     Change("networks", ("swarm",), "remove", "remove network old"),
 )

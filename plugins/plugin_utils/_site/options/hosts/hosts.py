@@ -113,6 +113,7 @@ def firewall(run: Run) -> Json:
         "encrypted": encrypted,
         "block_local_vxlan": encrypted and not any(first <= version < last for first, last in FIXED_ENGINES),
         "start_firewalld": _starts_firewalld(run),
+        "_can_install": True,
     }
     if hosts.floating and not hosts.floating["problems"]:
         options["vrrp"] = bool(hosts.floating["shared"])
@@ -141,7 +142,8 @@ def after_firewall(run: Run, result: Json) -> Json:
     result = dict(result)
     drops = _user_drops(run, result.pop("_user_rules", ""), result.get("docker_rules", ()))
     restarts = own.firewall_restart_docker and not run.check_mode
-    at_risk: list[str] = []
+    lost = result.get("lost_docker_rules", [])
+    at_risk: list[str] = [*lost]
     if restarts:
         at_risk += result.get("missing_docker_rules") or []
         if result.get("changed") and result.get("reloads_firewalld"):
@@ -149,7 +151,7 @@ def after_firewall(run: Run, result: Json) -> Json:
     install = [] if own.raw.get("firewall_installed") else result.get("missing_packages") or []
     start = bool(result.get("starts_firewalld") and result.get("failed")) and not _starts_firewalld(run)
     left = {"install": install, "start": start, "at_risk": at_risk} if install or start or at_risk else {}
-    failed = bool(result.get("failed")) and not (install or start)
+    failed = bool(result.get("failed")) and not (install or start or lost)
     return {**result, "failed": failed, "left": left, "notes": _firewall_notes(run, result, drops, restarts)}
 
 
@@ -206,12 +208,21 @@ def docker_rules(run: Run) -> Json | None:
 
 
 def after_docker_rules(run: Run, result: Json) -> Json:
-    """Add the rules of Docker that are still `lost`."""
+    """Add the rules of Docker that are still `lost`, and whether others are `returning`, so that a wait can spare the restart."""
     before = run.result("firewall_result")
+    if not before["left"].get("at_risk"):
+        return {**result, "lost": [], "returning": False, "stops": False}
     existed = before.get("docker_rules", ()) if before.get("reloads_firewalld") else ()
     gone = [rule for rule in existed if rule not in result.get("docker_rules", ())]
     gone += result.get("missing_docker_rules", ())
-    return {**result, "changed": False, "lost": list(dict.fromkeys(gone))}
+    removed = before.get("lost_docker_rules", ())
+    if not before.get("reloads_firewalld"):
+        # Docker restores rules only after the signal of a reload
+        gone += removed
+    known = {*before.get("missing_docker_rules", ()), *removed}
+    stops = bool(gone) and not run.own.firewall_restart_docker
+    returning = bool(gone) and set(gone) != known
+    return {**result, "changed": False, "lost": list(dict.fromkeys(gone)), "returning": returning, "stops": stops}
 
 
 def preflight_host(run: Run) -> Json:
