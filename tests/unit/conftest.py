@@ -21,6 +21,14 @@ def without_own_routes(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(local_addresses, "read_kernel", LocalAddresses)
 
 
+@pytest.fixture(scope="session", autouse=True)
+def without_caches() -> Iterator[None]:
+    """Modules with a local connection must leave nothing in /run of this machine."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("MESHWORK_SWARM_CACHE", "false")
+        yield
+
+
 @pytest.fixture
 def run_module(monkeypatch: pytest.MonkeyPatch) -> Runner:
     """Runs a module against a fake Engine."""

@@ -44,6 +44,11 @@ def flush_each_line() -> None:
         sys.stdout.reconfigure(line_buffering=True)
 
 
+def kept_folder(name: str) -> str:
+    """Return a folder for what the controller keeps between runs."""
+    return os.path.join(constants.ANSIBLE_HOME, "meshwork.swarm", name)
+
+
 class BytecodeLoader(SourceFileLoader):
     """Python's own loader, with its bytecode in the home folder of Ansible.
 
@@ -59,7 +64,7 @@ class BytecodeLoader(SourceFileLoader):
     def get_code(self, fullname: str) -> CodeType | None:
         """Return the stored bytecode, or compile the source if it has changed."""
         prefix = sys.pycache_prefix
-        sys.pycache_prefix = prefix or os.path.join(constants.ANSIBLE_HOME, "meshwork.swarm", "bytecode")
+        sys.pycache_prefix = prefix or kept_folder("bytecode")
         try:
             return super().get_code(fullname)
         finally:

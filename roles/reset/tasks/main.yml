@@ -63,3 +63,10 @@
   meshwork.swarm.firewall:
     state: absent
   when: reset_firewall | bool
+
+- name: Remove the cached bytecode of the modules
+  ansible.builtin.file:
+    path: /run/meshwork-swarm-bytecode
+    state: absent
+  # each run of this role fills the cache again
+  changed_when: false

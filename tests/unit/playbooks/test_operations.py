@@ -31,7 +31,8 @@ def test_a_recovery_removes_the_named_node(play: Play) -> None:
 
 def test_hosts_without_a_live_manager_are_reset(play: Play) -> None:
     done = play("reset", {"m1": Node("manager", leader=False), "w1": Node()}, reset_confirmation="end the swarm", reset_firewall=False)
-    assert (done.returncode, done.changes) == (0, [("w1", "membership"), ("m1", "membership")]), done.output
+    assert (done.returncode, done.changes[:2]) == (0, [("w1", "membership"), ("m1", "membership")]), done.output
+    assert sorted(done.changes[2:]) == [("m1", "file"), ("w1", "file")]
     assert done.text.count("[WARNING]") == done.text.count("end the swarm") == 1, done.output
 
 

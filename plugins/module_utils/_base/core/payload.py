@@ -6,14 +6,25 @@
 
 from __future__ import annotations
 
+import _imp
 import atexit
 import gc
+import hashlib
+import marshal
 import os
 import sys
+from types import CodeType, ModuleType
 from typing import Any
 from zipimport import zipimporter
 
+from .code_cache import MIB, CodeCache
+
 OBJECTS_BETWEEN_COLLECTIONS = 200_000
+FOLDER = "/run/meshwork-swarm-bytecode"
+LIMIT = 24 * MIB
+ACCESS = "_MESHWORK_SWARM_BYTECODE"
+"""The environment variable with which the controller allows a module to use the FOLDER."""
+READ, WRITE = "read", "write"
 
 
 class PayloadImporter(zipimporter):
@@ -27,15 +38,49 @@ class PayloadImporter(zipimporter):
         return f"{path}.py"
 
 
+class CachingImporter(PayloadImporter):
+    """Compiles only the files whose bytecode the host does not have from an earlier module."""
+
+    def __init__(self, path: str, cache: CodeCache, may_write: bool) -> None:
+        super().__init__(path)
+        self._cache = cache
+        self._may_write = may_write
+
+    def get_code(self, fullname: str) -> CodeType:
+        """Return the bytecode of a module."""
+        path = self.get_filename(fullname)
+        key = hashlib.sha256(f"{sys.version} {sys.flags.optimize} ".encode() + self.get_data(path)).hexdigest()
+        if kept := self._cache.get(key):
+            code: CodeType = marshal.loads(kept)
+            # each run has the ZIP file in another folder; importlib does the same for a moved .pyc file
+            _imp._fix_co_filename(code, path)  # type: ignore[attr-defined]
+            return code
+        code = super().get_code(fullname)
+        if self._may_write:
+            self._cache.put(key, marshal.dumps(code))
+        return code
+
+    def create_module(self, spec: object) -> None:
+        """Let Python create the module."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        """Run the code of a module. The zipimporter of Python 3.9 would not call `get_code`."""
+        exec(self.get_code(module.__name__), vars(module))
+
+
 def compile_once(loader: object) -> None:
     """Take over the further imports from the ZIP file of `loader`, if it has one."""
     if not isinstance(loader, zipimporter):
         return
     archive = loader.archive
+    access = os.environ.pop(ACCESS, "")
+    cache = CodeCache(FOLDER, LIMIT)
 
     def importer_of(path: str) -> Any:
         if not path.startswith(archive):
             raise ImportError(f"{path} is not in {archive}")
+        if access and os.geteuid() == 0:
+            return CachingImporter(path, cache, may_write=access == WRITE)
         return PayloadImporter(path)
 
     sys.path_hooks.insert(0, importer_of)

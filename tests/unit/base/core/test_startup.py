@@ -35,7 +35,7 @@ def compiled_by(code: str, **environment: str) -> list[str]:
 def test_a_host_compiles_a_file_once_and_can_read_its_source(tmp_path: Path) -> None:
     archive = tmp_path / "payload.zip"
     with zipfile.ZipFile(archive, "w") as files:
-        for name in ("__init__.py", "payload.py", "private.py"):
+        for name in ("__init__.py", "code_cache.py", "payload.py", "private.py"):
             files.write(CHECKOUT / "plugins/module_utils/_base/core" / name, f"_core/{name}")
     code = "import inspect, _core.private; assert 'def hide' in inspect.getsource(_core.private)"
     assert compiled_by(code, PYTHONPATH=str(archive)).count("private.py") == 1

@@ -1,0 +1,138 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keeps our packed modules between runs, and tells each module what it may do with the bytecode on its host.
+
+Ansible parses all source of a module to pack it, and keeps the pack for one run. No setting keeps it longer.
+A pack has only source: Ansible adds the options of a task afterwards.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import fcntl
+import gc
+import hashlib
+import os
+import sys
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+from ansible import constants, context, release
+from ansible.executor import module_common
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.plugins.loader import module_utils_loader
+
+from ...module_utils._base.core.code_cache import MIB, CodeCache
+from ...module_utils._base.core.payload import ACCESS, READ, WRITE
+from .startup import PLUGINS, kept_folder
+
+TESTED_CORES = ("2.19", "2.20", "2.21", "2.22")
+"""This file uses private names of ansible-core. `make unit-cores` tests it with these versions."""
+SWITCH = "MESHWORK_SWARM_CACHE"
+LIMIT = 128 * MIB
+COLLECTION = Path(__file__).parents[3]
+START_OF_MODULE = b'\nif __name__ == "__main__":\n'
+
+
+def keep_packed_modules(version: str) -> None:
+    """Turn both caches on, unless the user has turned them off or this version of ansible-core is not tested."""
+    is_wanted = boolean(os.environ.get(SWITCH) or True, strict=False)
+    if not is_wanted or ".".join(version.split(".")[:2]) not in TESTED_CORES:
+        return
+    build = module_common._find_module_utils
+
+    def build_with_caches(**request: Any) -> Any:
+        path = Path(request["module_path"])
+        if path.parent != COLLECTION / "plugins" / "modules":
+            return build(**request)
+        with _kept_pack(path.stem, request["b_module_data"], request["module_compression"]):
+            built = build(**request)
+        access = _access_on_host(path.stem, request["module_args"])
+        # a module imports its code before it reads its options
+        setting = f"\nimport os; os.environ[{ACCESS!r}] = {access!r}".encode()
+        return dataclasses.replace(built, b_module_data=built.b_module_data.replace(START_OF_MODULE, setting + START_OF_MODULE))
+
+    module_common._find_module_utils = build_with_caches
+
+
+def _access_on_host(module: str, options: Mapping[str, Any]) -> str:
+    # --check also runs tasks with `check_mode: false`
+    is_checking = context.CLIARGS.get("check") or options.get("_ansible_check_mode")
+    # the locks are released after the role reset has removed the cache
+    return READ if is_checking or module == "_lock" else WRITE
+
+
+@contextmanager
+def _kept_pack(module: str, source: bytes, compression: str) -> Iterator[None]:
+    """Give Ansible the pack of an earlier run, or keep the one that it makes in this context."""
+    # "none" stands for a pack without a debugger or coverage
+    pack = Path(constants.DEFAULT_LOCAL_TMP, "ansiballz_cache", f"{PLUGINS}.modules.{module}-{compression}-none")
+    pack.parent.mkdir(parents=True, exist_ok=True)
+    with open(f"{pack}.turn", "ab") as turn:
+        # one worker does the work for all hosts
+        fcntl.lockf(turn, fcntl.LOCK_EX)
+        if not pack.exists():
+            with _restored_or_stored(pack, source), _without_garbage_collection():
+                yield
+            return
+    yield
+
+
+@contextmanager
+def _restored_or_stored(pack: Path, source: bytes) -> Iterator[None]:
+    cache = CodeCache(kept_folder("modules"), LIMIT)
+    files = _source_files()
+    key = _key(pack.name, source, files)
+    if kept := cache.get(key):
+        incomplete = Path(f"{pack}.kept")
+        incomplete.write_bytes(kept)
+        incomplete.replace(pack)
+    try:
+        yield
+    finally:
+        # Ansible raises an exception after the packing if it must still discover the Python of the host.
+        # A file that has changed meanwhile can be in the pack with other content than in the key.
+        if not kept and pack.exists() and _source_files() == files:
+            cache.put(key, pack.read_bytes())
+
+
+@contextmanager
+def _without_garbage_collection() -> Iterator[None]:
+    """Syntax trees have so many objects that Python would search for garbage all the time."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.enable()
+
+
+def _source_files() -> dict[str, int]:
+    """Return each file that can shape a pack, with the time of its last change."""
+    # a folder module_utils of the user can replace files of Ansible
+    roots = [*module_utils_loader._get_paths(subdirs=False), module_common._MODULE_UTILS_PATH, COLLECTION / "plugins" / "module_utils"]
+    paths = [module_common.__file__, str(COLLECTION / "meta" / "runtime.yml")]
+    for root in dict.fromkeys(map(os.path.abspath, roots)):
+        below_root = []
+        for folder, _folders, names in os.walk(root, followlinks=True):
+            below_root += [os.path.join(folder, name) for name in names if name.endswith(".py")]
+        paths += sorted(below_root)
+    files = {}
+    for path in paths:
+        with suppress(OSError):
+            files[path] = os.stat(path).st_ctime_ns
+    return files
+
+
+def _key(name: str, source: bytes, files: Mapping[str, int]) -> str:
+    """Return a checksum of the contents. Dates would differ after each installation, and some packages give all versions one date."""
+    checksum = hashlib.sha256(repr((name, source, release.__version__, sys.version)).encode())
+    for path in files:
+        with suppress(OSError), open(path, "rb", buffering=0) as file:
+            checksum.update(b"\0".join((b"", os.fsencode(path), file.read())))
+    return checksum.hexdigest()

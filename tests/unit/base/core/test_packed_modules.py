@@ -1,0 +1,200 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Both caches with the real ansible-playbook and a local connection. Each run has a mount namespace with a /run of its own."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+import yaml
+from ansible.executor import module_common
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.payload import FOLDER
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.packed_modules import SWITCH, keep_packed_modules
+
+pytestmark = pytest.mark.playbook
+
+CHECKOUT = Path(__file__).resolve().parents[4]
+UNSHARE = ["unshare", "--mount", *(["--map-root-user"] if os.geteuid() else [])]
+MODULE = """#!/usr/bin/python
+import sys
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.meshwork.swarm.plugins.module_utils._base import core
+compiled = []
+sys.addaudithook(lambda event, values: event == "compile" and compiled.append(values[1]))
+from ansible_collections.meshwork.swarm.plugins.module_utils._base import release
+module = AnsibleModule({"word": {}}, supports_check_mode=True)
+module.exit_json(version=release.VERSION, compiled=release.__file__ in compiled, word=module.params["word"])
+"""
+ACTION = """
+from ansible.plugins.action.normal import ActionModule
+import ansible_collections.meshwork.swarm.plugins.plugin_utils
+"""
+EDIT_AND_REVERT = """
+import pathlib
+from ansible.executor import module_common
+def pack(*arguments, original=module_common.recursive_finder):
+    source = pathlib.Path({source!r})
+    source.write_text("VERSION = 2")
+    result = original(*arguments)
+    source.write_text("VERSION = 1")
+    return result
+module_common.recursive_finder = pack
+"""
+PROBE = {"meshwork.swarm.probe": {"word": "{{ word | default('') }}"}}
+
+
+class Seen(NamedTuple):
+    """Whether the controller has packed the module and a host has compiled it, and which source has run."""
+
+    packed: bool
+    compiled: bool
+    version: int = 1
+
+
+COLD, WARM = Seen(True, True), Seen(False, False)
+
+
+class Machine:
+    """A controller that is its own host. Its copy of the collection has the module `probe`."""
+
+    def __init__(self, folder):
+        self.folder = folder
+        self.packs = folder / "home/meshwork.swarm/modules"
+        self.bytecode = folder / FOLDER.lstrip("/")
+        self.plugins = folder / "ansible_collections/meshwork/swarm/plugins"
+        self.source = self.plugins / "module_utils/_base/release.py"
+        for part in ("module_utils/_base/core", "plugin_utils/_runtime"):
+            shutil.copytree(CHECKOUT / "plugins" / part, self.plugins / part, ignore=shutil.ignore_patterns("__pycache__"))
+        for package in ("module_utils", "module_utils/_base", "plugin_utils"):
+            shutil.copy(CHECKOUT / "plugins" / package / "__init__.py", self.plugins / package)
+        for kind, text in (("modules", MODULE), ("action", ACTION)):
+            (self.plugins / kind).mkdir()
+            for name in ("probe.py", "_lock.py"):
+                (self.plugins / kind / name).write_text(text)
+        self.source.write_text("VERSION = 1")
+        self.bytecode.parent.mkdir()
+        self.set_tasks(PROBE)
+
+    def set_tasks(self, *tasks):
+        (self.folder / "play.yml").write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]))
+
+    def play(self, *arguments, mounts="true", **variables):
+        environment = {
+            "PATH": os.defpath,
+            "LC_ALL": "C.UTF-8",
+            "ANSIBLE_HOME": str(self.folder / "home"),
+            "ANSIBLE_COLLECTIONS_PATH": str(self.folder),
+            "ANSIBLE_PYTHON_INTERPRETER": sys.executable,
+            "ANSIBLE_PIPELINING": "true",
+            "ANSIBLE_REMOTE_TMP": str(self.folder / "remote"),
+            **variables,
+        }
+        playbook = [sys.executable, "-m", "ansible", "playbook", "-vvvvv", "-c", "local", "-i", "a,", "play.yml", *arguments]
+        command = [*UNSHARE, "sh", "-ec", f'mount -n --bind run /run; {mounts}; exec "$@"', "sh", *playbook]
+        ended = subprocess.run(
+            command, cwd=self.folder, env=environment, input="", capture_output=True, text=True, timeout=900, check=False
+        )
+        self.output = output = ended.stdout + ended.stderr
+        assert ended.returncode == 0, output
+        assert "[WARNING]" not in output
+        (version,) = set(re.findall(r'"version": (\d)', output))
+        return Seen("_base/release.py" in output, '"compiled": true' in output, int(version))
+
+    def files(self):
+        return [*self.packs.iterdir(), *self.bytecode.iterdir()]
+
+
+@pytest.fixture
+def machine(tmp_path):
+    if subprocess.run([*UNSHARE, "true"], check=False, timeout=60).returncode:
+        pytest.skip("This user cannot create a mount namespace.")
+    return Machine(tmp_path)
+
+
+def test_the_second_run_reuses_our_code_and_no_option(machine):
+    machine.set_tasks(PROBE, {"ansible.builtin.ping": {}})
+    assert machine.play("-e", "word=swordfish", ANSIBLE_PYTHON_INTERPRETER="auto_silent") == COLD
+    assert len(os.listdir(machine.packs)) == 1
+    assert not [file for file in machine.files() if b"swordfish" in file.read_bytes()]
+    machine.set_tasks(PROBE)
+    assert machine.play("-e", "word=marlin", ANSIBLE_PYTHON_INTERPRETER="auto_silent", ANSIBLE_PIPELINING="false") == WARM
+    assert '"word": "marlin"' in machine.output
+
+
+def test_an_edited_file_runs_although_it_has_the_old_date_and_size(machine):
+    for version in (1, 2):
+        machine.source.write_text(f"VERSION = {version}")
+        os.utime(machine.source, (0, 0))
+        assert machine.play() == Seen(True, True, version)
+    (machine.plugins / "modules/probe.py").write_text(MODULE.replace("release.VERSION", "3"))
+    assert machine.play() == Seen(True, False, 3)
+
+
+def test_a_pack_is_not_kept_if_its_source_changes_meanwhile(machine):
+    action = machine.plugins / "action/probe.py"
+    action.write_text(ACTION + EDIT_AND_REVERT.format(source=str(machine.source)))
+    assert machine.play().version == 2
+    action.write_text(ACTION)
+    assert machine.play() == COLD
+
+
+def test_the_module_utils_of_the_user_and_the_compression_shape_a_pack(machine):
+    machine.play()
+    assert machine.play("-e", "ansible_module_compression=ZIP_STORED").packed
+    (machine.folder / "module_utils").mkdir()
+    shutil.copy(Path(module_common._MODULE_UTILS_PATH, "basic.py"), machine.folder / "module_utils")
+    assert machine.play().packed
+
+
+def test_two_runs_at_once_repair_damaged_caches(machine):
+    machine.play()
+    for file in machine.files():
+        file.write_bytes(file.read_bytes()[:-9])
+    with ThreadPoolExecutor() as pool:
+        runs = [pool.submit(machine.play, "-i", "b,") for _run in range(2)]
+    assert COLD.version == runs[0].result().version == runs[1].result().version
+    assert machine.play() == WARM
+
+
+@pytest.mark.parametrize("options", ["ro,mode=700", "size=4k,mode=700", "nr_inodes=1,mode=700", "mode=777"])
+def test_a_read_only_full_or_foreign_cache_does_not_fail_a_run(machine, options):
+    mounts = f"for path in {machine.packs} {FOLDER}; do mkdir -p $path; mount -n -t tmpfs -o {options} none $path; done"
+    assert machine.play(mounts=mounts) == COLD
+
+
+@pytest.mark.parametrize(("arguments", "keyword"), [(["--check"], False), ([], True)])
+def test_check_mode_writes_nothing_on_a_host(machine, arguments, keyword):
+    machine.set_tasks({**PROBE, "check_mode": keyword})
+    assert machine.play(*arguments) == COLD
+    assert not machine.bytecode.exists()
+
+
+def test_one_variable_turns_both_off(machine):
+    assert machine.play(**{SWITCH: "false"}) == COLD
+    assert not machine.packs.exists()
+    assert not machine.bytecode.exists()
+
+
+def test_the_end_of_reset_leaves_no_bytecode(machine):
+    last_task = yaml.safe_load((CHECKOUT / "roles/reset/tasks/main.yml").read_text())[-1]
+    machine.set_tasks(PROBE, last_task, {"meshwork.swarm._lock": {}})
+    machine.play()
+    assert not machine.bytecode.exists()
+
+
+def test_an_untested_ansible_stays_as_it_is(monkeypatch):
+    monkeypatch.delenv(SWITCH)
+    before = module_common._find_module_utils
+    keep_packed_modules("2.99.0")
+    assert module_common._find_module_utils is before
