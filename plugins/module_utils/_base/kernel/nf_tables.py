@@ -26,10 +26,11 @@ BATCH_BEGIN, BATCH_END, NFTABLES = 0x10, 0x11, 10
 CREATE, APPEND = 0x400, 0x800
 INET, BRIDGE = 1, 7
 OUTPUT, POSTROUTING = 3, 4
-META_PRIORITY, META_MARK, META_OIFNAME = 2, 3, 7
+META_PRIORITY, META_MARK, META_OIFNAME, META_L4PROTO = 2, 3, 7, 16
 RT_XFRM = 4
 VERDICT, REGISTER = 0, 1
 EQUAL = 0
+UDP = 17
 NF_DROP = 0
 
 
@@ -59,6 +60,11 @@ def leaves_through(prefix: str) -> bytes:
 def has_meta(key: int, value: int) -> bytes:
     """Return `meta KEY VALUE`."""
     return _equals("meta", key, struct.pack("=I", value))
+
+
+def is_udp() -> bytes:
+    """Return `meta l4proto udp`."""
+    return _equals("meta", META_L4PROTO, bytes([UDP]))
 
 
 def lacks_ipsec() -> bytes:

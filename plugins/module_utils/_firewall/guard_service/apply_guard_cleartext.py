@@ -18,7 +18,7 @@ from ..._base.system.host import Host
 from ..._cluster.membership.ports import IPSEC_MARK
 from ..backends.apply_iptables import read_families
 from ..rules.guard import ENCRYPTION_TABLE
-from .read_guard_tables import OF_HOST, drops_cleartext
+from .read_guard_tables import OF_HOST
 from .read_overlays import Overlay, read_ends
 
 ALL_ADDRESSES = {4: "0.0.0.0/0", 6: "::/0"}
@@ -36,7 +36,7 @@ def block_cleartext(host: Host, encrypted: Sequence[Overlay], has_tables: bool) 
             host.do(_policy("update", family, "priority", str(LAST_PRIORITY), "action", "block"))
             yield f"added an IPsec policy for IPv{family}, {purpose}"
         return
-    if not drops_cleartext():
+    if not nf_tables.is_complete(OF_HOST):
         nf_tables.write_table(OF_HOST)
         yield f"added table inet {ENCRYPTION_TABLE}, {purpose}"
     if all(overlay.tagged for overlay in encrypted):

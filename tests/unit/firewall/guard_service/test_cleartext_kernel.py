@@ -36,6 +36,15 @@ BACK = Overlay("1-aaa", "aaa", frozenset({4097}), marked=True, tagged=True)
 TABLE_OF_1_6 = """table bridge meshwork_encryption {
     chain postrouting { type filter hook postrouting priority 0; oifname "vxlan*" meta mark set 0xd0c4e3; }
 }"""
+TABLE_OF_1_7 = """table inet meshwork_encryption {
+    chain output { type filter hook output priority -1000; meta priority 0xd0c4e300 rt ipsec missing drop; }
+    chain last_mark { type route hook output priority 1000; meta priority 0xd0c4e300 meta mark set 0xd0c4e3; }
+    chain postrouting {
+        type filter hook postrouting priority 1000
+        meta priority 0xd0c4e300 rt ipsec missing drop
+        meta priority 0xd0c4e300 meta priority set 0
+    }
+}"""
 
 
 class Network:
@@ -102,6 +111,43 @@ def test_only_an_encrypted_network_without_ipsec_is_dropped(network: Network, ru
     assert not network.sends_cleartext()
     remove_block(Host())
     assert network.sends_cleartext()
+
+
+def test_shaping_after_the_routing_causes_no_cleartext(network: Network) -> None:
+    shell("nft 'table inet own { chain out { type filter hook postrouting priority mangle; meta priority set 0x10010; }; }'")
+    block()
+    network.encrypt()
+    assert not network.sends_cleartext()
+
+
+def test_a_packet_reaches_ipsec_after_snat_has_corrected_its_source(network: Network) -> None:
+    """A kernel can lack ESP, so the policy is optional. The kernel notes when it was last used."""
+    family = "ip6" if ":" in network.peer else "ip"
+    advertised = network.peer.replace("12", "21")
+    ends = f"src {advertised} dst {network.peer}"
+    shell(f"nft 'table {family} own {{ chain out {{ type nat hook postrouting priority srcnat; snat to {advertised}; }}; }}'")
+    shell(f"ip xfrm policy add {ends} proto udp dir out mark {IPSEC_MARK} tmpl {ends} proto esp level use")
+    shell(f"nft '{TABLE_OF_1_7}'")
+    assert drops_cleartext()
+    network.encrypt()
+    assert not network.sends_cleartext()
+    assert "use -" in shell("ip -s xfrm policy")
+    assert len(block()) == 1
+    assert not network.sends_cleartext()
+    assert "use -" not in shell("ip -s xfrm policy")
+    shell("ip xfrm policy flush")
+    assert not network.sends_cleartext()
+
+
+def test_esp_passes_an_underlay_that_is_a_udp_tunnel(network: Network) -> None:
+    shell(f"ip link add underlay up type vxlan id 7 dstport 8472 remote {network.peer}")
+    shell(f"ip address add 10.8.0.11/24 dev underlay; ip neighbor add 10.8.0.12 lladdr {MAC} dev underlay")
+    block()
+    shell("nft 'table inet own { chain out { type filter hook postrouting priority 2000; udp length > 1000 counter; }; }'")
+    with socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_ESP) as sender:
+        sender.setsockopt(socket.SOL_SOCKET, socket.SO_MARK, IPSEC_MARK)
+        sender.sendto(bytes(1000), ("10.8.0.12", 0))
+    assert "packets 1 " in shell("nft list table inet own")
 
 
 @pytest.mark.parametrize("event", ["nft flush ruleset", "nft flush table inet meshwork_encryption", "nft list ruleset | nft -f -"])
