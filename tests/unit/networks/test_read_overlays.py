@@ -31,7 +31,12 @@ class JoinedEngine:
 
 
 def test_an_engine_that_cannot_list_its_endpoints_yet_reports_its_peers() -> None:
-    assert overlays(JoinedEngine()) == {"peers": ["10.97.0.11", "10.97.0.13"], "encrypted": [], "_ingress_mtu": 1450}
+    assert overlays(JoinedEngine()) == {
+        "peers": ["10.97.0.11", "10.97.0.13"],
+        "encrypted": [],
+        "_ingress_mtu": 1450,
+        "_ingress_subnets": [],
+    }
 
 
 def test_an_engine_that_has_stopped_is_an_error() -> None:

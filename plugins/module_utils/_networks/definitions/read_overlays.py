@@ -28,7 +28,9 @@ def overlays(engine: Engine) -> dict[str, Any]:
     report: dict[str, Any] = {}
     if ipv6:
         report["_ipv6"] = ipv6
-    report["_ingress_mtu"] = next((read_network(network).values["mtu"] for network in networks if network["Id"] == ingress), None)
+    settings = next((read_network(network) for network in networks if network["Id"] == ingress), None)
+    report["_ingress_mtu"] = settings.values["mtu"] if settings else None
+    report["_ingress_subnets"] = list(subnets_of(settings)) if settings else []
     report["peers"] = sorted(set(_addresses(read_endpoints(engine, ingress)))) if ingress else []
     report["encrypted"] = sorted(str(network["Name"]) for network in networks if read_network(network).values["encrypted"])
     return report

@@ -8,14 +8,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
+from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState
 from ....module_utils._diagnosis.evidence.read_own_rules import OwnRules
 from ....module_utils._firewall.limits import is_enforced
 from ....module_utils._firewall.rules import guard
 from ....module_utils._firewall.rules.model import parse_published
+from ..._hosts.hidden_clients import HiddenClients, hidden_clients
 from ..._site.model.run import Run
 from ..findings.cases import RULES, Case
-from ..findings.model import HINT, NOT_CHECKED, Finding, Note, observed
+from ..findings.model import HINT, NOT_CHECKED, Finding, Note, listed, observed
 
 RUN_THE_ROLE = "the playbook `site` with `--tags firewall`, or the role firewall"
 
@@ -43,10 +44,16 @@ def check_firewall(cluster: Cluster, run: Run) -> Iterator[Case]:
             opened.append("the ports of the swarm")
         if opened:
             yield Case(_open(host.name, opened), RULES, proven=True)
+    for clients, hosts in _hidden_clients(cluster).items():
+        if clients.is_whole:
+            yield Case(_unanswered(clients, hosts), RULES, proven=True)
 
 
 def firewall_notes(cluster: Cluster) -> Iterator[Note]:
-    """Name the hosts whose rules were not read, and those whose guard does not run."""
+    """Name the hosts whose rules were not read, those whose guard does not run, and ranges with clients that get no answer."""
+    for clients, hosts in _hidden_clients(cluster).items():
+        if not clients.is_whole:
+            yield Note(HINT, listed(hosts), f"port {clients.port}", f"{clients.reason}. {clients.fix} if you have such clients")
     for host in cluster.active:
         found = own_rules(host)
         if "error" in found:
@@ -54,6 +61,35 @@ def firewall_notes(cluster: Cluster) -> Iterator[Note]:
         elif found.get("guard_stopped"):
             text = f"it does not run, so a reload of the firewall can end the encryption. Run `systemctl enable --now {guard.NAME}`"
             yield Note(HINT, host.name, guard.NAME, text)
+
+
+def _hidden_clients(cluster: Cluster) -> dict[HiddenClients, list[str]]:
+    """Return the clients in a subnet of Docker, each with the hosts whose firewall allows them."""
+    on_ingress: set[tuple[int, str]] = set()
+    for service in cluster.services:
+        if any(port["mode"] == "ingress" for port in service["ports"]):
+            on_ingress.update((port["published"], port["protocol"]) for port in service["ports"])
+    found: dict[HiddenClients, list[str]] = {}
+    for host in cluster.active:
+        limits = parse_published(own_rules(host).get("published") or ())
+        gwbridge = host.networks.get(GWBRIDGE, {}).get("subnets", ())
+        ingress = [subnet for network in host.networks.values() if network["ingress"] for subnet in network["subnets"]]
+        for clients in hidden_clients(limits, gwbridge, ingress, on_ingress):
+            found.setdefault(clients, []).append(host.name)
+    return found
+
+
+def _unanswered(clients: HiddenClients, hosts: Sequence[str]) -> Finding:
+    return Finding(
+        id="F204",
+        host="swarm",
+        subject=f"clients {clients.source} of port {clients.port}",
+        seen=clients.reason,
+        expected="no client has an address in a subnet of Docker",
+        cause="Docker sends the replies into its own network",
+        impact=f"the connections of these clients to {listed(hosts)} time out",
+        fix=clients.fix,
+    )
 
 
 def _lost(host: str, found: OwnRules) -> Finding:

@@ -30,6 +30,7 @@ from ..model.run import HOSTS_RESULT, Run
 from ..options.data import volumes
 from ..options.hosts import cluster, engine, hosts
 from ..options.hosts.bridges import reported_addresses
+from ..options.hosts.hidden_clients import client_warnings
 from ..options.networks import networks
 from ..options.networks.moved_ports import old_limits, plan_limits
 from .combined import SitePlan, plan_site
@@ -81,6 +82,7 @@ def whole_plan(run: Run) -> SitePlan:
         problems += restarts["problems"]
         warnings += restarts["warnings"]
     warnings += preflight_warnings
+    warnings += client_warnings(run, list(results))
     plan = plan_site(plans, _other_phases(run), problems, warnings)
     assumed = not run.live_manager and any(run.info_of(name)["membership"]["state"] == "unknown" for name in run.active)
     return replace(plan, assumed=assumed)

@@ -25,6 +25,7 @@ from .....module_utils._base.core.bridge_subnets import (
 )
 from .....module_utils._base.core.table import Json
 from .....module_utils._hosts.daemon.default_bridge import SUBNET_KEYS
+from ...._hosts import hidden_clients
 from ...model.run import Run
 from ...model.variables import Variables
 
@@ -43,7 +44,7 @@ OWN_GATEWAYS = ("172.17.0.1", "172.18.0.1")
 """With these addresses of Docker's bridges, a setting means the host itself."""
 FIXES = {
     DOCKER0: "Set another `bip` in engine_daemon",
-    GWBRIDGE: "Set another subnet in swarm_gwbridge, and run with `-e host_gwbridge_replace=drained`",
+    GWBRIDGE: hidden_clients.FIXES[GWBRIDGE],
 }
 LOCAL_FIX = "Recreate it with another subnet (swarm_local_networks)"
 
@@ -66,13 +67,22 @@ def _quiet(own: Variables) -> Variables:
     return Variables(own.raw, own.template)
 
 
-def named_addresses(own: Variables) -> dict[str, str]:
+def requested_subnets(own: Variables, variable: str) -> list[str]:
+    """Return the IPv4 subnets in the variable of a network."""
+    return list(_addresses_in(_quiet(own).value(variable), ("subnet",)))
+
+
+def named_addresses(own: Variables, without: str = "") -> dict[str, str]:
     """Return the addresses of other machines in the variables of a host, each with its variable."""
     own = _quiet(own)
+    # with the subnet of docker_gwbridge, a limit admits the containers of this host
+    local = (*OWN_GATEWAYS, *requested_subnets(own, "host_gwbridge"))
     found = {}
     for name, keys in REMOTE.items():
+        if name == without:
+            continue
         for address in _addresses_in(own.value(name), keys):
-            if address not in OWN_GATEWAYS and ipv4([address])[0].num_addresses < SMALLEST_SUMMARY:
+            if address not in local and ipv4([address])[0].num_addresses < SMALLEST_SUMMARY:
                 found[address] = f"in {own.source(name)}"
     return found
 
@@ -86,7 +96,7 @@ def bridge_option(run: Run) -> Json:
     own = _quiet(run.own)
     subnets = {
         DOCKER0: list(_addresses_in(own.engine_daemon, SUBNET_KEYS)),
-        GWBRIDGE: list(_addresses_in(own.host_gwbridge, ("subnet",))),
+        GWBRIDGE: requested_subnets(own, "host_gwbridge"),
     }
     networks = _addresses_in([own.value(name) for name in NETWORKS], ("subnet",))
     option: Json = {
@@ -115,13 +125,15 @@ def bridge_warnings(run: Run) -> list[str]:
     report = run.info.get("addresses", {})
     if not report.get("networks"):
         return []
-    needed = {**named_addresses(run.own), **_host_addresses(run)}
     # this run has reached the host, so an SSH client on a bridge is one of its containers
-    host = replace(reported_addresses(run, run.host), ssh_client="", needed=needed)
+    host = replace(reported_addresses(run, run.host), ssh_client="")
     warnings = []
     for network in report["networks"]:
+        # hidden_clients.py names these, with their ports
+        without = "firewall_published" if network["name"] == GWBRIDGE else ""
+        needed = {**named_addresses(run.own, without), **_host_addresses(run)}
         for subnet in network["subnets"]:
-            lost = covered(subnet, host)
+            lost = covered(subnet, replace(host, needed=needed))
             # with the subnet itself or its gateway, the inventory means this bridge
             for address in (subnet, *report["addresses"]):
                 lost.pop(address, None)
