@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from glob import glob
 
 from .._base.core.commands import Command, failed
 from .._base.core.errors import CommandFailed
@@ -67,23 +68,49 @@ def read_active(host: Host) -> Active:
 
 def nftables_file_warnings(host: Host, active: Active) -> tuple[str, ...]:
     """Return the warnings about what the enabled nftables.service does when it loads its file."""
+    if "nftables.service" not in active.nftables:
+        return ()
     try:
-        text = host.read(NFTABLES_FILE) if "nftables.service" in active.nftables else None
+        path, reload_flushes = _read_nftables_unit(host)
+        files = _read_with_includes(host, path)
     except CommandFailed:
         return ()
-    rules = re.sub("#.*", "", text or "")
     warnings = []
-    if re.search(r"^\s*flush ruleset", rules, re.MULTILINE):
+    if reload_flushes:
         warnings.append(
-            f"{NFTABLES_FILE}: `flush ruleset` also removes the rules of Docker, so published ports fail after each reload until Docker "
+            "nftables.service: its reload flushes the rules of Docker, so published ports fail until Docker restarts. "
+            f"Load your rules with `nft -f {path}`, and make that its only ExecReload with `systemctl edit nftables`."
+        )
+    flushing = [name for name, text in files.items() if re.search(r"^\s*flush ruleset", text, re.MULTILINE)]
+    for name in flushing:
+        warnings.append(
+            f"{name}: `flush ruleset` also removes the rules of Docker, so published ports fail after each reload until Docker "
             "restarts. Replace only your own tables, for example with `add table inet filter; delete table inet filter`."
         )
+    rules = "\n".join(files.values())
     if active.nftables == ("nftables.service",) and re.search(r"hook\s+input.*\b(drop|reject)\b", rules, re.DOTALL):
         warnings.append(
-            f"{NFTABLES_FILE}: its input chain is not loaded, so it gets no rule for the other nodes, and can block them after the next "
-            "boot. Run `systemctl restart nftables`, and then this run again."
+            f"{path}: its input chain is not loaded, so it gets no rule for the other nodes, and can block them after the next "
+            f"boot. Run `nft -f {path}`, and then this run again."
         )
     return tuple(warnings)
+
+
+def _read_nftables_unit(host: Host) -> tuple[str, bool]:
+    """Return the file that nftables.service loads, and whether its reload itself flushes all tables, as on RHEL."""
+    shown = host.run(Command(("systemctl", "show", "--property=ExecStart,ExecReload", "nftables.service"))).output
+    loaded = re.search(r"""^ExecStart=.* (?:-f|--file|include) "?(/[^\s";]+)""", shown, re.MULTILINE)
+    flushes = re.search(r"^ExecReload=.*flush ruleset", shown, re.MULTILINE)
+    return loaded[1] if loaded else NFTABLES_FILE, bool(flushes)
+
+
+def _read_with_includes(host: Host, path: str, parents: tuple[str, ...] = ()) -> dict[str, str]:
+    """Return a file and those that it includes, without comments. The file of RHEL has only includes."""
+    files = {path: re.sub("#.*", "", host.read(path) or "")}
+    for pattern in re.findall(r'\binclude\s+"(/[^"]+)"', files[path]):
+        for included in sorted(set(glob(pattern)).difference(parents)):
+            files.update(_read_with_includes(host, included, (*parents, path)))
+    return files
 
 
 def _read_nftables(host: Host) -> tuple[tuple[str, ...], bool, tuple[str, ...]]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from ...module_utils._base.core.distribution import NO_MEMORY_CGROUP
 from ...module_utils._cluster.nodes.windows import untested_nodes
 from ...module_utils._diagnosis.evidence.cluster import Cluster
 from ...module_utils._services.http_checks.answers import Answer
@@ -41,6 +42,7 @@ def find_notes(cluster: Cluster, cases: Sequence[Case] = (), answers: Sequence[A
         ipv6_hints,
         user_rule_hints,
         _unconfined,
+        _unlimited,
         _shared_names,
         _updates,
         _empty_nodes,
@@ -82,6 +84,12 @@ def _unconfined(cluster: Cluster) -> Iterator[Note]:
     if hosts:
         text = "containers run without Docker's profile, since the package apparmor is missing. Install it, and run the playbook reboot"
         yield Note(HINT, listed(hosts), "AppArmor", text)
+
+
+def _unlimited(cluster: Cluster) -> Iterator[Note]:
+    hosts = [host.name for host in cluster.active if host.engine.get("ignores_memory_limits")]
+    if hosts:
+        yield Note(HINT, listed(hosts), "memory limits", NO_MEMORY_CGROUP)
 
 
 def _shared_names(cluster: Cluster) -> Iterator[Note]:

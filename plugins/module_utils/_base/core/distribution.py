@@ -8,6 +8,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+NO_MEMORY_CGROUP = (
+    "Docker ignores each memory limit, because the kernel has no memory cgroup. "
+    "Add `cgroup_enable=memory` to its command line (Raspberry Pi OS: /boot/firmware/cmdline.txt), and reboot"
+)
+
 
 @dataclass(frozen=True)
 class Distribution:
@@ -39,3 +44,10 @@ def ubuntu_modules_package(release: str) -> str:
     if flavor.startswith("generic") or not flavor[:1].isalpha():
         return "linux-image-generic"
     return f"linux-modules-extra-{flavor}"
+
+
+def enterprise_modules_package(release: str) -> str:
+    """Return the package with the extra modules of a kernel of RHEL. A variant such as "+64k" is part of its name."""
+    version, _plus, variant = release.partition("+")
+    kernel = f"kernel-{variant}" if variant else "kernel"
+    return f"{kernel}-modules-extra-{version}"

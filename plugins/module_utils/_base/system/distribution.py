@@ -71,3 +71,12 @@ def has_apparmor(host: Host) -> bool:
 def lacks_apparmor_parser(host: Host) -> bool:
     """Return whether Docker runs containers without its profile, and without a message, since the package apparmor is missing."""
     return has_apparmor(host) and not host.exists("/sbin/apparmor_parser")
+
+
+def lacks_memory_cgroup(host: Host) -> bool:
+    """Return whether Docker discards memory limits. For a task, it does not pass on its warning."""
+    controllers = host.read("/sys/fs/cgroup/cgroup.controllers")
+    if controllers is None:
+        # version 1 has a folder for each controller
+        return host.exists("/sys/fs/cgroup/cpu") and not host.exists("/sys/fs/cgroup/memory")
+    return "memory" not in controllers.split()

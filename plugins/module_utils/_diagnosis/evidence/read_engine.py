@@ -57,6 +57,7 @@ def read_engine(engine: Any) -> Shown:
         "version": str(info.get("ServerVersion") or ""),
         "root": str(info.get("DockerRootDir") or ""),
         "kernel": str(info.get("KernelVersion") or ""),
+        "ignores_memory_limits": info.get("MemoryLimit") is False,
         "userns": "name=userns" in (info.get("SecurityOptions") or ()),
         "firewall": str(firewall.get("Driver") or "iptables"),
     }

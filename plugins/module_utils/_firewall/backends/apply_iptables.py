@@ -13,11 +13,13 @@ allow 200 hosts with one rule, nor rules before Docker's DNAT.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from ..._base.core.commands import Action, Command, Commands, failed
 from ..._base.core.plan import Problem, Step
+from ..._base.system.distribution import lacks_extra_modules
 from ..._base.system.host import Host
 from ..rules.model import Desired, Layer
 from ..rules.plan import Observed, describe_peers, describe_rules, with_removed_peers
@@ -62,7 +64,8 @@ def read_peers(host: Host, family: int) -> tuple[tuple[str, ...] | None, bool]:
     done = host.run(command)
     if done.status == 0:
         return iptables_chain.read_set(done.output, family)
-    if "does not exist" not in done.errors:
+    # On RHEL 10, the kernel has no sets until the role engine has installed its modules.
+    if "does not exist" not in done.errors and not lacks_extra_modules(host, os.uname().release):
         raise failed(command, done)
     return None, True
 

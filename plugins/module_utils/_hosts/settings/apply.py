@@ -15,7 +15,8 @@ from ..._base.core.plan import Plan, Step
 from ..._base.core.work import Reconciliation
 from ..._base.system.host import Host
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
-from .files import NETWORKMANAGER, PRUNE_TIMER, ethtool_arguments
+from .files import FORWARDING_DROP_IN, FORWARDING_FILE, NETWORKMANAGER, PRUNE_TIMER, ethtool_arguments
+from .forwarding import RELABEL
 from .model import OPTIONS, parse_host
 from .plan import Observed, plan_host
 from .read import CARDS, observe_host, with_docker
@@ -64,9 +65,15 @@ class HostWork(Reconciliation[Observed]):
             if isinstance(action, Command):
                 self._host.output(action)
             elif isinstance(action, WriteFile):
-                self._host.write(action)
+                self._write(action)
             else:
                 self._host.remove(action)
+
+    def _write(self, action: WriteFile) -> None:
+        self._host.write(action)
+        # an earlier drop-in can have written the override without its label
+        if action.path in (FORWARDING_FILE, FORWARDING_DROP_IN) and self._host.has(RELABEL[0]):
+            self._host.output(Command(RELABEL))
 
     def _unmanage(self, call: Unmanage) -> None:
         for name in call.interfaces:

@@ -19,6 +19,9 @@ from .sysctl import Setting, dotted, effective
 
 KEYS = ("net/ipv4/ip_forward", "net/ipv4/conf/all/forwarding", "net/ipv4/conf/default/forwarding")
 """The first two are one switch. The last one applies to each bridge that Docker creates."""
+FOLDER = posixpath.dirname(FORWARDING_FILE)
+RELABEL = ("restorecon", "-R", "-i", FOLDER)
+"""With SELinux, a new folder inherits the label of /run, which systemd-sysctl may not read."""
 
 
 def turned_off(settings: Sequence[Setting]) -> dict[str, str]:
@@ -37,7 +40,8 @@ def forwarding_files(settings: Sequence[Setting]) -> dict[str, str | None]:
     if not lines:
         return {FORWARDING_DROP_IN: None, FORWARDING_FILE: None}
     echoes = "".join(f"echo {line}; " for line in lines)
-    script = f"mkdir -p {posixpath.dirname(FORWARDING_FILE)}; {{ {echoes}}} >{FORWARDING_FILE}"
+    relabel = f"if command -v {RELABEL[0]} >/dev/null; then {' '.join(RELABEL)}; fi"
+    script = f"mkdir -p {FOLDER}; {{ {echoes}}} >{FORWARDING_FILE}; {relabel}"
     return {
         FORWARDING_DROP_IN: f"{NOTE}[Service]\nExecStartPost=-/bin/sh -c '{script}'\n",
         FORWARDING_FILE: "".join(f"{line}\n" for line in lines),

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
-from ..._base.core.distribution import ubuntu_modules_package
+from ..._base.core.distribution import NO_MEMORY_CGROUP, ubuntu_modules_package
 from ..._base.core.plan import Plan, Problem, Step
 from .blocked_modules import Block, block_fix, block_of, lost_at_boot
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
@@ -103,6 +103,7 @@ class Observed:
     timer: frozenset[str] | None = frozenset()
     logs_unlimited: bool = False
     needrestart: bool = False
+    lacks_memory_cgroup: bool = False
     blocks: Mapping[str, Block] = field(default_factory=dict)
 
 
@@ -135,6 +136,8 @@ def plan_host(desired: Desired, found: Observed) -> Plan[Observed]:
     warnings = tuple(_warnings(parameters, found))
     if found.logs_unlimited:
         warnings += (UNLIMITED_LOGS,)
+    if found.lacks_memory_cgroup:
+        warnings += (f"{NO_MEMORY_CGROUP}.",)
     warnings += outer_host_warnings(desired, found.parameters, found.ipv6)
     warnings += lost_at_boot(desired, found.blocks, found.loaded)
     return Plan(found, _after(found, steps), steps, problems, warnings)

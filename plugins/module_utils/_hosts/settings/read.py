@@ -16,7 +16,7 @@ from typing import Any
 
 from ..._base.core.commands import Command
 from ..._base.core.errors import SwarmError
-from ..._base.system.distribution import lacks_extra_modules
+from ..._base.system.distribution import lacks_extra_modules, lacks_memory_cgroup
 from ..._base.system.host import Host
 from ..daemon.model import DEFAULT_FILE
 from ..daemon.model import read_settings as daemon_settings
@@ -87,6 +87,7 @@ def observe_host(host: Host, desired: Desired, supported: frozenset[str] = froze
         stale=stale_vxlans(CARDS),
         docker_forwards=_docker_forwards(host),
         timer=_timer(host, files),
+        lacks_memory_cgroup=lacks_memory_cgroup(host),
         needrestart=host.exists(NEEDRESTART_FOLDER),
         logs_unlimited=desired.daemon is not None and logs_unlimited(_daemon_settings(host), desired.daemon, _daemon_arguments(host)),
     )

@@ -13,6 +13,7 @@ from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
+from ..._base.engine.tasks import list_tasks
 from ..._cluster.nodes.read import is_up, list_nodes
 from ..spec.model import is_job
 from ..spec.schedule import has_running_run, timeout_of
@@ -28,7 +29,7 @@ def read_running_jobs(engine: Engine, outage: Outage) -> list[RunningJob]:
     jobs = [service for service in engine.get("/services") or () if is_job(service)]
     if not jobs:
         return []
-    tasks = engine.get("/tasks", {"filters": {"service": [job["ID"] for job in jobs]}}) or ()
+    tasks = list_tasks(engine, "service", [job["ID"] for job in jobs])
     up = {node.id for node in list_nodes(engine) if is_up(node)}
     return running_jobs(outage, jobs, [task for task in tasks if task.get("NodeID") in up])
 
