@@ -2,25 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The upgrades of the Engine that break encrypted networks (moby/moby#51798), or those with an IPv6 subnet (moby/moby#52469)."""
+"""The upgrades and joins that break encrypted networks (moby/moby#51798), or those with an IPv6 subnet (moby/moby#52469)."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._base.core.ipsec_versions import has_other_spi
 from ...module_utils._base.core.plan import Problem
+from ...module_utils._hosts.daemon.versions import upstream
 from ...module_utils._networks.definitions.ipv6 import FIRST_WITHOUT_SUBNETS, LAST_KNOWN
-
-
-def has_other_spi(version: tuple[int, ...]) -> bool:
-    """Return whether this version calculates other IPsec SPIs than all earlier and later ones."""
-    return (29, 0, 0) <= version <= (29, 2, 0) or (25, 0, 13) <= version <= (25, 0, 14)
-
-
-def _kind(version: str) -> bool:
-    return has_other_spi(tuple(map(int, re.findall(r"\d+", version)[:3])))
 
 
 def broken_encryption(nodes: Sequence[Mapping[str, Any]], new: Mapping[str, str]) -> list[Problem]:
@@ -30,16 +22,35 @@ def broken_encryption(nodes: Sequence[Mapping[str, Any]], new: Mapping[str, str]
     """
     current = {node["id"]: str(node["engine_version"]) for node in nodes if node["engine_version"]}
     after = {node_id: new.get(node_id) or version for node_id, version in current.items()}
-    changing = [node for node in nodes if node["id"] in current and _kind(after[node["id"]]) != _kind(current[node["id"]])]
-    mixed_before = len({_kind(version) for version in current.values()}) > 1
-    mixed_after = len({_kind(version) for version in after.values()}) > 1
+    changing = [node for node in nodes if node["id"] in current and has_other_spi(after[node["id"]]) != has_other_spi(current[node["id"]])]
+    mixed_before = len({has_other_spi(version) for version in current.values()}) > 1
+    mixed_after = len({has_other_spi(version) for version in after.values()}) > 1
     if not changing or len(current) < 2 or (mixed_before and not mixed_after):
         return []
     old, target = current[changing[0]["id"]], new[changing[0]["id"]]
     reason = f"encrypted networks pass no traffic between Docker {old} and {target} (moby/moby#51798)"
     accept = "set engine_allow_incompatible: true to accept an outage of these networks until all nodes are upgraded"
-    fix = f"set engine_version to 29.2.1 or newer, or to 25.0.15 or newer for 25.0. Or {accept}" if _kind(target) else accept
+    fix = f"set engine_version to 29.2.1 or newer, or to 25.0.15 or newer for 25.0. Or {accept}" if has_other_spi(target) else accept
     return [Problem(", ".join(str(node["hostname"]) for node in changing), reason, fix)]
+
+
+def split_by_join(members: Collection[str], joining: Mapping[str, str]) -> Problem | None:
+    """Return the problem of new hosts whose IPsec works with no member, or in a new swarm not with each other.
+
+    `members` are versions of the Engine, and `joining` has that of each new host.
+    """
+    others = sorted(members or [version for version in joining.values() if not has_other_spi(version)])
+    kinds = set(map(has_other_spi, others))
+    isolated = {host: version for host, version in joining.items() if has_other_spi(version) not in kinds}
+    if not others or not isolated:
+        return None
+    hosts = ", ".join(f"{host} (Docker {version})" for host, version in isolated.items())
+    reason = f"encrypted networks would pass no traffic to the nodes with Docker {others[-1]} (moby/moby#51798)"
+    if has_other_spi(others[-1]):
+        fix = f"set `engine_version: {upstream(others[-1])}` and an engine_source that has it, or first upgrade all nodes"
+    else:
+        fix = "set `engine_source: docker` and an engine_version of 29.2.1 or newer for these hosts"
+    return Problem(hosts, reason, fix)
 
 
 def _major(version: str) -> int:

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from ...module_utils._base.core.clocks import clock_skews
 from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.ipsec_versions import has_other_spi
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.membership.addresses import overlap
 from ...module_utils._diagnosis.evidence.cluster import engine_version
@@ -18,7 +19,6 @@ from ...module_utils._diagnosis.preflight.peers import DENIED
 from ...module_utils._hosts.settings.model import FEATURES
 from ...module_utils._networks.definitions.address_plan import collect_host_addresses
 from ...module_utils._networks.definitions.model import DEFAULT_MTU, container_mtu, is_encrypted, underlay_mtu
-from .._hosts.engine_versions import has_other_spi
 from .model import Preflight, PreflightProblem, Result, name_hosts
 from .reachability import own_addresses, port_reachable
 
@@ -111,7 +111,7 @@ def engine_versions(preflight: Preflight) -> Iterator[PreflightProblem]:
     for name, version in versions.items():
         if version < (20, 10):
             yield PreflightProblem(f"{name} has Docker {_text(version)}", "Upgrade it to 20.10 or newer")
-    changed = [name for name, version in versions.items() if has_other_spi(version)]
+    changed = [name for name, version in versions.items() if has_other_spi(_text(version))]
     if preflight.encrypted and 0 < len(changed) < len(versions):
         text = f"{', '.join(changed)}: encrypted networks do not work between this version of Docker and the others (moby/moby#51798)"
         yield PreflightProblem(text, "Upgrade these hosts to Docker 29.2.1 or newer")

@@ -13,7 +13,8 @@ argument_specs:
       engine_source:
         description:
           - Where Docker comes from.
-          - V(auto) keeps an installed Docker Engine and its source. Otherwise it is V(docker) on RHEL and its relatives, and else V(distribution).
+          - V(auto) keeps an installed Docker Engine and its source. A new host follows its swarm.
+            Otherwise it is V(docker) on RHEL and its relatives, and else V(distribution).
           - V(distribution) installs C(docker.io) on Debian and Ubuntu, and C(moby-engine) on Fedora. Without O(engine_version), an installed Engine stays.
           - V(docker) uses Docker's own repository.
           - V(present) installs nothing, and fails if Docker is missing.
@@ -122,7 +123,7 @@ argument_specs:
         type: bool
         default: false
       engine_allow_incompatible:
-        description: Allow an upgrade between versions of Docker that cannot exchange traffic on encrypted networks.
+        description: Allow an upgrade or a join that mixes versions of Docker that cannot exchange traffic on encrypted networks.
         type: bool
         default: false
       engine_rebalance:

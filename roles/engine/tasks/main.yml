@@ -19,6 +19,10 @@
     wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config
 
+- name: Choose an Engine that works with the swarm
+  ansible.builtin.include_tasks: follow.yml
+  when: engine_config._ask | default([]) | length > 0
+
 - name: Install Docker and the Python libraries
   ansible.builtin.include_tasks: install.yml
   when: __engine_install | length > 0 and not ansible_check_mode

@@ -8,7 +8,8 @@
     use: "{{ __engine_work.manager }}"
     name: "{{ __engine_work[__engine_list] }}"
     state: present
-    allow_downgrade: "{{ engine_version | string | length > 0 or engine_packages | length > 0 or __engine_list == 'upgrade' }}"
+    # without it, the module dnf skips the modules of the running kernel if those of a newer one are installed
+    allow_downgrade: "{{ __engine_work.allow_downgrade }}"
     lock_timeout: "{{ engine_wait_timeout }}"
     update_cache: "{{ true if __engine_work.manager == 'apt' else omit }}"
     install_recommends: "{{ false if __engine_work.manager == 'apt' else omit }}"

@@ -29,6 +29,7 @@ from .apply_start import RolledBack, find_reason, has_credentials, previous_file
 from .certificates import certificate_files
 from .data_folder import losses
 from .default_bridge import can_move, plan_default_bridge
+from .first_engine import follow_swarm
 from .image_store import read_choice
 from .model import DEFAULT_FILE, effects, known_keys, merge, read_settings, render, same_settings
 from .packages import LIBRARIES, alternatives
@@ -47,8 +48,8 @@ from .read_data_folder import (
 from .read_saved_availability import read_saved_availability
 from .read_service import read_service
 from .read_start_order import read_start_order, read_unit_files
-from .read_system import read_repositories, read_system
-from .role import parse_role
+from .read_system import read_candidate, read_repositories, read_system
+from .role import SwarmEngines, parse_role
 
 MARKER = "/run/meshwork-swarm/daemon.json"
 """In /run, since the Engine reads the whole file after a boot."""
@@ -69,6 +70,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._marker = Marker()
         self._version: tuple[int, ...] = ()
         self._role = None if params.get("_role") is None else parse_role(params["_role"], params.get("_installed"))
+        self._swarm = SwarmEngines(**(params.get("_role") or {}).get("_swarm", {}))
         self._needs = params.get("_needs")
         self._bridges = params.get(OPTION)
         self.requested = RequestedDaemon(
@@ -85,7 +87,9 @@ class DaemonWork(Reconciliation[Daemon]):
             files.update(read_unit_files(self._host))
             order = read_start_order(self._host, self._role.wait_for, self._needs, found.next_folder.path)
             found = replace(found, order=order)
-        system = read_repositories(self._host, self._role, read_system(self._host, self._role), found.member, self._checking)
+        system = read_candidate(self._host, self._role, read_system(self._host, self._role), self._checking)
+        self._role = follow_swarm(self._role, system, self._swarm)
+        system = read_repositories(self._host, self._role, system, found.member, self._checking)
         return replace(found, files=files, system=system)
 
     def _read_daemon(self) -> Daemon:

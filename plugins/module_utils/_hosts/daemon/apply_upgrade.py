@@ -63,8 +63,8 @@ class UpgradeWork(Reconciliation[Software]):
             found = self._with_restarts(found)
         move = pending_move(host, main_pid(host, "docker.service"))
         # an upgrade of the kernel can still bring the modules
-        bare_kernel = "" if "kernel-modules-extra" in found.offer.packages else next_kernel_without_modules(host)
-        brings_modules = any(name.startswith("linux-modules-extra") for name in found.offer.packages)
+        brings_modules = any("-modules-extra" in name for name in found.offer.packages)
+        bare_kernel = "" if brings_modules else next_kernel_without_modules(host)
         record = read_words("reboot", host.read(RECORD) or "", RECORD) if recent else []
         self._found = replace(
             found,

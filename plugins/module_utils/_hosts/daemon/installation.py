@@ -77,6 +77,8 @@ class System:
     offer: Offer = field(default_factory=Offer)
     denies_sockets: bool = False
     """Whether containers of the distribution's Engine cannot use Unix sockets with this kernel."""
+    candidate: str = ""
+    """The version of the distribution's Engine, if a host without Docker could get it."""
 
 
 @dataclass(frozen=True)
@@ -217,7 +219,7 @@ def _refuse_kernel(companions: Sequence[Wanted], system: System) -> tuple[Proble
     The repositories of a new minor release lack the kernel of an older image.
     """
     reason = "Docker needs these modules for the running kernel, but the repositories have them only for other kernels"
-    fix = "run `dnf upgrade kernel` on this host, reboot it, and run again"
+    fix = "run `dnf upgrade 'kernel*'` on this host, reboot it, and run again"
     return tuple(Problem(problem.item, reason, fix) for problem in unavailable(companions, system.available, {}))
 
 

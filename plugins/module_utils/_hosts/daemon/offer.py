@@ -20,7 +20,7 @@ _APT_PACKAGE = re.compile(r"^(?:Inst|Conf) ([^\s:]+)\S* (?:\[\S+\] )?\((\S+)", r
 _APT_KEPT = re.compile(r"kept back:\n((?: .*\n)+)")
 _APT_REMOVED = re.compile(r"^(?:Remv|Purg) ([^\s:]+)", re.MULTILINE)
 _DNF_REMOVING = re.compile(r"^Removing.*:\n((?: .*\n)+)", re.MULTILINE)
-_DNF_REPLACED = re.compile(r"^ +replacing +(\S+?)(?:\.(?:x86_64|i686|aarch64|ppc64le|s390x|noarch))?\s", re.MULTILINE)
+_DNF_REPLACED = re.compile(r"^ +replacing +(\S+?)(?:\.(?:x86_64(?:_v\d)?|i686|aarch64|ppc64le|s390x|noarch))?\s", re.MULTILINE)
 _DNF_SECTION = re.compile(r"^(?:Install|Upgrad|Downgrad)ing.*:\n((?: .*\n)+)", re.MULTILINE)
 _DNF_PACKAGE = re.compile(r"^ (\S+)\s+\S+\s+(\S*\d\S*)", re.MULTILINE)
 

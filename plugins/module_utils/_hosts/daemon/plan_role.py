@@ -16,6 +16,7 @@ from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
 from .certificates import plan_certificates
 from .data_folder import stranded_problem
+from .first_engine import first_engine_warnings, next_engine
 from .installation import Installation, System, plan_installation, refuse_python, source_warnings
 from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
@@ -46,6 +47,7 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
         problems.append(stranded_problem(requested.path, found.next_folder.path, found.stranded))
     warnings += containerd_warnings(found.system.offer, found.system.packages)
     warnings += source_warnings(role, found.system)
+    warnings += first_engine_warnings(role, installation, found.system)
     if installs and not checking:
         # the Engine that the role is about to install decides which settings are valid
         if found.objection:
@@ -142,10 +144,12 @@ def role_results(role: Role, state: Daemon) -> dict[str, Any]:
     system = state.system
     installation = plan_installation(role, system, state.member)
     prerequisites = [name for name in installation.packages if name in system.bindings or name == "ca-certificates"]
+    has_versions = any(package.version for package in installation.wanted)
     install = {
         "manager": system.manager,
         "packages": list(installation.packages),
         "upgrade": list(installation.upgrade),
+        "allow_downgrade": bool(has_versions or role.packages or installation.upgrade),
         "replace": bool(installation.replaces),
         "repository": "" if system.has_source else installation.repository,
         "codename": system.distribution.codename,
@@ -159,4 +163,11 @@ def role_results(role: Role, state: Daemon) -> dict[str, Any]:
     if installation.upgrade:
         engine_version = system.offer.engine_version or plain_version(role.version)
     restart_reason = _reason(installation, state) if state.member and role.restart != "never" else ""
-    return {"_install": install, "_engine_version": engine_version, "_restart_reason": restart_reason}
+    # a running Engine can be older than its package
+    is_replaced = bool(restart_reason) if state.member else installation.engine or role.installed
+    return {
+        "_install": install,
+        "_engine_version": engine_version,
+        "_next_engine": next_engine(installation, system) if is_replaced or not state.running else "",
+        "_restart_reason": restart_reason,
+    }

@@ -10,11 +10,13 @@ import os
 import re
 import sys
 import tempfile
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from glob import glob
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
+from ..._base.core.distribution import enterprise_modules_package
 from ..._base.core.errors import CommandFailed
 from ..._base.core.venv import use_venv
 from ..._base.system.distribution import (
@@ -27,13 +29,26 @@ from ..._base.system.distribution import (
 )
 from ..._base.system.host import Host
 from ..._base.system.packages import installed, libraries
-from .installation import OF_DOCKER, ONLY_AT_DOCKER, REPLACED, Python, System, plan_installation, relevant_packages, repository_url
+from .installation import (
+    OF_DISTRIBUTION,
+    OF_DOCKER,
+    ONLY_AT_DOCKER,
+    REPLACED,
+    Python,
+    System,
+    plan_installation,
+    relevant_packages,
+    repository_url,
+    source_of,
+)
 from .offer import Offer, install, removal
 from .packages import LIBRARIES
 from .role import Role
 
 if TYPE_CHECKING:
     from .read_offer import Lists
+
+Answer = TypeVar("Answer")
 
 SNAPS = ("/snap/docker/current", "/var/lib/snapd/snap/docker/current")
 """On Ubuntu and on other distributions. The dockerd of a snap is not in the PATH."""
@@ -75,7 +90,7 @@ def kernel_companions(host: Host, manager: str, running: str) -> list[str]:
     if manager == "apt":
         return ["apparmor"] if lacks_apparmor_parser(host) else []
     releases = (running if lacks_extra_modules(host, running) else "", next_kernel_without_modules(host))
-    return [f"kernel-modules-extra-{release}" for release in dict.fromkeys(releases) if release]
+    return [enterprise_modules_package(release) for release in dict.fromkeys(releases) if release]
 
 
 def denies_sockets(host: Host, system: System, release: str) -> bool:
@@ -97,15 +112,30 @@ def read_repositories(host: Host, role: Role, system: System, member: bool, chec
     needs_answers = conflicts or role.packages or any(package.version for package in wanted)
     if not wanted or not system.manager or system.snaps or not needs_answers:
         return system
+    return _ask(host, role, system, checking, lambda lists: _with_answers(host, lists, role, system, member))
+
+
+def read_candidate(host: Host, role: Role, system: System, checking: bool) -> System:
+    """Return the system with the version of the Engine that a new host would get from its distribution."""
+    package = OF_DISTRIBUTION.get(system.distribution.id)
+    is_chosen = source_of(role, system) == "distribution" and not role.packages
+    if system.engine or not (is_chosen and package and system.manager):
+        return system
+    command = install(system.manager, [package])
+    offer = _ask(host, role, system, checking, lambda lists: lists.ask([command]))
+    return replace(system, candidate=offer.engine_version)
+
+
+def _ask(host: Host, role: Role, system: System, checking: bool, question: Callable[[Lists], Answer]) -> Answer:
     from .read_offer import open_lists
 
     # if a repository does not answer, the lists that the host has can be enough
     with suppress(CommandFailed), open_lists(host, system.manager, checking) as lists:
         if not role.installed:
             lists.update()
-        return _with_answers(host, lists, role, system, member)
+        return question(lists)
     with open_lists(host, system.manager) as lists:
-        return _with_answers(host, lists, role, system, member)
+        return question(lists)
 
 
 def _with_answers(host: Host, lists: Lists, role: Role, system: System, member: bool) -> System:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import Any
 
@@ -35,6 +35,15 @@ class Role:
     registry_cas: Mapping[str, Any] = field(default_factory=dict)
     installed: bool = False
     up_to_date: bool = False
+
+
+@dataclass(frozen=True)
+class SwarmEngines:
+    """What a new host must fit, from the key `_swarm`: the `versions` of the nodes, and whether their manager has docker-ce."""
+
+    versions: Sequence[str] = ()
+    from_docker: bool = False
+    encrypted: bool = False
 
 
 VARIABLES = tuple(role_field.name for role_field in fields(Role))[:-2]

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.commands import Command, Commands, WriteFile
-from ..._base.core.distribution import ubuntu_modules_package
+from ..._base.core.distribution import enterprise_modules_package, ubuntu_modules_package
 from ..._base.core.formats import write_words
 from ..._base.core.plan import Plan, Problem, Step
 from .offer import Offer, containerd_change, containerd_warnings
@@ -121,7 +121,7 @@ def _kernel_problems(found: Software) -> list[Problem]:
     if found.bare_kernel:
         release = found.bare_kernel
         reason = "Docker would not start, since its module xt_addrtype is missing"
-        command = f"dnf install kernel-modules-extra-{release}"
+        command = f"dnf install {enterprise_modules_package(release)}"
     elif found.without_vxlan:
         release = found.without_vxlan
         reason = "no task on an overlay network would start, since its module vxlan is missing"

@@ -22,7 +22,7 @@ CONTAINERD = ("containerd.io", "containerd", "moby-containerd")
 SHOWN = 6
 _OWN_VERSIONS = re.compile(r"containerd|runc|compose|buildx|plugin|podman")
 _DNF_PIN = re.compile(r"([\w.+-]+?)-((?:\d+:)?\d+[.*].*)")
-_AROUND_VERSION = re.compile(r"^\d+:|\.(x86_64|aarch64|ppc64le|s390x|noarch)$")
+_AROUND_VERSION = re.compile(r"^\d+:|\.(x86_64(_v\d)?|aarch64|ppc64le|s390x|noarch)$")
 
 
 @dataclass(frozen=True)

@@ -25,6 +25,8 @@ from ..._cluster.nodes.read import list_nodes, show_node
 Shown = dict[str, Any]
 LOCAL_NETWORKS = "local_networks"
 ENDPOINTS = "_endpoints"
+DOCKER_CE = "/var/lib/dpkg/info/docker-ce.md5sums"
+"""dpkg deletes this file with the package, also without a purge."""
 PARTS = ("swarm", "nodes", "networks", "services", "tasks", "attachments", "secrets", "configs", "stacks", "join_tokens", "unlock_key")
 """What `read_cluster` can read from a live manager."""
 
@@ -70,6 +72,7 @@ def _host(engine: Engine, membership: Membership, reference_clock: float | None)
         "routing_mesh": routing_mesh(engine, membership),
         "_held": read_held(engine, membership),
         "_is_restoring": engine.on_this_host and os.path.exists(RESTORE_NOTE),
+        "_has_docker_ce": engine.on_this_host and os.path.exists(DOCKER_CE),
     }
 
 

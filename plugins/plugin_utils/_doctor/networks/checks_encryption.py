@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from ....module_utils._base.core.ipsec_versions import has_other_spi
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
-from ..._hosts.engine_versions import has_other_spi
 from ..findings.cases import PATH, SIZE, TUNNEL, Case
 from ..findings.model import Finding, Repair, observed
 from ..findings.repairs import REMOVE, RESTART, RESTART_FIX, repair, text
@@ -112,7 +112,7 @@ def _not_accepted(host: HostState, other: HostState, names: frozenset[str], has_
         fix=text(change, RESTART_FIX),
         repair=change,
     )
-    if has_states and has_other_spi(host.version) != has_other_spi(other.version):
+    if has_states and has_other_spi(host.engine["version"]) != has_other_spi(other.engine["version"]):
         cause = f"Docker {host.engine['version']} and {other.engine['version']} derive different IPsec states from the same key"
         finding = replace(finding, id="F50", cause=cause, fix="Upgrade Docker to 29.2.1 or newer", repair=None)
     return Case(finding, TUNNEL, frozenset((host.name, other.name)), names, frozenset((PATH, SIZE)))

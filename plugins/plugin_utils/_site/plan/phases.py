@@ -16,7 +16,7 @@ from ..deploy.shared_run import SHARED, current_shares
 from ..model.run import Run
 from ..options import earlier_roles
 from ..options.data import volume_backups, volume_users, volumes, waiting_data
-from ..options.hosts import cluster, floating, hosts
+from ..options.hosts import cluster, floating, hosts, joining_engines
 from ..options.networks import access, ingress, limits, moved_ports, network_test, networks, ports
 from ..options.services import containers, jobs, role_timers, services, waits
 from ..options.services.failed_checks import with_unchecked
@@ -56,7 +56,7 @@ TASKS = {
     "read": Task(compare.read_options, reads=True),
     "preflight_host": Task(hosts.preflight_host, lambda run: run.hosts.address_problems, reads=True),
     "preflight": Task(hosts.preflight),
-    "engine": Task(hosts.engine),
+    "engine": Task(hosts.engine, after=joining_engines.after_engine),
     "host": Task(hosts.kernel, hosts.kernel_problems),
     "gwbridge": Task(hosts.gwbridge, after=hosts.after_gwbridge),
     "drained_gwbridge": Task(hosts.drained_gwbridge),

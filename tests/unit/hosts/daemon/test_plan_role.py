@@ -182,7 +182,7 @@ def test_the_path_of_another_virtual_environment_is_recorded_once() -> None:
                 "rocky", companions=("kernel-modules-extra-6.12.0-1.el10.x86_64",), available={"kernel-modules-extra": ("6.12.0-2.el10",)}
             ),
             {},
-            "Run `dnf upgrade kernel` on this host, reboot it",
+            "Run `dnf upgrade 'kernel*'` on this host, reboot it",
         ),
         (bare("mint"), {"source": "docker"}, "Docker has no repository for Linux Mint"),
         (bare("arch"), {"packages": "docker"}, "neither apt nor dnf, so the role cannot install docker"),

@@ -22,6 +22,7 @@ from ..data.waiting_data import judge_joins, waiting_services
 from ..networks.networks import ingress
 from .bridges import bridge_option, bridge_warnings
 from .hosts import gwbridge
+from .joining_engines import engine_messages
 from .member_addresses import foreign_addresses, member_messages
 
 NO_NETWORKS, NO_MESH = "networks that it cannot create", "its missing routing mesh"
@@ -91,10 +92,11 @@ def states(run: Run) -> Json:
     found = compare_states(hosts, live, own.cluster_ignored_states, bool(acting.cluster_unlock_key), demoted_nodes(run))
     losses, doubts = judge_joins(run, joining_hosts(run))
     foreign, ignored = member_messages(run)
+    splits, mixes = engine_messages(run)
     # the hosts can have been read again since their comparison
     of_addresses = dict.fromkeys([*run.hosts.address_problems, *run.hosts.join_problems, *foreign])
-    problems = [*unseen, *of_addresses, *found["problems"], *losses]
-    return {"unlock": found["unlock"], "warnings": [*ignored, *found["warnings"], *doubts], "problems": problems}
+    problems = [*unseen, *of_addresses, *found["problems"], *losses, *splits]
+    return {"unlock": found["unlock"], "warnings": [*ignored, *found["warnings"], *doubts, *mixes], "problems": problems}
 
 
 def prepare(run: Run) -> Json:

@@ -24,6 +24,8 @@ from ..networks.networks import preflight_networks
 from ..networks.ports import HOST_PLAN_RESULT, planned_ports
 from .bridges import bridge_option
 from .gwbridge_mtu import fitted_mtu
+from .hidden_clients import client_warnings
+from .joining_engines import swarm_engines
 from .start_order import start_needs
 
 FIXED_ENGINES = (((25, 0, 19), (26, 0, 0)), ((29, 8, 2), (999, 0, 0)))
@@ -36,6 +38,7 @@ def engine(run: Run) -> Json:
     options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
     if run.info.get("membership", {}).get("state") != "active":
         options[OPTION] = bridge_option(run)
+        role["_swarm"] = swarm_engines(run)
     return options
 
 
@@ -176,6 +179,8 @@ def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: boo
     if open_ports:
         notes.append(f"Any client can reach {', '.join(open_ports)}. To limit the clients, set swarm_published.")
     notes += dict.fromkeys(f"In DOCKER-USER, {drop}." for drop in drops)
+    if not run.in_site:
+        notes += client_warnings(run, [run.host])
     return notes
 
 
