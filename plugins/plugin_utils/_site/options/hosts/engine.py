@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from .....module_utils._base.core.table import Json
+from .....module_utils._cluster.nodes.stale import without_stale
 from ...._hosts.engine_versions import broken_encryption, broken_ipv6
 from ...._hosts.rolling_restart import DRAINED, plan_restarts, read_hosts, why_not_now
 from ...model.node_names import node_names
@@ -46,7 +47,7 @@ def incompatible_versions(run: Run, versions: Mapping[str, str]) -> tuple[list[s
         return [], []
     manager = run.info_of(run.live_manager)
     names = node_names(run, manager["nodes"])
-    nodes = [{**node, "hostname": names[node["id"]]} for node in manager["nodes"]]
+    nodes = [{**node, "hostname": names[node["id"]]} for node in without_stale(manager["nodes"])]
     ipv6 = manager.get("overlays", {}).get("_ipv6")
     problems, warnings = broken_ipv6(ipv6, nodes, new) if ipv6 else ([], [])
     if run.own.value("engine_allow_incompatible"):
