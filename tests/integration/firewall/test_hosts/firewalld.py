@@ -15,6 +15,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_nftables_boot import RULES_FILE
 
 from . import firewall_cmd
 from .base import OTHER, FirewallHost
@@ -106,7 +107,7 @@ DEADLINE = 60
 
 
 class FirewalldNftables(FirewalldHost, Namespaces):
-    """firewalld on nftables, with its own message bus. Its direct rules are rules of iptables-nft."""
+    """firewalld on nftables, with its own message bus. The limits are in the table of the module."""
 
     def __init__(self, root: Path) -> None:
         super().__init__(root / "host")
@@ -188,8 +189,22 @@ class FirewalldNftables(FirewalldHost, Namespaces):
         self.run(state="absent")
         self.settle()
 
+    def damage(self, name: str) -> None:
+        if name == "the published ports removed":
+            self.shell("nft flush chain inet meshwork_swarm published")
+        elif name == "the permanent published ports removed":
+            self.machine.place(RULES_FILE).unlink()
+        else:
+            super().damage(name)
+
+    def ruleset(self) -> str:
+        return super().ruleset() + (self.machine.read(RULES_FILE) or "")
+
     def reboot(self) -> None:
         self._stop()
+        self.shell("nft 'add table inet meshwork_swarm; delete table inet meshwork_swarm'")
+        for unit in self.machine.enabled():
+            self.machine.start(unit, "ExecStart")
         self._firewalld()
 
     def close(self) -> None:
