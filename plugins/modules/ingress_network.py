@@ -31,9 +31,8 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The name of the network.
+      - The name of the network. If it is not set, the current ingress network keeps its name, and a new one is called V(ingress).
     type: str
-    default: ingress
   subnets:
     description:
       - The subnets of the network. If set, it has exactly these subnets.

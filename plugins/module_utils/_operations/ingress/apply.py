@@ -50,7 +50,7 @@ class IngressWork(ManagerWork[Ingress]):
 
     def __init__(self, module: Any) -> None:
         params = module.params
-        network = Item(params["name"], parse(TABLE, params, WHERE), where=WHERE)
+        network = Item(params["name"] or "ingress", parse(TABLE, params, WHERE), where=WHERE)
         check_network(network)
         if params["attachable"]:
             raise InvalidOption(f"{WHERE}.attachable", "false", True, "Create another network for standalone containers")
@@ -59,6 +59,7 @@ class IngressWork(ManagerWork[Ingress]):
         self._host_addresses = HostAddresses() if params["resume_only"] else addresses
         self._repair_nodes: list[str] = params["repair_nodes"]
         self._bypass = bypass.parse_request(params["_bypass"], params["_stage"], bool(module.check_mode))
+        self._keeps_name = not params["name"]
         self._refreshed: set[str] = set()
         self._found = Ingress(None)
         self._updated: dict[str, str] = {}
@@ -71,6 +72,8 @@ class IngressWork(ManagerWork[Ingress]):
             return Ingress(None, Networks(default_pools=self._host_addresses.new_pools))
         broken_nodes = tuple(node for node in self._repair_nodes if node not in self._refreshed)
         found = replace(read_ingress(self.engine), broken_nodes=broken_nodes)
+        if self._keeps_name and found.network:
+            self.requested = replace(self.requested, network=replace(self.requested.network, name=found.network.name))
         plan = plan_ingress(self.requested, found)
         if plan.steps or plan.problems or self._updated or broken_nodes or found.bypass.networks:
             found = read_ingress_users(self.engine, found)
@@ -177,7 +180,7 @@ def options() -> dict[str, Any]:
         **client.argument_spec(),
         **client.wait_option(),
         **client.host_address_options(),
-        "name": {"type": "str", "default": "ingress"},
+        "name": {"type": "str"},
         **argument_spec(TABLE),
         "attachable": {"type": "bool"},
         "resume_only": {"type": "bool", "default": False},

@@ -21,7 +21,7 @@ from ..._base.core.table import Json, differences
 from ..._base.core.wording import value_text
 from ..._cluster.membership.addresses import overlap
 from ..._cluster.membership.model import instant
-from ..._cluster.nodes.model import node_name, ready
+from ..._cluster.nodes.model import is_stale, node_name, ready
 from ..._cluster.nodes.plan import held_by_paused
 from ..._networks.definitions.address_plan import HostAddresses, check_host_addresses, overlap_problem, with_chosen_mtu
 from ..._networks.definitions.free_subnets import with_ingress_subnet
@@ -296,7 +296,7 @@ def _node_problems(where: str, current: Ingress) -> list[Problem]:
 
     They are not checked while ports are suspended, because then the fastest way is to continue.
     """
-    versions = {node_name(node): _engine_version(node) for node in current.nodes}
+    versions = {node_name(node): _engine_version(node) for node in current.nodes if not is_stale(node)}
     problems = []
     if len(set(versions.values())) > 1:
         shown = ", ".join(f"{name} {version}" for name, version in sorted(versions.items()))

@@ -140,7 +140,7 @@ def ingress(run: Run) -> Json | None:
         hosts["_site"]["ingress_subnet"] = free
     if not (requested or run.live_manager):
         return None
-    return {"name": "ingress", **requested, "resume_only": not requested, **own.options("ingress", "replace", "wait_timeout"), **hosts}
+    return {**requested, "resume_only": not requested, **own.options("ingress", "replace", "wait_timeout"), **hosts}
 
 
 def preflight_networks(run: Run) -> Json:
