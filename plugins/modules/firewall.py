@@ -55,6 +55,7 @@ options:
   state:
     description:
       - V(present) applies the rules that the other options define.
+      - On a node, V(absent) fails without a change if the remaining firewall would block other nodes, and prints the rules to add.
       - V(absent) removes the rules of this module, and no others. firewalld keeps an empty policy and two empty sets until its next reload
         or restart.
       - V(confirmed) confirms the rules of a run with O(confirm_within). It fails if the host has already restored its previous rules. You
@@ -193,7 +194,7 @@ options:
     default: false
     version_added: 1.7.0
   _without_swarm:
-    description: Private. Add these limits also on a host that is in no swarm.
+    description: Private. Do not ask whether the host is in a swarm, neither to add these limits nor to remove the rules.
     type: bool
     default: false
     version_added: 1.7.0

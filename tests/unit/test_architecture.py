@@ -23,7 +23,7 @@ HOUSE = {
     "_base": ("core", "system", "kernel", "engine", "timers"),
     "_hosts": ("daemon", "settings", "haproxy", "floating_addresses"),
     "_cluster": ("membership", "nodes", "archives"),
-    "_firewall": ("encryption", "rules", "backends", "guard_service"),
+    "_firewall": ("encryption", "rules", "backends", "guard_service", "removal"),
     "_networks": ("definitions", "connectivity", "attachments", "gwbridge"),
     "_services": (
         *("commands", "secrets", "http_checks", "spec", "registries", "local_data", "jobs"),

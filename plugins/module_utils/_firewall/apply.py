@@ -134,6 +134,10 @@ class FirewallWork(Reconciliation[Observed]):
         has_unset = None in (self._options["encrypted"], self._options["data_path_port"])
         if self._desired.present and (is_edge or has_unset):
             found = replace(found, in_use=read_options_in_use())
+        if not self._desired.present and not self._options.get("_without_swarm"):
+            from .removal.read import read_remaining
+
+            found = replace(found, remaining=read_remaining(self._host, found))
         if is_edge and found.in_use and last_options(found).get("data_path_port"):
             return replace(found, problems=(EDGE_ON_NODE,))
         return found
@@ -160,7 +164,12 @@ class FirewallWork(Reconciliation[Observed]):
         published = docker.published | docker.published_in_ipv6
         opened = [] if complete.problems else [removal_warning(limit, published) for limit in self._removed_limits]
         kept = [KEPT_LIMIT.format(limit.subject) for limit in self._kept_limits]
-        return replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *self._warnings(found)))
+        complete = replace(complete, warnings=(*self._file_warnings, *in_vain, *opened, *kept, *self._warnings(found)))
+        if self._desired.present or self._options.get("_without_swarm"):
+            return complete
+        from .removal.plan import with_consequences
+
+        return with_consequences(complete, found.remaining, published)
 
     def _complete_options(self, found: Observed) -> None:
         """Add what must stay to the requested rules, and note the limits that do not."""

@@ -4,6 +4,9 @@
 ---
 - name: Configure the firewall
   tags: [firewall]
+  vars:
+    __firewall_state: "{{ 'present' if 'firewall_state' in swarm_ignored_variables | default([]) else firewall_state }}"
+    __firewall_is_absent: "{{ swarm_firewall_state | default(__firewall_state) == 'absent' }}"
   block:
     - name: Check the play and the variables
       ansible.builtin.import_role:
@@ -14,9 +17,7 @@
       ansible.builtin.stat:
         path: /var/run/docker.sock
       register: firewall_socket
-      when: live_manager_info is not defined and swarm_firewall_state | default(__firewall_state) != 'absent'
-      vars:
-        __firewall_state: "{{ 'present' if 'firewall_state' in swarm_ignored_variables | default([]) else firewall_state }}"
+      when: live_manager_info is not defined and not __firewall_is_absent
 
     - name: Read the nodes of the swarm
       ansible.builtin.include_role:
@@ -24,6 +25,10 @@
         apply:
           tags: [firewall]
       when: firewall_socket is not skipped and firewall_socket.stat.exists
+
+    - name: Check the removal on all hosts before the first one changes
+      ansible.builtin.include_tasks: check_removal.yml
+      when: __firewall_is_absent and not ansible_check_mode
 
     - name: Apply the rules
       ansible.builtin.import_tasks: apply.yml

@@ -62,6 +62,8 @@
 - name: Remove the firewall rules
   meshwork.swarm.firewall:
     state: absent
+    # in check mode, the host has not left
+    _without_swarm: true
   when: reset_firewall | bool
 
 - name: Remove the cached bytecode of the modules

@@ -16,9 +16,9 @@ from ..._base.core.errors import CommandFailed
 from ..._base.kernel import routing
 from ..._base.system.host import Host
 from ..._cluster.membership.ports import IPSEC_MARK
+from ..._firewall.backends.read_nftables_listing import HANDLES, list_ruleset
 from .cluster import GWBRIDGE, addresses_of
 from .read_host import text_of
-from .read_nftables import HANDLES, list_ruleset
 
 Shown = dict[str, Any]
 Facts = Iterator[tuple[str, str]]

@@ -6,22 +6,18 @@
 
 from __future__ import annotations
 
-import ctypes
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
 from ..._firewall.backends.nftables_parse import Chain, read_ruleset
+from ..._firewall.backends.nftables_path import FOLLOWED, parse
+from ..._firewall.backends.read_nftables_listing import HANDLES, JSON, list_ruleset
 from ..._firewall.encryption.packet_path import Ruleset
 from ..._firewall.rules.guard import ENCRYPTION_TABLE
-from .nftables import FOLLOWED, parse
 
 SUBJECT = "rules of nftables"
-LIBRARY = "libnftables.so.1"
-HANDLES, JSON = 1 << 3, 1 << 4
-"""NFT_CTX_OUTPUT_HANDLE and NFT_CTX_OUTPUT_JSON in libnftables(3)."""
 LINK_LAYER = ("netdev", "bridge")
 
 
@@ -51,25 +47,3 @@ def read_nftables(host: Host, chains: Sequence[Mapping[str, Any]], unread: dict[
         if others:
             unread[SUBJECT] = f"the kernel has the chain {', '.join(others)}. {error}"
         return {}
-
-
-def list_ruleset(host: Host, form: int) -> str:
-    """Return the ruleset, from the program or else from its library, which firewalld installs. Raises CommandFailed."""
-    if host.has("nft"):
-        return host.output(Command(("nft", "-j" if form == JSON else "-a", "list", "ruleset")))
-    try:
-        library = ctypes.CDLL(LIBRARY)
-    except OSError:
-        raise CommandFailed("Install the package nftables, which has the program nft") from None
-    library.nft_ctx_new.restype = ctypes.c_void_p
-    library.nft_ctx_get_output_buffer.restype = ctypes.c_char_p
-    context = ctypes.c_void_p(library.nft_ctx_new(0))
-    try:
-        library.nft_ctx_output_set_flags(context, form)
-        library.nft_ctx_buffer_output(context)
-        library.nft_ctx_buffer_error(context)
-        if library.nft_run_cmd_from_buffer(context, b"list ruleset"):
-            raise CommandFailed(f"{LIBRARY} cannot list the rules. Install the package nftables, which has the program nft")
-        return bytes(library.nft_ctx_get_output_buffer(context)).decode("utf-8", "replace")
-    finally:
-        library.nft_ctx_free(context)

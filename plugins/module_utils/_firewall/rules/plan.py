@@ -36,6 +36,8 @@ class Observed:
     guard: Guard = field(default_factory=Guard, compare=False)
     corrections: tuple[Correction, ...] = field(default=(), compare=False)
     in_use: Mapping[str, Any] = field(default_factory=dict, compare=False)
+    remaining: Any = field(default=None, compare=False)
+    """For `state: absent`, the `Remaining` firewall of a node."""
 
 
 @dataclass(frozen=True)

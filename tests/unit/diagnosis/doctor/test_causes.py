@@ -14,12 +14,12 @@ from typing import Any, cast
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read_nftables
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_engine import _nameservers
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import Swarm, read_firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import run_requests
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_requests import NameserverQuery, request_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import read_nftables_listing
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.findings.model import Finding
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import summary
@@ -104,7 +104,7 @@ def test_only_the_policy_of_docker_needs_a_restart(hosts: Hosts, rule: str, iden
 
 
 def test_rules_that_cannot_be_read_are_named(hosts: Hosts, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(read_nftables, "LIBRARY", "libmissing.so.1")
+    monkeypatch.setattr(read_nftables_listing, "LIBRARY", "libmissing.so.1")
     chains = [{"family": "inet", "table": "hardening", "name": "forward", "drops": True}]
     assert firewall(chains=[{"family": "ip", "table": "filter", "name": "FORWARD", "drops": True}])["unread"] == {}
     hosts["node2"]["firewall"] = firewall(chains=chains)

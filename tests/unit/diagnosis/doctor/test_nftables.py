@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.nftables import parse
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.nftables_path import parse
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.encryption.packet_path import FORWARDED, INCOMING, OUTGOING, Packet
 
 FOLDER = Path(__file__).parent / "nftables"

@@ -176,7 +176,7 @@ def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: boo
         notes.append("firewalld starts, and Docker restarts. The role changes one host at a time.")
     dropped = {port for drop in drops for port in drop.ports}
     open_ports = [port for port in _open_after_run(run, result.get("open_ports") or ()) if port not in dropped]
-    if open_ports:
+    if open_ports and run.own.value("firewall_state") != "absent":
         notes.append(f"Any client can reach {', '.join(open_ports)}. To limit the clients, set swarm_published.")
     notes += dict.fromkeys(f"In DOCKER-USER, {drop}." for drop in drops)
     if not run.in_site:
@@ -209,7 +209,7 @@ def _user_drops(run: Run, rules: str, docker_rules: Sequence[str]) -> list[Drop]
 def docker_rules(run: Run) -> Json | None:
     """Return the options that, in check mode, only read which rules of Docker exist."""
     result = run.result("firewall_result")
-    return {"state": "absent", "backend": result["backend"]} if result["left"].get("at_risk") else None
+    return {"state": "absent", "backend": result["backend"], "_without_swarm": True} if result["left"].get("at_risk") else None
 
 
 def after_docker_rules(run: Run, result: Json) -> Json:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The tables of nftables that iptables does not show, as a ruleset of iptables.py.
+"""The tables of nftables that iptables does not show, as a ruleset of packet_path.py.
 
 Each match becomes the option of iptables with the same meaning. The text of a rule begins with its place, so that `nft delete rule` can
 remove it: "inet filter input handle 7 udp dport 4789 drop".
@@ -14,9 +14,9 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..._firewall.backends import nftables_parse as nft
-from ..._firewall.encryption.packet_path import BaseChain, Rule, Ruleset
-from ..._firewall.rules.guard import ENCRYPTION_TABLE
+from ..encryption.packet_path import BaseChain, Rule, Ruleset
+from ..rules.guard import ENCRYPTION_TABLE
+from . import nftables_parse as nft
 
 TARGETS = {"accept": "ACCEPT", "drop": "DROP", "reject": "REJECT", "return": "RETURN"}
 FOLLOWED = ("ip", "inet")
@@ -157,6 +157,8 @@ def _payload(protocol: str, field: str, negated: bool, members: Sequence[Any], s
         return [("--match-set", f"{name} {SIDES[field]}", negated)]
     if protocol == "ip" and field == "protocol":
         return [("-p", ",".join(map(str, members)), negated)]
+    if protocol in ("ether", "vlan"):
+        return [UNKNOWN]
     if protocol in FAMILIES:
         return [("--family", FAMILIES[protocol], False), UNKNOWN]
     protocols: list[Match] = [] if protocol == "th" else [("-p", protocol, False)]

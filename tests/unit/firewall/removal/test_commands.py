@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The commands for ufw and firewalld, and what Docker reports about the swarm of a host."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.encryption.packet_path import Packet
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.commands import allow_commands
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.plan import Member
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.read import member_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.removal.verdicts import End
+
+ESP = Packet("esp", source="10.9.0.12")
+
+
+def test_a_rule_for_ufw_comes_before_a_rule_that_denies() -> None:
+    assert allow_commands("ufw", ESP, End("DROP", "INPUT")) == ["ufw allow proto esp from 10.9.0.12"]
+    denied = End("DROP", "ufw6-user-input", 1)
+    assert allow_commands("ufw", Packet("udp", 7946, "fd00::2"), denied) == ["ufw prepend allow proto udp from fd00::2 to any port 7946"]
+
+
+@pytest.mark.parametrize("chain", ["inet firewalld filter_IN_work", "IN_work"])
+def test_a_rule_for_firewalld_is_in_the_zone_that_blocks(chain: str) -> None:
+    options = "--zone=work --add-rich-rule='rule family=ipv4 source address=10.9.0.12 protocol value=50 accept'"
+    assert allow_commands("firewalld", ESP, End("REJECT", chain, 9)) == [f"firewall-cmd {options}", f"firewall-cmd --permanent {options}"]
+
+
+@pytest.mark.parametrize(
+    ("swarm", "expected"),
+    [
+        ({"LocalNodeState": "inactive"}, None),
+        ({"LocalNodeState": "locked"}, Member()),
+        ({"LocalNodeState": "active"}, Member({"10.9.0.12"}, has_encrypted=True)),
+        ({"LocalNodeState": "active", "ControlAvailable": True}, Member({"10.9.0.12", "10.9.0.13"}, is_manager=True, has_encrypted=True)),
+    ],
+)
+def test_only_live_nodes_count(swarm: dict[str, Any], expected: Member | None) -> None:
+    answers = {
+        "/info": {"Swarm": swarm},
+        "/networks": [{"Id": "mesh", "Ingress": True}, {"Id": "back", "Options": {"encrypted": ""}}],
+        "/networks/mesh": {"Peers": [{"IP": "10.9.0.12"}]},
+        "/nodes": [{"Status": {"State": "ready", "Addr": "10.9.0.13"}}, {"Status": {"State": "down", "Addr": "10.9.0.14"}}],
+    }
+    engine: Any = SimpleNamespace(get=lambda path, _query=None: answers[path])
+    assert member_of(engine) == expected
