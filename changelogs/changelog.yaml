@@ -1321,9 +1321,9 @@ releases:
           which ended SSH. The run now chooses another subnet.
         - site, membership - the old node of a reinstalled manager loses its vote.
           Before, it counted as reachable, and ``reboot`` could lose the majority.
-        - stacks - ``keep_env`` no longer overrules a change of another client, keeps
-          the value of a release that was rolled back, forgets a value that only a
-          config uses, or runs an old migration in the deploy of another variable.
+        - stacks - ``keep_env`` no longer overrules a change of another client. It drops
+          the value of a release that was rolled back, and keeps a value that only a
+          config uses. It no longer runs an old migration in the deploy of another variable.
       minor_changes:
         - Several application roles can bring their entries as dependencies, in their
           defaults, as role parameters and under ``when``. Compose files are also
@@ -1336,7 +1336,7 @@ releases:
           limits ``exclusive`` to one team. In a role, ``exclusive`` keeps the services
           and networks of the other roles of the run.
         - services, stacks - ``allow_interruption`` (in playbooks ``swarm_allow_interruption``)
-          accepts the downtime of these changes.
+          accepts the downtime of a change of ports or names that stops all tasks first.
         - site - with only the tags ``networks``, ``services`` and ``stacks``, it
           reads one manager, unless a change needs the other hosts. A first run needs
           fewer module runs.
