@@ -12,6 +12,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Finished
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.ipsec_versions import has_other_spi
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.first_engine import follow_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import role_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_system import read_candidate
@@ -23,6 +24,8 @@ from fakes.site import report, run_of
 
 from .test_plan_role import READY, bare, planned, running
 
+SIMULATED = Finished(0, "Inst docker.io (29.1.3-0ubuntu3~24.04.2 Ubuntu:24.04/noble-updates [amd64])\n", "")
+UBUNTU = SimpleNamespace(run=lambda _command: SIMULATED, read=lambda _path: None)
 ENCRYPTED = {"swarm_networks": [{"name": "back", "encrypted": True}]}
 
 
@@ -39,10 +42,8 @@ def test_an_upgrade_from_28_2_2(target, is_refused):
 
 
 def test_only_a_host_without_docker_asks_for_the_candidate():
-    simulated = Finished(0, "Inst docker.io (29.1.3-0ubuntu3~24.04.2 Ubuntu:24.04/noble-updates [amd64])\n", "")
-    host = SimpleNamespace(run=lambda _command: simulated)
-    assert read_candidate(host, Role(), bare("ubuntu").system, checking=True).candidate == "29.1.3"
-    assert read_candidate(host, Role(), running("ubuntu").system, checking=True).candidate == ""
+    assert read_candidate(UBUNTU, Role(), bare("ubuntu").system, checking=True).candidate == "29.1.3"
+    assert read_candidate(UBUNTU, Role(), running("ubuntu").system, checking=True).candidate == ""
 
 
 @pytest.mark.parametrize(
@@ -122,3 +123,14 @@ def test_the_old_node_of_a_reinstalled_host_does_not_count():
     manager["live_manager_info"]["nodes"] = [old]
     options = hosts.engine(run_of({"m1": manager, "w1": host(2)}, "w1", ENCRYPTED))
     assert SwarmEngines(**options["_role"]["_swarm"]) == SwarmEngines(["29.7.2"], encrypted=True)
+
+
+def test_the_module_plans_with_the_swarm_of_the_controller(monkeypatch):
+    found = bare("ubuntu", python=READY)
+    monkeypatch.setattr(apply.DaemonWork, "_read_daemon", lambda _work: found)
+    monkeypatch.setattr(apply, "read_system", lambda _host, _role: found.system)
+    options = hosts.engine(run_of({"m1": host(1, "manager", has="26.1.5"), "w1": host(2)}, "w1", ENCRYPTED))
+    defaults = {name: option.get("default") for name, option in apply.options().items()}
+    module = SimpleNamespace(params={**defaults, **options, "_needs": None}, check_mode=True)
+    work = apply.DaemonWork(module, UBUNTU)
+    assert "install docker-ce, docker-ce-cli, containerd.io" in [step.description for step in work.plan(work.read()).steps]
