@@ -13,4 +13,4 @@ ansible:
     LAB_NODES: "2"
     LAB_NICS: "1"
 scenario:
-  test_sequence: [create, prepare, converge, idempotence, verify, destroy]
+  test_sequence: [create, converge, idempotence, verify, destroy]

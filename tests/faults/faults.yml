@@ -701,11 +701,13 @@ F55-published-port-in-use:
 # --- the firewall of a node ---
 
 F60-firewalld-reloaded:
+  # with its backend nftables and no direct rule, firewalld leaves the rules of Docker alone
   finding: F61
   inject: |
     # drained: an Engine that restarts with tasks can miss a service, which is another fault (F49)
     on node1 docker node update --availability drain node2
     on node2 'stopped() { [ -z "$(docker ps -q)" ]; }; wait_for stopped
+      sed -i.before s/^FirewallBackend=.*/FirewallBackend=iptables/ /etc/firewalld/firewalld.conf
       rules save; systemctl start firewalld; firewall-cmd --set-default-zone=trusted; systemctl restart docker'
     on node1 docker node update --availability active node2
     on node2 wait_for runs everywhere
@@ -714,7 +716,7 @@ F60-firewalld-reloaded:
     # firewalld drops all packets during the reload. If that takes long, the others remove the node for a while, which is another fault (F46)
     on node1 'has_peers() { [ "$(docker network inspect ingress -f "{{len .Peers}}")" = "$(docker node ls -q | wc -l)" ]; }; wait_for has_peers'
   undo: |
-    on node2 "systemctl stop firewalld; rules restore; systemctl restart docker"
+    on node2 "systemctl stop firewalld; mv /etc/firewalld/firewalld.conf{.before,}; rules restore; systemctl restart docker"
     on node1 docker node update --availability active node2
 
 F61-nat-rules-flushed:
@@ -736,8 +738,8 @@ F61-ingress-rule-deleted:
 
 F62-two-iptables-backends:
   finding: F63
-  inject: on node2 "iptables-nft -A FORWARD -p tcp --dport 8080 -j DROP"
-  undo: on node2 "iptables-nft -F; iptables-nft -X"
+  inject: on node2 "other_iptables -A FORWARD -p tcp --dport 8080 -j DROP"
+  undo: on node2 "other_iptables -F; other_iptables -X"
 
 F63-published-port-denied:
   inject: on node2 "iptables -I DOCKER-USER -p tcp --dport 8080 -j DROP"

@@ -63,15 +63,23 @@ mark() {
     docker network inspect --verbose "$1" -f '{{(index .Services "everywhere").LocalLBIndex}}'
 }
 
-# rules save|restore: all rules of iptables
+# rules save|restore: all rules of iptables. Without -t, iptables-nft omits a table that is not in use yet
 rules() {
     case $1 in
-    save) [ -s "$saved/rules" ] || iptables-save >"$saved/rules" ;;
+    save) [ -s "$saved/rules" ] || for table in raw mangle nat filter; do iptables-save -t $table; done >"$saved/rules" ;;
     restore) [ ! -s "$saved/rules" ] || { iptables-restore <"$saved/rules" && rm "$saved/rules"; } ;;
     esac
 }
 
-# nftables COMMANDS: change the rules of nftables. The nodes have its library, but not the program nft
+# other_iptables WORDS: run the variant of iptables that Docker does not use
+other_iptables() {
+    case $(iptables --version) in
+    *legacy*) iptables-nft "$@" ;;
+    *) iptables-legacy "$@" ;;
+    esac
+}
+
+# nftables COMMANDS: change the rules of nftables. With Debian's kernel, the nodes have its library, but not the program nft
 nftables() {
     python3 -c 'import nftables, sys; sys.exit(nftables.Nftables().cmd(sys.argv[1])[2] or 0)' "$1"
 }

@@ -13,7 +13,6 @@ from __future__ import annotations
 import json
 import os
 import re
-import subprocess
 import sys
 import time
 from collections.abc import Iterator
@@ -27,7 +26,7 @@ from stories import firewalld
 from stories.earlier_release import Release, has_commit
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible, Run
-from stories.watching import polled
+from stories.watching import knocked, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = os.environ.get("GUARD_LAB_NAME") or f"{LAB_NAME}-guard"
@@ -45,8 +44,6 @@ VARIABLES = {
 }
 EXTRA = ("-e", json.dumps(VARIABLES))
 FLUSH = "for p in iptables ip6tables; do for t in raw nat mangle filter; do $p -w -t $t -F; $p -w -t $t -X; done; done"
-LOADED = "until firewall-cmd --state; do sleep 1; done"
-"""On a busy lab, firewalld loads its rules for longer than firewall-cmd waits."""
 RULES_V4 = "*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -p tcp --dport 3306 -j DROP\nCOMMIT\n"
 CLOSED_HOST = """flush ruleset
 table inet filter {
@@ -55,6 +52,7 @@ table inet filter {
 """
 MARKING_SCRIPT = "iptables -w -t mangle -F OUTPUT; iptables -w -t mangle -A OUTPUT -d {subnet} -j MARK --set-mark 2"
 HOST_TABLE = "inet meshwork_encryption"
+LOAD_TABLE = "nft -f /etc/meshwork-swarm/firewall/rules.nft"
 MANGLE = "iptables -w -t mangle"
 OVERRULING = {
     "MARK and ACCEPT": (
@@ -100,8 +98,10 @@ def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
     run([*lab, "up", "--nodes", "2"], timeout=1200)
     try:
         nodes = Machines(NAME)
+        if not nodes.have_nf_tables():
+            pytest.skip("the nodes need the kernel of `make lab-kernel`")
         if nodes.membership()[nodes.manager] != "active":
-            run([*lab, "packages", "nftables", "iptables-persistent"], timeout=600)
+            run([*lab, "packages", "iptables-persistent"], timeout=600)
             install_tools(nodes)
             Release(NAME, tmp_path_factory.mktemp("release"), RELEASE, VARIABLES).playbook("site.yml").succeeded()
             # Some tests block the peers, and so do firewalls while they load. On the lab, a node would then count as down.
@@ -124,12 +124,10 @@ def on_all_nodes(machines: Machines, line: str) -> None:
 
 
 def install_tools(machines: Machines) -> None:
-    install = "DEBIAN_FRONTEND=noninteractive apt-get install -qy nftables iptables-persistent"
+    install = "DEBIAN_FRONTEND=noninteractive apt-get install -qy iptables-persistent"
     on_all_nodes(machines, f"{install} && rm -f /etc/iptables/* && echo '{RULES_V4}' >/etc/iptables/rules.v4")
-    if not machines.shell(machines.manager, "nft --check add table inet test && echo yes", check=False):
-        pytest.skip("the nodes need the kernel of `make lab-kernel`")
-    switch = "for p in iptables ip6tables; do $p -P FORWARD ACCEPT; update-alternatives --set $p /usr/sbin/$p-nft; done"
-    machines.shell(machines.manager, f"{FLUSH}; {switch}; systemctl restart docker", timeout=300)
+    switch = "for p in iptables ip6tables; do update-alternatives --set $p /usr/sbin/$p-legacy; done"
+    machines.shell(machines.workers[0], f"nft flush ruleset; {switch}; systemctl restart docker", timeout=300)
 
 
 def use_backend(machines: Machines, ansible: Ansible, backend: str, *more_peers: str) -> None:
@@ -158,13 +156,8 @@ def knocking(machines: Machines, folder: Path, ports: tuple[int, ...] = (2377, 7
     """Try the closed ports from outside. After the block, the result has the times at which each one was open."""
     targets = [f"{address}:{port}" for address in machines.addresses.values() for port in ports]
     targets += [f"fd97::{int(address.rpartition('.')[2]):x}:7946" for address in machines.addresses.values()]
-    command = ["ip", "netns", "exec", machines.netns, sys.executable, "-I", str(Path(__file__).parent / "stories/knock.py"), *targets]
-    accepted: dict[str, list[float]] = {}
-    with (folder / "knocks").open("w") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output) as client:
+    with knocked(machines, targets, folder) as accepted:
         yield accepted
-    assert client.returncode == 0
-    for target, moment in map(str.split, (folder / "knocks").read_text().splitlines()):
-        accepted.setdefault(target, []).append(float(moment))
 
 
 def longest_opening(times: list[float]) -> float:
@@ -540,18 +533,19 @@ def test_without_the_guard_the_doctor_reports_a_flush_and_the_role_repairs_it(ma
 
 
 def test_the_commands_for_emergencies_with_nftables(machines: Machines) -> None:
-    try_emergency_commands(machines, "nftables", "nft -f /etc/meshwork-swarm/firewall/rules.nft")
+    try_emergency_commands(machines, "nftables", LOAD_TABLE)
 
 
 def test_events_with_firewalld(machines: Machines, ansible: Ansible, judge: Judge) -> None:
-    machines.shell(machines.manager, "sed -i 's/^FirewallBackend=.*/FirewallBackend=nftables/' /etc/firewalld/firewalld.conf")
+    machines.shell(machines.workers[0], firewalld.USE_IPTABLES)
     machines.everywhere(firewalld.WITHOUT_POLKIT)
     use_backend(machines, ansible, "firewalld")
     on_all_nodes(machines, "systemctl restart docker")
     ping_commands(machines, "web")
-    try_emergency_commands(machines, "firewalld", f"firewall-cmd --ipset=meshwork-swarm-4 --remove-entry={client_address(machines)}")
+    remove_entry = f"firewall-cmd --ipset=meshwork-swarm-4 --remove-entry={client_address(machines)}"
+    try_emergency_commands(machines, "firewalld", f"{remove_entry}; {LOAD_TABLE}")
     # firewalld itself drops packets while it loads its rules
-    events = (f"firewall-cmd --reload || {LOADED}", f"systemctl restart firewalld && {LOADED}")
+    events = (firewalld.RELOAD, f"systemctl restart firewalld && {firewalld.LOADED}")
     judge.survives("firewalld", *events, lossless=False)
     assert "MESHWORK-GUARD" not in str(machines.everywhere("iptables-save"))
     judge.survives("firewalld", f"nft flush ruleset; {FLUSH}", "systemctl disable --now firewalld", lossless=False)

@@ -23,7 +23,7 @@ from stories.watching import PATIENT, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = f"{LAB_NAME}-takeover"
-RELEASE = "5358c5bc"
+RELEASE = "e3ed0ce8"
 PORT, STACK_PORT = 8080, 8081
 GUARD = "meshwork-swarm-guard"
 REPOSITORY, PASSWORD = "/var/tmp/takeover", "of-restic"

@@ -15,7 +15,7 @@ from testinfra.host import Host
 Inspect = Callable[[str, str], Mapping[str, Any]]
 VNI_OPTION = "com.docker.network.driver.overlay.vxlanid_list"
 
-# the nodes have no program nft
+# with Debian's kernel, the nodes have no program nft
 LIST_INET_TABLES = """
 from pyroute2.nftables.main import NFTables
 for table in NFTables(nfgen_family=1).get_tables():

@@ -21,7 +21,7 @@ def test_firewalld_has_the_peer_now_and_at_boot(hosts: Hosts, lab: Machines, nam
     host = hosts[name]
     assert host.service("firewalld").is_running
     assert host.service("firewalld").is_enabled
-    assert lab.addresses[peer] in host.check_output("ipset list meshwork-swarm-4").split()
+    assert lab.addresses[peer] in host.check_output("firewall-cmd --ipset=meshwork-swarm-4 --get-entries").split()
     assert host.file("/etc/firewalld/ipsets/meshwork-swarm-4.xml").contains(lab.addresses[peer])
 
 

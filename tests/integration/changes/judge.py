@@ -127,11 +127,13 @@ class Judge:
         return [f"from {source}, {question}: {answer}, instead of {expected[question]}" for question, answer in wrong.items()]
 
     def _cleartext(self, capture: Capture) -> Iterator[str]:
-        if not capture.count(ESP):
+        networks = (*self._now["swarm_networks"], {"name": "ingress", **self._now["swarm_ingress"]})
+        encrypted = [entry for entry in networks if entry.get("encrypted")]
+        if encrypted and not capture.count(ESP):
             yield "no packet was encrypted"
-        for entry in (*self._now["swarm_networks"], {"name": "ingress", **self._now["swarm_ingress"]}):
+        for entry in encrypted:
             number = int(self._networks[entry["name"]]["Options"]["com.docker.network.driver.overlay.vxlanid_list"])
-            if entry.get("encrypted") and capture.count(vni(number)):
+            if capture.count(vni(number)):
                 yield f"network {entry['name']} sends cleartext"
 
 

@@ -23,6 +23,7 @@ SECONDS = 4
 REQUESTS = 2
 """A load balancer takes its tasks in turn, and no service has more than two."""
 NOTHING = "no answer"
+CONNECTED = "connected"
 
 
 def page(address: str, port: int, path: str = "/") -> str:
@@ -60,6 +61,9 @@ def answer(question: list[Any]) -> str:
     try:
         if kind == "dns":
             return resolve(target)
+        if kind == "connect":
+            socket.create_connection((target, port), SECONDS).close()
+            return CONNECTED
         if kind == "client":
             return page(target, port, "/cgi-bin/client").strip("[]").removeprefix("::ffff:")
         if kind == "udp":

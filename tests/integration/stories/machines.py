@@ -117,6 +117,10 @@ class Machines:
         """The swarm state of each node from `docker info`: active, inactive ..."""
         return self.everywhere_stripped("docker info --format '{{.Swarm.LocalNodeState}}'")
 
+    def have_nf_tables(self) -> bool:
+        """Whether the nodes have the kernel of `make lab-kernel`, and so the firewalls of a stock host."""
+        return bool(self.shell(self.manager, "nft --check add table inet test && echo yes", check=False))
+
     def engine_versions(self) -> list[str]:
         """The versions of the Engines that answer. curl starts much faster than the docker CLI."""
         line = "curl --silent --max-time 5 --head --unix-socket /run/docker.sock http://docker/_ping"

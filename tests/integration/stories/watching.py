@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import subprocess
+import sys
 import threading
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from .machines import Machines
 
@@ -79,3 +81,15 @@ def polled(
         stopped.set()
         for thread in threads:
             thread.join()
+
+
+@contextmanager
+def knocked(machines: Machines, targets: Sequence[str], folder: Path, source: str = "") -> Iterator[dict[str, list[float]]]:
+    """Try to connect to each ADDRESS:PORT. After the block, the result has the times at which each one was open."""
+    command = ["ip", "netns", "exec", machines.netns, sys.executable, "-I", str(Path(__file__).with_name("knock.py")), source, *targets]
+    accepted: dict[str, list[float]] = {}
+    with (folder / "knocks").open("w") as output, subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output) as client:
+        yield accepted
+    assert client.returncode == 0
+    for target, moment in map(str.split, (folder / "knocks").read_text().splitlines()):
+        accepted.setdefault(target, []).append(float(moment))

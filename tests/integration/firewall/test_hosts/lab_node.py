@@ -18,7 +18,7 @@ from typing import Any
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import STARTED, UNIT
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import UNIT as BOOT
-from stories.firewalld import START, STOP
+from stories.firewalld import RESTORE_BACKEND, START, STOP, USE_IPTABLES
 from stories.machines import LAB, Machines, eventually, run
 from stories.playing import LOGS, Ansible
 
@@ -179,6 +179,8 @@ class LabNode(FirewallHost):
         """All rules and sets of the kernel without counters. The rules have the order of iptables-save, the members of sets are sorted."""
         text = self.shell("for each in iptables-save ip6tables-save; do $each; done; echo '# sets'; ipset save")
         rules, _mark, sets = text.partition("# sets")
+        # iptables-nft keeps a table after its last rule is gone
+        rules = re.sub(r"(?m)^\*\w+\n(:\w+ ACCEPT .*\n)*COMMIT\n", "", rules)
         kept = [re.sub(r" \[\d+:\d+\]$", "", line) for line in rules.splitlines() if not line.startswith("#")]
         return "\n".join([*kept, *sorted(re.sub(r" initval \S+", "", line) for line in sets.split("\n"))])
 
@@ -342,7 +344,7 @@ class FirewalldIptables(FirewalldHost, LabNode):
     seat = 2
 
     def set_up(self) -> None:
-        self.shell(START)
+        self.shell(f"{USE_IPTABLES}; {START}")
         self.firewall("--permanent --add-port=9090/tcp", "--reload")
         self._restart_docker()
 
@@ -356,7 +358,7 @@ class FirewalldIptables(FirewalldHost, LabNode):
 
     def take_down(self) -> None:
         self.firewall("--permanent --remove-port=9090/tcp")
-        self.shell(f"{STOP}; systemctl restart docker")
+        self.shell(f"{STOP}; {RESTORE_BACKEND}; systemctl restart docker")
 
     def run(self, checking: bool = False, **options: Any) -> Done:
         """Run the module, then wait as the role does until Docker has restored its rules for the container after a reload."""
