@@ -53,7 +53,8 @@ HEADER = (
     "# SPDX-License-Identifier: GPL-3.0-or-later",
 )
 
-CHECKED_NODES = (ast.Assert, ast.Attribute, ast.Call, ast.ExceptHandler, ast.Import, ast.ImportFrom, ast.While)
+CHECKED_NODES = (ast.Assert, ast.Attribute, ast.Call, ast.ExceptHandler, ast.Import, ast.ImportFrom, ast.While, ast.Constant, ast.JoinedStr)
+SERVICE_WRITES = ("ServiceWrite", "Cutover", "PortChange")
 
 Rule = Callable[[str], Iterator[str]]
 
@@ -166,6 +167,26 @@ def _runs_program(function: ast.expr) -> bool:
     return isinstance(function, ast.Attribute) and function.attr in known and ast.unparse(function.value) == "subprocess"
 
 
+def no_own_write_of_a_service(source: str) -> Iterator[str]:
+    """Only ``write_service`` builds a call that creates or updates a service."""
+    for node in nodes_of(source):
+        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in SERVICE_WRITES:
+            yield f"line {node.lineno}: builds a {node.func.id}"
+        elif isinstance(node, ast.Call) and _posts_to_a_service(node):
+            yield f"line {node.lineno}: sends a POST to a service"
+        elif isinstance(node, (ast.Constant, ast.JoinedStr)) and re.match(r"/services/(create|.*/update)", _fixed_text(node)):
+            yield f"line {node.lineno}: has the path of a write"
+
+
+def _posts_to_a_service(call: ast.Call) -> bool:
+    return len(call.args) > 1 and _fixed_text(call.args[0]) == "POST" and "/services" in ast.unparse(call.args[1])
+
+
+def _fixed_text(node: ast.expr) -> str:
+    parts = node.values if isinstance(node, ast.JoinedStr) else [node]
+    return "".join(str(part.value) for part in parts if isinstance(part, ast.Constant))
+
+
 def licence_header(source: str) -> Iterator[str]:
     """A file starts with the header, after an optional ``#!`` line."""
     lines = source.splitlines()
@@ -213,6 +234,7 @@ OTHERS_THAN_RECONCILE = [path for path in ALL_PLUGINS if path != MODULE_UTILS / 
         (no_assert, ALL_PLUGINS),
         (no_blind_except, ALL_PLUGINS),
         (no_wait_without_deadline, [path for path in OTHERS_THAN_RECONCILE if path != MODULES["_base.core.waiting"]]),
+        (no_own_write_of_a_service, [path for path in ALL_PLUGINS if path != MODULES["_services.spec.writes"]]),
         (licence_header, code_files()),
     ],
     ids=lambda value: value.__name__ if callable(value) else "files",
@@ -291,6 +313,10 @@ FORBIDDEN = [
     (no_wait_without_deadline, "while True:\n    f()\n"),
     (no_wait_without_deadline, "while 1:\n    f()\n"),
     (no_wait_without_deadline, "subprocess.run(['true'], check=True)\n"),
+    (no_own_write_of_a_service, "path = '/services/create'\n"),
+    (no_own_write_of_a_service, "path = f'/services/{name}/update?version={version}'\n"),
+    (no_own_write_of_a_service, "Call('POST', '/services/' + name + '/update')\n"),
+    (no_own_write_of_a_service, "Cutover('POST', call.path, call.query, spec)\n"),
     (licence_header, ""),
     (licence_header, "from __future__ import annotations\n" + "\n".join(HEADER)),
     (licence_header, "#!/usr/bin/python\n" + "\n".join(HEADER[:2])),
@@ -305,6 +331,7 @@ def test_a_rule_detects_wrong_code(rule: Rule, source: str) -> None:
 ALLOWED = [
     (pure_imports_only, "import json\nfrom .model import NETWORK\nfrom ..._base.core.table import Table\nfrom . import subnets\n"),
     (imports_go_down, "from .table import Table\nfrom ..._base.core.errors import SwarmError\n"),
+    (no_own_write_of_a_service, "write_service(service, spec).as_kind(Cutover)\nCall('DELETE', f'/services/{name}')\n"),
     (no_module_exit, "runner.finish(plan)\n"),
     (no_assert, "if not x:\n    raise ValueError('x')\n"),
     (no_blind_except, "try:\n    f()\nexcept (OSError, ValueError):\n    g()\n"),

@@ -286,3 +286,14 @@ def test_a_cutover_keeps_the_way_back_to_a_secret_label(swarm, run_module):
     result = run_module("services", swarm.engine, {"services": [{"name": "web", "_earlier_release": True}], "allow_interruption": True})
     assert not result["failed"], result["msg"]
     assert swarm.web["Spec"]["Labels"]["basicauth"] == "old"
+
+
+@each_shape
+def test_no_cutover_stops_tasks_that_cannot_start_again(run_module, shape):
+    swarm = Swarm(run_module)
+    swarm.deploy(VIP | shape)
+    for node in swarm.state.nodes.values():
+        node["Spec"]["Availability"] = "pause"
+    result = swarm.deploy(DNSRR | shape)
+    assert (result["failed"], swarm.engine.done) == (True, [])
+    assert "paused" in result["msg"]

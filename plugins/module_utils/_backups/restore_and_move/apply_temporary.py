@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from ..._base.core.credentials import without_credentials
@@ -19,6 +19,7 @@ from ..._cluster.membership.apply_manager import ManagerWork
 from ..._services.registries.registry import credentials
 from ..._services.spec.image_names import registry_of
 from ..._services.spec.tasks import error_of, last_created
+from ..._services.spec.writes import write_service
 from ..restic.job import Prepared
 from ..restic.records import read_record
 from .apply_service import ENDED, read_service
@@ -76,7 +77,7 @@ class TemporaryWork(ManagerWork[Temporary]):
             steps.append(self._step("create", "network", Call("POST", "/networks/create", body=isolated_network(self._name))))
         spec = self._spec(found)
         auth = self._credentials.get(registry_of(spec["TaskTemplate"]["ContainerSpec"]["Image"]), "")
-        steps.append(self._step("start", "service", Call("POST", "/services/create", body=spec, auth=auth)))
+        steps.append(self._step("start", "service", replace(write_service(None, spec), auth=auth)))
         return Plan(found, found, tuple(steps))
 
     def _spec(self, found: Temporary) -> Json:

@@ -17,7 +17,7 @@ from dataclasses import asdict, dataclass
 from ..._base.core.errors import SwarmError
 from ..._base.core.formats import read_json, write_json
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Step
+from ..._base.core.plan import Step
 from ..._base.core.table import Document, Json
 from ..._cluster.nodes.model import node_name
 from ..._operations.maintenance.move import constraints, replicas, with_placement
@@ -25,6 +25,7 @@ from ..._operations.maintenance.workload import Service
 from ..._services.local_data.pinning import Pins, labeled_nodes
 from ..._services.spec.auto_pin import ONE_NODE
 from ..._services.spec.local_data import PINNED_LABEL, STOPPED_LABEL, is_pinned
+from ..._services.spec.writes import write_service
 from ..restic.records import read_record
 from .model import Cause
 
@@ -101,7 +102,7 @@ def placed_spec(service: Service, nodes: Sequence[Item], node: Item | None, coun
 
 def update_step(service: Document, spec: Document, description: str) -> Step:
     """Build the step that gives a service a new spec."""
-    call = Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, spec)
+    call = write_service(service, spec)
     return Step("update", f"service {spec['Name']}", description, call)
 
 

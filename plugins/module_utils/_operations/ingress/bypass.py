@@ -29,6 +29,7 @@ from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.model import SECOND, stopping_seconds, update_parts
 from ..._services.spec.ports import PUBLISH
 from ..._services.spec.suspended_ports import mesh_ports
+from ..._services.spec.writes import write_service
 from .model import Ingress
 from .names import LABEL, NAME
 from .node import Route
@@ -77,7 +78,7 @@ class NetworkUpdate:
             networks.append({"Target": self.network})
         template = {key: value for key, value in spec["TaskTemplate"].items() if key != "Networks"}
         spec["TaskTemplate"] = {**template, "Networks": networks} if networks else template
-        return Call("POST", f"/services/{self.service}/update", {"version": document["Version"]["Index"]}, spec)
+        return write_service(document, spec)
 
 
 def with_bypass(request: Request, plan: Plan[Ingress], hosts: HostAddresses) -> Plan[Ingress]:

@@ -37,6 +37,7 @@ from ..._services.spec.model import is_job, stopping_seconds, update_parts
 from ..._services.spec.ports import PUBLISH, Port, port_text
 from ..._services.spec.suspended_ports import SUSPENDED_PORTS_LABEL, label_name, mesh_ports, restore_ports, saved_endpoint, suspend_ports
 from ..._services.spec.traefik import traefik_gap
+from ..._services.spec.writes import write_service
 from .model import Ingress, RequestedIngress
 
 REMOVED, UNUSED, CREATED = "gone:", "unused", "created"
@@ -63,7 +64,7 @@ class PortUpdate:
     def call(self, document: Mapping[str, Any]) -> Call:
         """Return the call that updates the service from its current document."""
         spec = PORT_CHANGES[self.change](document["Spec"])
-        return Call("POST", f"/services/{self.service}/update", {"version": document["Version"]["Index"]}, spec)
+        return write_service(document, spec)
 
 
 @dataclass(frozen=True)

@@ -29,6 +29,7 @@ from ..._services.jobs.outcome import Outcome, has_live_task, judge_run
 from ..._services.spec.auto_pin import following_data, share_data
 from ..._services.spec.local_data import STOPPED_LABEL, mounts_of
 from ..._services.spec.schedule import LATE_SECONDS, JobRun, Service, due_time, is_paused, last_run, schedule_of, spec_with_run, timeout_of
+from ..._services.spec.writes import write_service
 
 SETTINGS = "/etc/meshwork-swarm/jobs"
 WHEN_DUE, NOW = "due", "now"
@@ -212,8 +213,8 @@ def _get(path: str) -> Any:
 
 def _record(service: Service, run: JobRun) -> None:
     """Update the service, unless it has changed since it was read. Docker keeps its credentials for the registry."""
-    path = f"/services/{service['ID']}/update?version={service['Version']['Index']}"
-    call_engine("POST", path, spec_with_run(service, run), ANSWER_SECONDS)
+    write = write_service(service, spec_with_run(service, run))
+    call_engine(write.method, f"{write.path}?{urlencode(write.query)}", write.body, ANSWER_SECONDS)
 
 
 def _with_its_data(job: Service) -> Service:

@@ -12,11 +12,11 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 
 from ..._base.core.errors import NotReady, OutOfSequence
-from ..._base.core.plan import Call
 from ..._base.core.reconcile import despite_elections
 from ..._base.core.table import Document
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
+from ..._services.spec.writes import write_service
 from .move import (
     LABEL,
     Move,
@@ -160,7 +160,7 @@ def update(engine: Engine, service_id: str, change: Callable[[Document], Documen
     def attempt() -> Document | OutOfSequence:
         service: Document = engine.get(f"/services/{service_id}")
         try:
-            engine.do(Call("POST", f"/services/{service_id}/update", {"version": service["Version"]["Index"]}, change(service["Spec"])))
+            engine.do(write_service(service, change(service["Spec"])))
         except OutOfSequence as error:
             return error
         return service

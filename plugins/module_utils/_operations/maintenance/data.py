@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from ..._base.core.item import OUR_LABELS, Item
-from ..._base.core.plan import Call, Plan, Problem, Step
+from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import write
 from ..._cluster.nodes.model import NODE, Nodes, node_name, ready
 from ..._services.local_data.data_change import Change
@@ -21,6 +21,7 @@ from ..._services.local_data.risks import report
 from ..._services.rollout.convergence import progress
 from ..._services.spec.auto_pin import has_auto_pin, without_auto_pin
 from ..._services.spec.local_data import DISPOSABLE_LABEL, SHARED_LABEL, Storage
+from ..._services.spec.writes import write_service
 from .hold import Hold
 from .move import constraints, replicas, uses_slots
 from .workload import Service
@@ -91,8 +92,7 @@ def unpin_steps(nodes: Sequence[Item], services: Sequence[Service], away: Away, 
     gone = [node for node in nodes if away.get(node.id) in (DRAIN, REMOVAL)]
     for service in services:
         if service.name in accepted and has_auto_pin(service.spec) and service.suitable(gone):
-            version = {"version": service.document["Version"]["Index"]}
-            call = Call("POST", f"/services/{service.id}/update", version, without_auto_pin(service.spec))
+            call = write_service(service.document, without_auto_pin(service.spec), may_unpin=True)
             text = f"unpin service {service.name}"
             yield Step("update", f"service {service.name}", text, call, f"it starts without its {service.data_names}")
 

@@ -15,7 +15,7 @@ from typing import Any
 from ..._base.core.errors import InvalidOption, OutOfSequence
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
-from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.plan import Plan, Step
 from ..._base.core.table import argument_spec, check_api, show
 from ..._base.engine import client
 from ..._base.engine.client import Engine
@@ -30,6 +30,7 @@ from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
 from ..._services.jobs.running import Outage
 from ..._services.spec.schedule import schedule_of
+from ..._services.spec.writes import write_service
 from ..._services.volumes.read_pins import with_database_pins
 from .connectivity_test import ConnectivityTest
 from .containers import ContainerMove
@@ -228,5 +229,4 @@ def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNet
     if not is_possible(document, move, ids):
         raise OutOfSequence(str(move), 409, f"the networks of service {move.service} have changed")
     hosts = service_addresses(documents, ids[move.known_on], move.known) if move.known else ()
-    query = {"version": document["Version"]["Index"]}
-    apply_call(engine, replace(step, call=Call("POST", f"/services/{move.id}/update", query, moved_spec(document, move, ids, hosts))))
+    apply_call(engine, replace(step, call=write_service(document, moved_spec(document, move, ids, hosts))))

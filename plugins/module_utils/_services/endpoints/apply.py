@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 
 from ..._base.core.errors import NoLeader, NotReady, OutOfSequence, SwarmError, sentence
-from ..._base.core.plan import Call, Step
+from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
 from ..._base.core.waiting import look_until, pause_for
 from ..._base.engine.client import Engine
@@ -18,6 +18,7 @@ from ..._cluster.nodes.model import node_name, ready
 from ..._cluster.nodes.read import HELD_STATES, list_nodes
 from ..spec.model import stopping_seconds
 from ..spec.suspended_ports import hold_tasks, holds_tasks, restore_ports
+from ..spec.writes import write_service
 from .port_order import PortRelease
 from .stopped import is_stopped, stopped, without_stops
 
@@ -34,20 +35,19 @@ class ServiceUpdates:
     def __init__(self, engine: Engine, service_id: str) -> None:
         self._engine = engine
         self._id = service_id
-        self._path = f"/services/{service_id}/update"
 
     def read(self, version: int | None = None) -> Document:
         """Return the service. Raises OutOfSequence if it is gone, or does not have this version."""
         found: Sequence[Document] = self._engine.get("/services", {"filters": {"id": [self._id]}})
         if not found or version not in (None, found[0]["Version"]["Index"]):
-            raise OutOfSequence(f"POST {self._path}", 500, "update out of sequence")
+            raise OutOfSequence(f"POST /services/{self._id}/update", 500, "update out of sequence")
         return found[0]
 
-    def send(self, change: Callable[[Document], Document], auth: str = "") -> None:
+    def send(self, change: Callable[[Document], Document], auth: str = "", may_unpin: bool = False) -> None:
         """Apply a change to the current spec. The managers change the version of the service, too."""
         for attempt in range(ATTEMPTS):
             service = self.read()
-            call = Call("POST", self._path, {"version": service["Version"]["Index"]}, change(service["Spec"]), auth)
+            call = replace(write_service(service, change(service["Spec"]), may_unpin=may_unpin), auth=auth)
             try:
                 self._engine.do(call)
                 return
@@ -66,8 +66,10 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
     old = without_stops(service)["Spec"]
     if holds_tasks(old):
         old = restore_ports(old)
+    # Docker deletes the stopped tasks, and then only the pin names the node with the data
+    old = step.call.fallback(old)
     if not is_stopped(service["Spec"]):
-        engine.do(replace(step.call, body=stopped(old), auth=""))
+        engine.do(write_service(service, stopped(old)))
 
     def new_spec(current: Document) -> Document:
         if not is_stopped(current):
@@ -86,7 +88,7 @@ def cut_over(engine: Engine, step: Step, service_id: str, seconds: float) -> Non
         if nodes:
             raise NotReady(f"timed out after {seconds:g} s waiting for its old tasks to stop on {', '.join(nodes)}")
         pause_for(GOSSIP_SECONDS)
-        updates.send(new_spec, step.call.auth)
+        updates.send(new_spec, step.call.auth, may_unpin=True)
     except (NoLeader, OutOfSequence):
         # the run plans again, and finds the stopped service
         raise

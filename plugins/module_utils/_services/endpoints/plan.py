@@ -12,13 +12,15 @@ from typing import Any
 
 from ..._base.core.errors import sentence
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Problem, Step
+from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.table import Document, dig
-from ..._cluster.nodes.model import node_name, paused
+from ..._cluster.nodes.model import node_name, paused, takes_tasks
+from ..local_data.data_change import suitable_nodes
 from ..spec.model import forced_updates, with_forced
 from ..spec.scheduling import Candidates
 from ..spec.spec import with_placement
 from ..spec.tasks import is_global, of_template
+from ..spec.writes import ServiceWrite, write_service
 from .conflicts import Conflict, Update, find_conflicts, starts_first
 from .host_mode import host_mode_warnings
 from .stopped import IS_STOPPED, WAS_STOPPED, replicas_of
@@ -28,7 +30,7 @@ DOWNTIME = "downtime: stops all its tasks before the new ones start"
 
 
 @dataclass(frozen=True)
-class Cutover(Call):
+class Cutover(ServiceWrite):
     """An update that is sent after all tasks of the service have ended."""
 
     rolls_back: bool = False
@@ -41,7 +43,7 @@ def with_cutovers(plan: Plan[Any], updates: Mapping[str, Update], allowed: bool)
     problems = list(plan.problems)
     warnings = list(plan.warnings)
     for index, step in enumerate(plan.steps):
-        if step.action != "update" or step.name not in updates:
+        if step.action != "update" or step.name not in updates or not isinstance(step.call, ServiceWrite):
             continue
         update = updates[step.name]
         if step.impact:
@@ -60,7 +62,7 @@ def with_cutovers(plan: Plan[Any], updates: Mapping[str, Update], allowed: bool)
                 continue
             need = f"this change stops all its tasks before the new ones start, because {reason}"
             problems.append(Problem(step.item, need, f"to accept this downtime, {CONSENT}"))
-        problems += _paused_nodes(step, update)
+        problems += _paused_nodes(step, update) if is_global(update.service) else _no_active_node(step, update)
         steps[index] = _cutover(step, update, DOWNTIME)
     return replace(plan, steps=tuple(steps), problems=tuple(problems), warnings=tuple(warnings))
 
@@ -78,7 +80,7 @@ def as_cutover(rollback: Step, update: Update) -> Step:
         return rollback
     # the wait must not count the tasks that this spec has had before
     spec = with_forced({"Spec": with_placement(update.spec)}, forced_updates(service) + 1)["Spec"]
-    call = Cutover("POST", rollback.call.path, {"version": rollback.call.query["version"]}, spec)
+    call = write_service(service, spec).as_kind(Cutover)
     return replace(rollback, call=call, impact="; ".join(filter(None, [rollback.impact, DOWNTIME])))
 
 
@@ -91,7 +93,8 @@ def _cutover(step: Step, update: Update, impact: str) -> Step:
     action = failure_action(update.spec)
     # a paused update would have left old tasks
     rolls_back = action == "rollback" or (action == "pause" and _keeps_serving(update))
-    call = Cutover("POST", step.call.path, step.call.query, with_placement(step.call.body), rolls_back=rolls_back)
+    write = write_service(update.service, with_placement(step.call.body), may_unpin=True, home=step.call.home)
+    call = write.as_kind(Cutover, rolls_back=rolls_back)
     return replace(step, call=call, impact=impact)
 
 
@@ -114,6 +117,14 @@ def _leaves_only_unused_aliases(conflicts: Sequence[Conflict], services: Sequenc
 def _paused_nodes(step: Step, update: Update) -> Iterator[Problem]:
     occupied = {task.get("NodeID") for task in update.running}
     names = [node_name(node) for node in update.nodes if paused(node) and node.id in occupied]
-    if names and is_global(update.service):
+    if names:
         reason = f"this change stops all its tasks, and Docker starts no new one on the paused node {', '.join(names)}"
         yield Problem(step.item, reason, "set the availability of the node to active or drain first")
+
+
+def _no_active_node(step: Step, update: Update) -> Iterator[Problem]:
+    suitable = suitable_nodes(update.spec, update.nodes)
+    if update.running and suitable and not any(map(takes_tasks, suitable)):
+        names = ", ".join(map(node_name, suitable))
+        reason = f"this change stops all its tasks, and each node for the new ones is paused, drained or down: {names}"
+        yield Problem(step.item, reason, "make one of these nodes active first")

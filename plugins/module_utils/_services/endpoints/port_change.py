@@ -13,29 +13,28 @@ A task whose placement differs from that of its service is not replaced for new 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
-from ..._base.core.item import Item
 from ..._base.core.plan import Call
 from ..._base.core.table import Document, Json, dig
 from ..spec.model import forced_updates, is_job, with_forced
 from ..spec.ports import read_ports
 from ..spec.suspended_ports import has_suspended_ports, mesh_ports
 from ..spec.tasks import ingress_networks, moved_tasks
+from ..spec.writes import ServiceWrite, write_service
 
 
 @dataclass(frozen=True)
-class PortChange(Call):
+class PortChange(ServiceWrite):
     """An update of a service that needs a new virtual IP on the ingress network first."""
 
 
-def update_call(service: Item, spec: Json, stale: bool = False) -> Call:
-    """Return the call that gives a service this spec. If it is `stale`, tasks have other ports than its current spec."""
-    before = read_ports(mesh_ports(service.document["Spec"].get("EndpointSpec")))
-    after = read_ports(mesh_ports(spec.get("EndpointSpec")))
+def as_port_change(write: ServiceWrite, service: Document, stale: bool = False) -> ServiceWrite:
+    """Return an update, as a PortChange if it is one. If the service is `stale`, tasks have other ports than its current spec."""
+    before = read_ports(mesh_ports(service["Spec"].get("EndpointSpec")))
+    after = read_ports(mesh_ports(write.body.get("EndpointSpec")))
     changes_ports = before and after and (stale or before != after)
-    kind = PortChange if changes_ports and not is_job(service.document) else Call
-    return kind("POST", f"/services/{service.id}/update", {"version": service.version}, spec)
+    return write.as_kind(PortChange) if changes_ports and not is_job(service) else write
 
 
 def forced(spec: Document) -> Json:
@@ -48,7 +47,7 @@ def for_all_tasks(call: Call, service: Document, moved: Collection[str]) -> Call
     """Return an update of the ports of a service, forced if its tasks have `moved`. Docker skips these, also to suspend the ports."""
     skips = service["Spec"]["Name"] in moved
     matters = has_suspended_ports(service["Spec"]) or _ports(call.body) != _ports(service["Spec"])
-    return replace(call, body=forced(call.body)) if skips and matters else call
+    return write_service(service, forced(call.body)) if skips and matters else call
 
 
 def skipped_tasks(service: Document, tasks: Sequence[Document]) -> list[Document]:

@@ -84,6 +84,18 @@ class AutoPins(Pins):
         self._note_pin(item.name, pin)
         return replace(item, values={**item.values, "pinned": AUTO, CONSTRAINTS: tuple(sorted({*own, pin}))})
 
+    def home_of(self, item: Item, current: Item) -> str:
+        """Return the constraint for the node on which a database, or a service that the entry pins, has its data without a pin."""
+        if current.values["pinned"] or not current.values["mounts"]:
+            return ""
+        spec = current.document["Spec"]
+        change = self.change_of(current.id, spec, spec)
+        kept = [data for data in _kept_data(change) if item.values.get("pinned") or data in change.new.databases]
+        homes = data_nodes(change.tasks, self.nodes)
+        if not kept or len(homes) != 1 or len(change.suitable) < 2 or not _may_stay(change, homes[0]):
+            return ""
+        return self.constraint(homes[0])
+
     def _note_pin(self, name: str, pin: str) -> None:
         """Let jobs follow a pin, and keep the label that a restore or the option has given its node."""
         for node in self.nodes:

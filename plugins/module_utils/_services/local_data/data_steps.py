@@ -16,8 +16,9 @@ from ..._base.core.table import Document, dig
 from ..._cluster.nodes.model import node_name
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
+from ..spec.auto_pin import with_pin_of
 from ..spec.image_names import image_of
-from ..spec.local_data import AWAITS_LABEL, PINNED_LABEL, STOPPED_LABEL, Storage, is_pinned, mounts_of, written_data
+from ..spec.local_data import AWAITS_LABEL, STOPPED_LABEL, Storage, is_pinned, mounts_of, written_data
 from ..spec.model import is_job
 from .data_change import Change, requested_tasks
 from .data_rule import must_stop_first, risks_of, with_order
@@ -235,8 +236,4 @@ def correction_of_rollback(service: Document) -> Document | None:
         previous = with_order(previous, "stop-first")
     elif not loses_pin:
         return None
-    if loses_pin:
-        template = {**previous["TaskTemplate"], "Placement": spec["TaskTemplate"].get("Placement") or {}}
-        labels = {**(previous.get("Labels") or {}), PINNED_LABEL: "true"}
-        previous = {**previous, "TaskTemplate": template, "Labels": labels}
-    return dict(previous)
+    return dict(with_pin_of(previous, spec))

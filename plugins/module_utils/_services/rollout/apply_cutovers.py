@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
 from ..endpoints.apply import await_release, cut_over, forget_stop
@@ -21,6 +21,7 @@ from ..endpoints.port_order import PortRelease
 from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.model import check_labels, collect_checks
 from ..spec.model import is_job
+from ..spec.writes import write_service
 from .fingerprints import patch_to, private_fields
 from .model import Services
 from .on_failure import RUNS
@@ -125,7 +126,7 @@ def _blocked_rollbacks(names: Sequence[str], listed: ServiceList) -> list[Step]:
     for name in names:
         service = listed.by_name.get(name, {})
         if was_rolled_back(service) and blocking_tasks(service, listed.tasks([service["ID"]])[service["ID"]]):
-            call = Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, service["Spec"])
+            call = write_service(service, service["Spec"])
             description = f"complete the rollback of service {name} to its ports in host mode"
             steps.append(Step("rollback", f"service {name}", description, call, awaits=f"{RUNS}{name}", name=name))
     return steps

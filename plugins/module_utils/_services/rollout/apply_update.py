@@ -19,11 +19,11 @@ from ..endpoints.port_change import PortChange
 from ..endpoints.stopped import WAS_STOPPED
 from ..registries.logins import Logins, NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
-from ..spec.auto_pin import pin_before_update
 from ..spec.image_names import image_of, registry_of
 from ..spec.model import is_job, read_service
 from ..spec.spec import has_placement, with_placement
-from ..spec.tasks import moved_tasks
+from ..spec.tasks import is_running, moved_tasks, of_template
+from ..spec.writes import ServiceWrite, write_service
 from .model import Services
 from .read import ServiceList
 from .service_progress import Progress
@@ -42,17 +42,29 @@ def with_safe_previous(engine: Engine, step: Step, listed: ServiceList, logins: 
     service = listed.by_name[step.name]
     works = not is_broken and dig(service, ("UpdateStatus", "State")) not in CAN_ROLL_BACK
     renews = works and _can_send_credentials_first(step, listed, logins)
-    pinned = pin_before_update(service["Spec"], call.body) if works else None
+    pinned = None if is_broken else _pinned_first(call, service, listed)
     # a change of the ports adds the section on its way
     if not (renews or pinned) and (has_placement(service["Spec"]) or isinstance(call, PortChange)):
         return replace(step, call=call)
     if not has_placement(step.call.body) or is_job(service):
         return step
     previous = pinned or with_placement(service["Spec"])
-    first = replace(step, call=replace(call, body=logins.labeled(previous) if renews else previous))
+    first = replace(step, call=write_service(service, logins.labeled(previous) if renews else previous))
     apply_call(engine, with_credentials(first, logins) if renews else first)
     updated = ServiceUpdates(engine, service["ID"]).read()
     return replace(step, call=replace(call, query={"version": updated["Version"]["Index"]}))
+
+
+def _pinned_first(call: Call, service: Document, listed: ServiceList) -> Document | None:
+    """Return the current spec with the pin that a rollback of this call needs; None if it needs none."""
+    fallback = call.fallback(service["Spec"]) if isinstance(call, ServiceWrite) else service["Spec"]
+    if fallback == service["Spec"]:
+        return None
+    if dig(service, ("UpdateStatus", "State")) not in CAN_ROLL_BACK:
+        return fallback
+    running = [task for task in listed.tasks([service["ID"]])[service["ID"]] if is_running(task)]
+    # any update continues a paused one, which would replace the old task that still works
+    return fallback if of_template(service, running) == running else None
 
 
 def _can_send_credentials_first(step: Step, listed: ServiceList, logins: Logins) -> bool:
@@ -86,7 +98,7 @@ def continue_update(work: ManagerWork[Services], service: Document, found: Progr
         return in_progress, False
     work.confirm_locks()
     try:
-        work.engine.do(Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, service["Spec"]))
+        work.engine.do(write_service(service, service["Spec"]))
     except OutOfSequence:
         return in_progress, False
     return in_progress, True

@@ -12,14 +12,16 @@ from typing import Any, Optional
 
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Step
+from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
-from ..endpoints.port_change import PortChange, update_call
+from ..endpoints.port_change import PortChange, as_port_change
 from ..local_data.data_steps import correction_of_rollback
 from ..registries.pulls import with_earlier_build
+from ..spec.auto_pin import has_auto_pin, with_pin_of
 from ..spec.image_names import image_of
 from ..spec.model import JOBS, forced_updates, with_forced
 from ..spec.spec import has_placement, with_placement
+from ..spec.writes import write_service
 from .service_progress import Progress
 from .unverified import was_rolled_back
 
@@ -124,11 +126,14 @@ def _can_return(service: Item, ways_back: WaysBack) -> bool:
 
 
 def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
-    query: dict[str, Any] = {"version": service.version, "rollback": "previous"}
-    call = Call("POST", f"/services/{service.id}/update", query, service.document["Spec"])
+    call = write_service(service.document, service.document["Spec"], to_previous=True)
     description = f"roll back service {service.name} to its previous version"
     recorded = ways_back.get(service.name)
     if recorded:
+        # the record is older than the pin that the update has given to the previous spec
+        fallback = service.document.get("PreviousSpec") or {}
+        if has_auto_pin(fallback):
+            recorded = with_pin_of(recorded, fallback)
         service = replace(service, document={**service.document, "PreviousSpec": recorded})
         description = f"roll back service {service.name} to its last working version, {image_of(recorded)}"
     corrected = correction_of_rollback(service.document) or recorded
@@ -138,7 +143,8 @@ def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
         previous = earlier_build
         description += ", with the digest of its earlier build"
     restored = {"Spec": with_placement(previous)}
-    update = update_call(service, dict(with_forced(restored, forced_updates(service.document) + 1)["Spec"]))
+    forced = with_forced(restored, forced_updates(service.document) + 1)["Spec"]
+    update = as_port_change(write_service(service.document, forced), service.document)
     instead = Step("rollback", f"service {service.name}", description, update, awaits=f"{RUNS}{service.name}", name=service.name)
     # the load balancer of the previous ports has ended with their last task
     if isinstance(update, PortChange) and not found.old:
@@ -149,7 +155,7 @@ def _roll_back(service: Item, found: Progress, ways_back: WaysBack) -> Step:
     # Docker's rollback would stop the tasks first, while an update follows update_config
     keeps_serving = 0 < found.running == found.requested and _starts_first(previous) and _starts_first(service.document["Spec"])
     if corrected or earlier_build or keeps_serving or (has_placement(service.document["Spec"]) and not has_placement(previous)):
-        return replace(instead, call=Call(update.method, update.path, update.query, restored["Spec"]))
+        return replace(instead, call=write_service(service.document, restored["Spec"]))
     return Step("rollback", f"service {service.name}", description, call, awaits=f"{ROLLED_BACK}{service.name}", name=service.name)
 
 

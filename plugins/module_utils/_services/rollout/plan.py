@@ -16,12 +16,12 @@ from ..._base.core.table import Difference, Json, differences, dig, merged
 from ..._cluster.nodes.model import takes_tasks
 from ..._networks.definitions.capacity import check_capacity
 from ..._networks.definitions.parallel import without_moving_options
-from ..endpoints.port_change import update_call
+from ..endpoints.port_change import as_port_change
 from ..endpoints.port_order import order_updates, with_releases
 from ..endpoints.stopped import IS_STOPPED
 from ..jobs.entries import JobEntries
 from ..jobs.scheduled import with_schedules
-from ..local_data.auto_pins import AutoPins
+from ..local_data.auto_pins import KEEPS_TASKS, AutoPins
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_warnings
 from ..registries.logins import Logins, NewCredentials, registry_for
@@ -44,6 +44,7 @@ from ..spec.suspended_ports import has_suspended_ports
 from ..spec.traefik import traefik_gap, unreachable_by_traefik
 from ..spec.volume_names import check_volume_names
 from ..spec.windows import check_windows
+from ..spec.writes import write_service
 from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, update_impact
 from .exclusive import Unlisted, check_teams, find_unlisted
 from .model import RequestedServices, Services, updating
@@ -70,6 +71,7 @@ class _Draft:
     """The parts of the plan, while it is built. New registry credentials alone do not make a service `changed`."""
 
     after: dict[str, Item]
+    pins: AutoPins
     problems: list[Problem] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     waits: list[Step] = field(default_factory=list)
@@ -112,7 +114,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     requested = replace(requested, items=items, exact=exact)
     present = [item for item in requested.items if item.state == "present"]
     remaining = {item.name: item for item in found.items if item not in removed}
-    draft = _Draft(remaining, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
+    draft = _Draft(remaining, pins, pins.problems, [*interrupted, *pins.warnings, *jobs.warnings])
     draft.problems += mistakes
     draft.note(unlisted.problems, unlisted.warnings)
     draft.note(*check_teams(requested.items, found.items, requested.reach))
@@ -256,7 +258,15 @@ def _plan_existing(draft: _Draft, item: Item, current: Item, requested: Requeste
     # a new spec can differ in empty sections, for which Docker would replace the tasks
     renewed = exact and any(change.option.partition(".")[0] not in TASK_OPTIONS for change in changes)
     spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
-    draft.updates.append(_update(item, current, changes, spec, found, requested.logins, is_forced))
+    home = draft.pins.home_of(item, current) if _binds_new_tasks(changes, is_forced) else ""
+    draft.updates.append(_update(item, current, changes, spec, found, requested.logins, is_forced, home))
+
+
+def _binds_new_tasks(changes: Sequence[Difference], is_forced: bool) -> bool:
+    """Return whether an update replaces the tasks, and has constraints that its rollback would remove."""
+    options = {change.option for change in changes}
+    replaces = is_forced or any(option.partition(".")[0] not in KEEPS_TASKS for option in options)
+    return replaces and "placement.constraints" in options
 
 
 def _plan_credentials(draft: _Draft, current: Item, requested: RequestedServices, found: Services) -> None:
@@ -281,13 +291,13 @@ def _plan_recreation(draft: _Draft, item: Item, current: Item, requested: Reques
     mode = service_from_spec(item.name, spec).values["mode"]
     description = f"create service {item.name} again in mode {mode}, and keep its other options"
     draft.changed.add(item.name)
-    draft.creations.append(replace(creation, description=description, restore=replace(creation.call, body=old)))
+    draft.creations.append(replace(creation, description=description, restore=write_service(None, old)))
     names = {identity: name for named in (found.secrets, found.configs) for name, (identity, _object) in named.items()}
     draft.after[item.name] = service_from_spec(item.name, with_names({"Spec": creation.call.body}, names)["Spec"])
 
 
 def _create(item: Item, spec: Json, found: Services) -> Step:
-    call = Call("POST", "/services/create", body=fill_in_ids(spec, found.secrets, found.configs))
+    call = write_service(None, fill_in_ids(spec, found.secrets, found.configs))
     return _step("create", item, f"create {describe(item, found.nodes)}", call)
 
 
@@ -301,10 +311,19 @@ def _wait(current: Item) -> Step:
 
 
 def _update(
-    item: Item, current: Item, changes: Sequence[Difference], spec: Json, found: Services, logins: Logins, is_forced: bool = False
+    item: Item,
+    current: Item,
+    changes: Sequence[Difference],
+    spec: Json,
+    found: Services,
+    logins: Logins,
+    is_forced: bool = False,
+    home: str = "",
 ) -> Step:
     stale = found.stale.get(current.id)
-    call = update_call(current, fill_in_ids(logins.labeled(spec), found.secrets, found.configs), stale is not None)
+    body = fill_in_ids(logins.labeled(spec), found.secrets, found.configs)
+    write = write_service(current.document, body, may_unpin=True, home=home)
+    call = as_port_change(write, current.document, stale is not None)
     tasks = found.desired_tasks.get(current.id, 0)
     impact = update_impact(() if is_forced else changes, current, tasks, logins, registry_for(item, current))
     texts = [describe_changes(changes, found.secrets, found.configs)] if changes else []

@@ -29,6 +29,7 @@ from ..secrets.use import IN_PROGRESS, previous_users, with_successors
 from ..spec.local_data import local_data
 from ..spec.model import is_job
 from ..spec.schedule import has_running_run
+from ..spec.writes import write_service
 from ..volumes.read_pins import with_database_pins
 from .model import UPDATED, Contents, Move, RequestedContents
 from .plan import plan_contents
@@ -126,8 +127,7 @@ class ContentsWork(ManagerWork[Contents]):
             return
         for service in previous_users(self.engine.get("/services"), noun, identity):
             if not is_job(service):
-                version = {"version": service["Version"]["Index"]}
-                self.engine.do(Call("POST", f"/services/{service['ID']}/update", version, service["Spec"]))
+                self.engine.do(write_service(service, service["Spec"]))
 
     def _update(self, move: Move) -> Call:
         """Return the update of a service, based on its last read version.
@@ -143,7 +143,7 @@ class ContentsWork(ManagerWork[Contents]):
             raise OutOfSequence(str(move), 404, f"service {move.service} or its new {self.family.noun} no longer exists")
         successors = {old: (self._ids[name], name) for old, name in move.successors.items()}
         body = with_successors(service["Spec"], self.family.noun, successors)
-        return Call("POST", f"/services/{move.id}/update", {"version": service["Version"]["Index"]}, body)
+        return write_service(service, body)
 
     def settled(self, awaited: str, found: Contents) -> bool:
         return not self._remaining(awaited, found)

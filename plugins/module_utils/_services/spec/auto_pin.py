@@ -47,14 +47,16 @@ def with_auto_pin(spec: Document, pin: str) -> Json:
     return {**_with_constraints(spec, sorted({*_constraints(spec), pin})), "Labels": labels}
 
 
-def pin_before_update(current: Document, requested: Document) -> Json | None:
-    """Return the current spec with the automatic pin that an update adds, None if it adds none.
-
-    As the previous spec, it keeps the service on its node when Docker rolls the update back.
-    """
-    if "Replicated" not in current["Mode"] or is_pinned(current) or not has_auto_pin(requested):
-        return None
-    return with_auto_pin(current, pin_of(requested))
+def with_pin_of(spec: Document, pinned: Document) -> Document:
+    """Return the spec with the pin of another one, unless it has its own."""
+    if is_pinned(spec) or not pin_of(pinned):
+        return spec
+    if has_auto_pin(pinned):
+        return with_auto_pin(spec, pin_of(pinned))
+    # the constraints of the spec can exclude this node
+    template = {**spec["TaskTemplate"], "Placement": pinned["TaskTemplate"]["Placement"]}
+    labels = {**(spec.get("Labels") or {}), PINNED_LABEL: "true"}
+    return {**spec, "TaskTemplate": template, "Labels": labels}
 
 
 def share_data(spec: Document, other: Document) -> bool:

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import TypeVar
 
 from ..._base.core.item import Item
-from ..._base.core.plan import Call, Plan, Step
+from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document
 from ..._base.engine.client import Engine
 from ..._cluster.nodes.read import list_nodes
@@ -22,6 +22,7 @@ from ..local_data.risks import report
 from ..rollout.read import ServiceList
 from ..spec.auto_pin import with_auto_pin
 from ..spec.local_data import is_pinned, local_data
+from ..spec.writes import write_service
 
 State = TypeVar("State")
 PINNED = "pinned"
@@ -44,8 +45,7 @@ def with_database_pins(engine: Engine, plan: Plan[State], updated: Iterable[Docu
         pin = pins.new_pin(change)
         if pin:
             item = f"service {spec['Name']}"
-            version = {"version": service["Version"]["Index"]}
-            call = Call("POST", f"/services/{service['ID']}/update", version, with_auto_pin(spec, pin))
+            call = write_service(service, with_auto_pin(spec, pin))
             steps.append(Step("update", item, f"keep {item} with its database: {pin}", call, awaits=PINNED))
         else:
             # a pin cannot help on a paused node, which gets no new task

@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Builds each call that creates or updates a service, so that no operation can forget its pin or the spec for its rollback.
+
+The timers of jobs run a copy of this file, so it imports no option table.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, TypeVar
+
+from ..._base.core.plan import Call
+from ..._base.core.table import Document, dig
+from .auto_pin import has_auto_pin, pin_of, with_auto_pin, with_pin_of
+from .local_data import is_pinned
+
+Kind = TypeVar("Kind", bound="ServiceWrite")
+PLACEMENT = ("TaskTemplate", "Placement")
+
+
+@dataclass(frozen=True)
+class ServiceWrite(Call):
+    """The creation or an update of a service. Only `write_service` builds one."""
+
+    home: str = ""
+    """The constraint for the node that has the data, if the current spec does not keep the service there."""
+
+    def fallback(self, current: Document) -> Document:
+        """Return the spec to which a failure of this update must lead. The service needs it before a task stops."""
+        if not self.home or is_pinned(current) or "Replicated" not in current["Mode"]:
+            return current
+        return with_auto_pin(current, self.home)
+
+    def as_kind(self, kind: type[Kind], **fields: Any) -> Kind:
+        """Return the same write as a subclass, which a run applies in its own way."""
+        return kind(self.method, self.path, self.query, self.body, self.auth, self.home, **fields)
+
+
+def write_service(
+    service: Document | None, spec: Document, *, may_unpin: bool = False, home: str = "", to_previous: bool = False
+) -> ServiceWrite:
+    """Return the call that gives a service this spec, unless it has changed since it was read. Without a service, it creates one.
+
+    The pin stays, also if the spec lacks it. Only a plan that has applied the rule for data `may_unpin`.
+    With `to_previous`, Docker ignores the spec and rolls the service back.
+    """
+    if service is None:
+        return ServiceWrite("POST", "/services/create", body=spec)
+    current = service["Spec"]
+    if not may_unpin:
+        spec = with_pin_of(spec, current)
+    # dockerd can panic if a service loses this section, see `with_placement`
+    if dig(current, PLACEMENT) is not None and dig(spec, PLACEMENT) is None:
+        spec = {**spec, "TaskTemplate": {**spec["TaskTemplate"], "Placement": {}}}
+    if has_auto_pin(spec):
+        home = pin_of(spec)
+    query = {"version": service["Version"]["Index"]}
+    if to_previous:
+        query["rollback"] = "previous"
+    return ServiceWrite("POST", f"/services/{service['ID']}/update", query, spec, home=home)
