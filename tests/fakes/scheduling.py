@@ -46,7 +46,7 @@ class SchedulingEngine(FakeEngine):
         nodes = {key: node for key, node in swarm.nodes.items() if all(meets(text, read_node(node)) for text in constraints)}
         requested = documents.requested_tasks(service, nodes) if nodes else []
         old = [task for task in swarm.tasks if task["ServiceID"] == service["ID"] and task["DesiredState"] == "running"]
-        kept = [task for task in old if task["NodeID"] in nodes and _has_template(task, service)][: len(requested)]
+        kept = [task for task in old if task["NodeID"] in nodes and has_template(task, service)][: len(requested)]
         section = "RollbackConfig" if self.done[-1].query.get("rollback") else "UpdateConfig"
         starts_first = (spec.get(section) or {}).get("Order") == "start-first"
         occupied = [task["NodeID"] for task in (old if starts_first else kept)]
@@ -63,7 +63,7 @@ class SchedulingEngine(FakeEngine):
         swarm.end_tasks()
 
 
-def _has_template(task: Json, service: Json) -> bool:
+def has_template(task: Json, service: Json) -> bool:
     """Whether a task differs from its service at most in the placement (swarmkit: IsTaskDirty)."""
     template = service["Spec"]["TaskTemplate"]
     placement = {"Placement": template["Placement"]} if "Placement" in template else {}

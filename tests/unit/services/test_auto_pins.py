@@ -195,3 +195,24 @@ def test_the_pin_that_docker_stack_deploy_has_removed_returns_with_the_next_upda
     assert (swarm.engine.done, pin(swarm)) == ([], "")
     swarm.deploy(FREE_DB | NEW_ENV)
     assert (swarm.homes(), pin(swarm)) == ({"db": "node2"}, "node2")
+
+
+@pytest.mark.parametrize("options", [{}, {"exact": True}, {"pinned": True} | on("node2")])
+def test_an_entry_with_an_automatic_pin_can_be_given_back(swarm, run_module, options):
+    loose_on_node2(swarm, FREE_DB)
+    (returned,) = run_module("services", swarm.engine, {"services": [FREE_DB | NEW_ENV]})["services"]
+    assert run_module("services", swarm.engine, {"services": [returned | options]})["steps"] == []
+    assert pin(swarm) == "node2"
+
+
+def test_the_plan_warns_about_a_scheduled_job_with_its_own_volume(swarm):
+    stack = swarm.stack("shop", {"job": SCHEDULED}) | {"pinned": []}
+    assert "each run of this job on another node, where volume shop_files is empty or old" in swarm.apply(stack)
+    assert swarm.apply(stack) == "silent"
+
+
+@pytest.mark.parametrize(
+    ("job", "pinned"), [(SCHEDULED, ["job"]), (SCHEDULED | {"labels": {"meshwork.swarm.disposable": "files"}}, []), (MIGRATION, [])]
+)
+def test_a_job_that_cannot_miss_its_own_data_gets_no_warning(swarm, job, pinned):
+    assert swarm.apply(swarm.stack("shop", {"job": job}) | {"pinned": pinned}) == "silent"

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import LockLost
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Reconciliation
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.apply_update import continue_update
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.apply_canceled import continue_update
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.convergence import progress
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout.failures import failure_report
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.tasks import created

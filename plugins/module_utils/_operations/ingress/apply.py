@@ -24,6 +24,7 @@ from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._networks.definitions.subnets import SWARM_POOLS
 from ..._services.endpoints.port_change import for_all_tasks
+from ..._services.rollout.apply_canceled import SentUpdates
 from ..._services.rollout.service_progress import Progress, unfinished
 from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
@@ -65,6 +66,7 @@ class IngressWork(ManagerWork[Ingress]):
         self._updated: dict[str, str] = {}
         self._suspended_at: float | None = None
         self._restored_at: float | None = None
+        self._sent = SentUpdates(self, module)
         super().__init__(module, WHERE)
 
     def read(self) -> Ingress:
@@ -113,10 +115,14 @@ class IngressWork(ManagerWork[Ingress]):
         moved = [progress.name for progress in self._found.progress if progress.moved]
         call = for_all_tasks(step.call.call(service.document), service.document, moved)
         super().apply(replace(step, call=call))
+        self._sent.note(service.document, call.body)
         self._updated[service.id] = step.call.change
 
     def settled(self, awaited: str, found: Ingress) -> bool:
         self._check_progress(found)
+        # the service has a new version, or soon gets one
+        if any(progress.canceled and progress.updating in ("paused", "rollback_completed") for progress in self._progress(found)):
+            return False
         if awaited.startswith(bypass.AWAITED):
             return not bypass.waits_for(awaited, found)
         return is_settled(awaited, found)
@@ -151,7 +157,8 @@ class IngressWork(ManagerWork[Ingress]):
 
     def _check_progress(self, found: Ingress) -> list[str]:
         """Return the updated services that are not ready yet. Raises NotReady if Docker has paused the update of one."""
-        return unfinished(self._progress(found))
+        documents = {service.name: service.document for service in found.all_services}
+        return unfinished([self._sent.continued(documents[progress.name], progress) for progress in self._progress(found)])
 
     def apply_results(self) -> Mapping[str, Any]:
         if self._bypass and self._bypass.stage == bypass.PREPARE and self._found.bypass.networks:

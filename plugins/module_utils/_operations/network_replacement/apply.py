@@ -16,7 +16,7 @@ from ..._base.core.errors import InvalidOption, OutOfSequence
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
 from ..._base.core.plan import Plan, Step
-from ..._base.core.table import argument_spec, check_api, show
+from ..._base.core.table import Json, argument_spec, check_api, show
 from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._base.kernel.host_network import interface_names
@@ -29,6 +29,7 @@ from ..._networks.definitions.read import list_local_networks, list_networks, ma
 from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
 from ..._services.jobs.running import Outage
+from ..._services.rollout.apply_canceled import SentUpdates
 from ..._services.spec.schedule import schedule_of
 from ..._services.spec.writes import write_service
 from ..._services.volumes.read_pins import with_database_pins
@@ -67,6 +68,7 @@ class NetworksWork(ManagerWork[Networks]):
         self._tested: Mapping[str, Sequence[str]] | None = module.params["_proved"]
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
         self._host_addresses = parse_host_addresses(module.params)
+        self._sent = SentUpdates(self, module)
         super().__init__(module, "networks")
         has_bridges = any(requested_driver(item) == "bridge" for item in items)
         self._host_addresses = with_own_host(self._host_addresses, module.params, self.engine if has_bridges else None)
@@ -124,7 +126,8 @@ class NetworksWork(ManagerWork[Networks]):
     def apply(self, step: Step) -> None:
         if isinstance(step.call, ServiceMove):
             self._await_jobs(step.call.service)
-            move_service(self.engine, step, step.call, self.used)
+            spec = move_service(self.engine, step, step.call, self.used)
+            self._sent.note(self.used.services[step.call.service].document, spec)
         else:
             super().apply(step)
 
@@ -141,6 +144,11 @@ class NetworksWork(ManagerWork[Networks]):
             wait_for_jobs(self.engine, Outage(services=[service.spec]), self.deadline)
 
     def settled(self, awaited: str, found: Networks) -> bool:
+        name = awaited.partition(UPDATED)[2]
+        if isinstance(found, UsedNetworks) and name in found.services:
+            service = found.services[name]
+            continued = replace(service, progress=self._sent.continued(service.document, service.progress))
+            found = replace(found, services={**found.services, name: continued})
         return is_settled(awaited, found)
 
     def quick_check(self, awaited: str) -> str:
@@ -149,7 +157,7 @@ class NetworksWork(ManagerWork[Networks]):
         if name not in self.used.services:
             return ""
         found = read_network_service(self.engine, self.used, name)
-        return "" if is_settled(awaited, found) else describe_wait(awaited, found)
+        return "" if self.settled(awaited, found) else describe_wait(awaited, found)
 
     def wait_status(self, awaited: str, found: Networks) -> str:
         return describe_wait(awaited, found)
@@ -218,8 +226,8 @@ def options() -> dict[str, Any]:
     }
 
 
-def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNetworks) -> None:
-    """Apply `move`, the call of `step`. Raises EngineError, or OutOfSequence if the service has changed since it was read."""
+def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNetworks) -> Json:
+    """Apply `move`, and return the new spec. Raises EngineError, or OutOfSequence if the service has changed since it was read."""
     # a local network of the host can have the same name
     ids = {item.name: item.id for item in current.items if item.values["scope"] == "swarm"}
     documents = [service.document for service in current.services.values()]
@@ -229,4 +237,6 @@ def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNet
     if not is_possible(document, move, ids):
         raise OutOfSequence(str(move), 409, f"the networks of service {move.service} have changed")
     hosts = service_addresses(documents, ids[move.known_on], move.known) if move.known else ()
-    apply_call(engine, replace(step, call=write_service(document, moved_spec(document, move, ids, hosts))))
+    spec = moved_spec(document, move, ids, hosts)
+    apply_call(engine, replace(step, call=write_service(document, spec)))
+    return spec

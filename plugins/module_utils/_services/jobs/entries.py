@@ -12,8 +12,7 @@ from typing import Any
 
 from ..._base.core.item import Item
 from ..._base.core.table import Values, differences, dig
-from ..spec.auto_pin import AUTO, ONE_NODE
-from ..spec.model import JOBS, SERVICE, has_completed
+from ..spec.model import JOBS, SERVICE, has_completed, own_options
 from ..spec.schedule import SCHEDULE_LABEL, schedule_of
 from ..spec.spec import all_options
 from .reservations import counts_completed_tasks
@@ -113,7 +112,5 @@ def _health_check(written: Values, values: Values) -> dict[str, Any]:
 
 def _own_placement(values: Values) -> tuple[bool, list[str]]:
     """Return `pinned` and the constraints without an automatic pin."""
-    constraints = list(values.get(CONSTRAINTS) or ())
-    if values.get("pinned") == AUTO:
-        return False, [text for text in constraints if not text.startswith(ONE_NODE)]
-    return bool(values.get("pinned")), constraints
+    own = own_options(values)
+    return bool(own.get("pinned")), list(own.get(CONSTRAINTS) or ())

@@ -62,6 +62,10 @@ class AutoPins(Pins):
 
     def entry(self, item: Item, current: Item | None, exact: bool) -> Item:
         spec = current.document["Spec"] if current else {}
+        if has_auto_pin(spec) and _repeats_pin(item, pin_of(spec)) and not labeled_nodes(item.name, self.nodes):
+            entry = super().entry(item, current, exact)
+            self.remember(item.name, None)
+            return entry
         if item.values.get("pinned") is True or HOLD_LABEL in (spec.get("Labels") or {}):
             return super().entry(item, current, exact)
         if has_auto_pin(spec):
@@ -199,6 +203,11 @@ class AutoPins(Pins):
             f"To start it without its data, add the service label {ABANDON_LABEL}={pin.removeprefix(BY_HOSTNAME)}."
         )
         return pin
+
+
+def _repeats_pin(item: Item, pin: str) -> bool:
+    """Return whether an entry only describes an automatic pin, as `cluster_info` shows it. Its node then needs no label."""
+    return item.values.get("pinned") is True and pin in item.values.get(CONSTRAINTS, ())
 
 
 def _unpinned(item: Item, pin: str) -> Item:

@@ -14,8 +14,9 @@ from collections.abc import Iterator
 
 from ..._base.core.table import Document
 from ..spec.model import is_job
+from ..spec.schedule import schedule_of
 from .data_change import Change
-from .lost_data import lost_data
+from .lost_data import data_of_scheduled_job, lost_data
 from .risks import DataReport, Risk, report
 from .writers import second_writers
 
@@ -43,3 +44,5 @@ def risks_of(change: Change) -> Iterator[Risk]:
     if not is_job({"Spec": change.after}):
         yield from lost_data(change)
         yield from second_writers(change)
+    elif schedule_of({"Spec": change.after}):
+        yield from data_of_scheduled_job(change)

@@ -27,10 +27,13 @@ from ..spec.local_data import (
     mounts_of,
     written_data,
 )
+from ..spec.model import is_job
 from .data_change import Change, is_global, one_task_per_node, suitable_nodes
 from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, name_and_tag
 from .pinning import labeled_nodes
 from .risks import DATA, SOURCE, Risk, rescue
+
+PIN_OR_DECLARE = f"Set `pinned` to keep all tasks on one node, or name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}"
 
 
 def lost_data(change: Change) -> Iterator[Risk]:
@@ -40,6 +43,16 @@ def lost_data(change: Change) -> Iterator[Risk]:
         yield from _covered_folders(change.before, change.after)
     yield from anonymous_volume(change)
     yield from _other_nodes(change)
+
+
+def data_of_scheduled_job(change: Change) -> Iterator[Risk]:
+    """Find the volumes in which a job keeps data between its runs. With those of a service, it follows the pin of that service."""
+    services = [spec for spec in change.others if not is_job({"Spec": spec})]
+    of_services = {mount.get("Source") for spec in services for mount in mounts_of(spec)}
+    volumes = [data for data in local_data(change.after, change.storage) if data.kind == "volume"]
+    own = [data for data in volumes if data.source not in of_services]
+    if own and change.after != change.before and _has_choice_of_nodes(change):
+        yield Risk(f"Docker can start each run of this job on another node, where {DATA} is empty or old", PIN_OR_DECLARE, own)
 
 
 def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
@@ -208,7 +221,7 @@ def _other_nodes(change: Change) -> Iterator[Risk]:
     elif others and change.starts_tasks:
         yield Risk(
             f"Docker can start a new task on another node, where {DATA} is empty or old",
-            f"Set `pinned` to keep all tasks on one node, or name the mount in the label {DISPOSABLE_LABEL} or {SHARED_LABEL}",
+            PIN_OR_DECLARE,
             others,
         )
 

@@ -34,15 +34,16 @@ from ..registries.pulls import deployed_digest
 from ..registries.read_pulls import PullTests
 from ..secrets.digest import SALT_BYTES
 from ..spec.completion import is_periodic
-from ..spec.model import SERVICE, forced_updates
+from ..spec.model import SERVICE, forced_updates, own_options
 from ..spec.mounts import without_defaults
 from ..spec.ports import read_ports, show_ports
 from ..spec.read_listeners import known_listeners
 from ..spec.suspended_ports import mesh_ports
 from ..spec.taken_ports import with_taken_ports
+from .apply_canceled import continue_update, continued_warning
 from .apply_cutovers import Cutovers
 from .apply_history import Recording
-from .apply_update import continue_update, continued_warning, with_credentials, with_safe_previous
+from .apply_update import with_credentials, with_safe_previous
 from .apply_verification import Verification
 from .apply_wait import Waiting
 from .descriptions import tasks_text
@@ -101,7 +102,7 @@ class ServicesWork(ManagerWork[Services]):
         self._listeners = cache(partial(known_listeners, self.engine, module.params["_listeners"]))
         self.timeout_name = module.params["_timeout_name"]
         self._verification = Verification(module.params, items, kept, self._progress)
-        self._history = Recording(entries, module.params)
+        self._history = Recording(entries, module.params, kept)
         self._unrecorded: Sequence[Step] = ()
         self._recording = Lock()
         self._data = DataReader(self.engine, module.params["_backups"])
@@ -304,7 +305,8 @@ class ServicesWork(ManagerWork[Services]):
         if not names:
             name = awaited.removeprefix("updated:")
             return name in found.stuck or not any(updating(item) for item in found.items if item.name == name)
-        remaining = open_rollbacks(awaited, self._progress(names))
+        progress = [continue_update(self, self.listed.by_name[service.name], service)[0] for service in self._progress(names)]
+        remaining = open_rollbacks(awaited, progress)
         self._verification.forget(set(names).difference(service.name for service in remaining))
         if remaining and all(service.updating == "rollback_paused" for service in remaining):
             raise NotReady(f"Docker has paused the rollback of service {', '.join(service.name for service in remaining)}, too")
@@ -337,9 +339,14 @@ class ServicesWork(ManagerWork[Services]):
         if not left and not self._checking:
             self._cutovers.complete(self.listed)
             self._verification.complete(names)
+            if self.waits:
+                self._history.close(names)
         return left
 
     def _continued(self, found: Progress) -> Progress:
+        # a continued rollback would look like a successful update, so the run first fails
+        if found.updating != "paused":
+            return found
         progress, has_continued = continue_update(self, self.listed.by_name[found.name], found)
         if has_continued:
             self.replacing[found.name] = None
@@ -395,7 +402,11 @@ class ServicesWork(ManagerWork[Services]):
         return {item.name: show(SERVICE, item.values) for item in state.items}
 
     def results(self, state: Services) -> Mapping[str, Any]:
-        listed = [{"name": item.name, **show(SERVICE, item.values)} for item in self._requested(state)]
+        pinned = {item.name for item in self.requested.items if item.values.get("pinned") is True}
+        listed = []
+        for item in self._requested(state):
+            values = item.values if item.name in pinned else own_options(item.values)
+            listed.append({"name": item.name, **show(SERVICE, values)})
         return {"services": listed, **self.final_results(state)}
 
     def final_results(self, found: Services) -> Mapping[str, Any]:

@@ -80,7 +80,7 @@ class Cutovers:
     def judged(self, progress: Progress, listed: ServiceList) -> Progress:
         """Return the progress, `ended` where Docker would have stopped a rolling update."""
         # a slow node releases the port later, and Docker starts the task again
-        if progress.name not in self._applied or PORT_IN_USE.search(progress.failure):
+        if progress.name not in self._applied or progress.canceled or PORT_IN_USE.search(progress.failure):
             return progress
         spec = listed.by_name[progress.name]["Spec"]
         tolerated = (dig(spec, ("UpdateConfig", "MaxFailureRatio")) or 0) * progress.requested

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -31,8 +31,11 @@ class Recording:
     """The deploys of the services in the options of the module."""
 
     _records: Records
+    _listed: ServiceList
 
-    def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any]) -> None:
+    def __init__(self, entries: Sequence[Mapping[str, Any]], params: Mapping[str, Any], kept: dict[str, Any]) -> None:
+        self._deployed: list[str] = kept.setdefault("deployed", [])
+        """The subjects for which this run has recorded a deploy."""
         self._params = params
         self._deploys = {entry["name"]: Deploy(**entry["_deploy"]) for entry in entries if entry["_deploy"]}
         self._returning = [entry["name"] for entry in entries if entry["_earlier_release"]]
@@ -42,6 +45,7 @@ class Recording:
     def read(self, listed: ServiceList, records: Records, requested: RequestedServices) -> tuple[RequestedServices, Services]:
         """Return the requested and the current services. The entries of a rollback get their options."""
         self._records = records
+        self._listed = listed
         found = listed.services(requested)
         if not self._returning:
             return requested, found
@@ -138,11 +142,31 @@ class Recording:
                 record = self._after_rollback(history, own)
             else:
                 record = self._after_deploy(history, own, stack)
+                if record is not history.record:
+                    self._deployed.append(subject)
             releases = {name: unverified[name] for name in own if name in unverified}
             record = replace(record, stack=stack, unverified={**record.unverified, **releases})
             if record != parse_record(self._records.configs.content(subject)):
                 self._records.histories.clear()
                 self._records.configs.store(subject, asdict(record))
+
+    def close(self, passed: Collection[str]) -> None:
+        """Close the records after the wait for the `passed` services has succeeded."""
+        # another wave of the stack, or a later wait, can still fail for the other services
+        is_partial = self._params["_continued"] is not None or self._params["_only_changed"]
+        has_later_checks = self._params["_noted"] is not None or self._params["_keep_unproved"]
+        for subject in dict.fromkeys(self._deployed):
+            history = self._records.history(subject)
+            names = set(passed if is_partial else history.services)
+            if has_later_checks:
+                names.difference_update(history.record.unverified)
+            record = history.closed(names)
+            if record != history.record:
+                self._records.histories.clear()
+                self._records.configs.store(subject, asdict(record))
+
+    def _is_running(self, name: str) -> bool:
+        return all(service.done for service in self._listed.progress([name], self._records.clock))
 
     def _after_rollback(self, history: History, steps: Mapping[str, Step]) -> Record:
         """Return the record with each spec that a rollback has adapted, as with a schedule or a digest."""
@@ -170,7 +194,7 @@ class Recording:
         if not (created or removed or is_next_wave or any(self._is_release(history, name, specs[name]) for name in specs)):
             return history.record
         of_stack = next((self._deploys[name] for name in specs if name in self._deploys), None)
-        history = history.begun(bool(self._params["_roll_back"]) or history.is_unfinished(steps), of_stack)
+        history = history.begun(bool(self._params["_roll_back"]) or history.is_unfinished(steps, self._is_running), of_stack)
         members = {name: history.deployed(name, spec, self._deploys.get(name), name in created) for name, spec in specs.items()}
         is_open = stack in (self._params["_continued"] or ())
         return replace(history.record, services={**history.record.services, **members}, is_open=is_open)

@@ -2,21 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the update of a service needs beside its call: credentials, a safe previous spec, and a second call if Docker cancels a task."""
+"""What the update of a service needs beside its call: credentials, and a safe previous spec."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from ..._base.core.errors import OutOfSequence
 from ..._base.core.plan import Call, Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
-from ..._cluster.membership.apply_manager import ManagerWork, apply_call
+from ..._cluster.membership.apply_manager import apply_call
 from ..endpoints.apply import ServiceUpdates
 from ..endpoints.plan import Cutover
 from ..endpoints.port_change import PortChange
-from ..endpoints.stopped import WAS_STOPPED
 from ..registries.logins import Logins, NewCredentials
 from ..secrets.use import CAN_ROLL_BACK
 from ..spec.image_names import image_of, registry_of
@@ -24,9 +22,7 @@ from ..spec.model import is_job, read_service
 from ..spec.spec import has_placement, with_placement
 from ..spec.tasks import is_running, moved_tasks, of_template
 from ..spec.writes import ServiceWrite, write_service
-from .model import Services
 from .read import ServiceList
-from .service_progress import Progress
 
 
 def with_safe_previous(engine: Engine, step: Step, listed: ServiceList, logins: Logins, is_broken: bool) -> Step:
@@ -83,29 +79,3 @@ def with_credentials(step: Step, logins: Logins) -> Step:
     image = image_of(step.call.body or {}) if isinstance(step.call, Call) else ""
     auth = logins.headers.get(registry_of(image), "") if image else ""
     return replace(step, call=replace(step.call, auth=auth)) if auth else step
-
-
-def continue_update(work: ManagerWork[Services], service: Document, found: Progress) -> tuple[Progress, bool]:
-    """Continue an update that Docker has paused only for tasks that it canceled itself. Returns the progress, and whether it did.
-
-    It continues only when all new tasks have run for their monitor time, so a bad release stops no further task.
-    """
-    # the way back from a cutover is in the previous spec, which another update replaces
-    if not found.canceled or found.updating != "paused" or found.ended or WAS_STOPPED in service:
-        return found, False
-    in_progress = replace(found, updating="updating")
-    if found.failed or found.stages:
-        return in_progress, False
-    work.confirm_locks()
-    try:
-        work.engine.do(write_service(service, service["Spec"]))
-    except OutOfSequence:
-        return in_progress, False
-    return in_progress, True
-
-
-def continued_warning(name: str) -> str:
-    return (
-        f"service {name}: Docker canceled the start of a task and paused the update, which this run has continued. "
-        "`docker service rollback` cannot undo this release. Use the playbook rollback, or deploy the earlier release."
-    )

@@ -14,7 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.releases import subject_of
-from ..endpoints.stopped import WAS_STOPPED
+from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
 from ..http_checks.answers import Answer, Baseline, read_answers
 from ..http_checks.model import check_labels
 from ..local_data.data_steps import correction_of_rollback
@@ -164,7 +164,7 @@ class Verification:
         own += taken_over(spec, self._baseline)
         # tasks that do not run count only if the last release can be the reason
         is_suspect = replaced or dig(service, ("UpdateStatus", "State")) in CAN_ROLL_BACK
-        runs = not is_suspect or all(progress.done for progress in self._progress([name]))
+        runs = not is_suspect or self._runs(name)
         before, previous = baseline_of(service, replaced, self._last_working(name), own, runs)
         if not before and not self._needs_record(step, runs):
             return None
@@ -175,6 +175,10 @@ class Verification:
             fingerprints.append(fingerprint(service["Spec"]))
         earlier = Earlier(fingerprint(previous), patch_to(previous, service["Spec"], spec)) if previous else None
         return Unverified(service.get("ID", ""), earlier, before, fingerprints)
+
+    def _runs(self, name: str) -> bool:
+        # for Docker, a service that a cutover has stopped lacks no task
+        return IS_STOPPED not in self._services[name] and all(progress.done for progress in self._progress([name]))
 
     def _needs_record(self, step: Step, runs: bool) -> bool:
         """Return False if the next run would only wait for the tasks, which it does without a record, too."""

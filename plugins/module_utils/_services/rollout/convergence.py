@@ -103,12 +103,23 @@ def progress(
         stuck=stuck,
         completed=len(completed),
         skipped=any(map(has_failed, completed)),
-        canceled=bool(ends) and all(map(was_canceled, ends)),
+        canceled=_only_canceled(service, ends, newest),
         periodic=is_periodic(service["Spec"]),
         moved=len(moved_tasks(service, tasks)),
         old=sum(1 for task in tasks if is_running(task) and task not in up),
         **_attempts(service, newest, ends, node_names, eligible_nodes),
     )
+
+
+def _only_canceled(service: Document, ends: Sequence[Document], newest: Sequence[Document]) -> bool:
+    """Return whether tasks of the last update or rollback have failed, and only because Docker canceled their start."""
+    status = service.get("UpdateStatus") or {}
+    began = instant(str(status.get("StartedAt") or "")) or 0
+    recent = [task for task in ends if created(task) >= began - STARTS_WITHIN]
+    if status.get("State") == "rollback_paused":
+        # the others are the reason for the rollback
+        recent = [task for task in recent if task in newest]
+    return bool(recent) and all(map(was_canceled, recent))
 
 
 def _has_only_new_tasks(service: Document, tasks: Sequence[Document]) -> bool:

@@ -9,17 +9,18 @@ from __future__ import annotations
 import hmac
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from operator import methodcaller
 from typing import Any
 
 from ..._base.core.private import HIDDEN, hide
-from ..._base.core.sensitive import is_sensitive
+from ..._base.core.sensitive import rare_secrets_in
 from ..._base.core.stack import IMAGE_LABEL
 from ..._base.core.table import Document, Json, read
 from ..jobs.entries import without_additions
 from ..spec.auto_pin import without_auto_pin
+from ..spec.hidden_options import PREFIX
 from ..spec.local_data import AWAITS_LABEL
 from ..spec.model import SERVICE
 
@@ -27,6 +28,16 @@ NO_RELEASE = ("replicas", "total_completions", "max_concurrent", "pinned", "team
 """A change of these options is no release, and the playbook rollback leaves them as they are."""
 PRIVATE_FIELDS = ("Env", "Command", "Args", "Test", "Hostname", "DriverOpts")
 PRIVATE_LABEL = re.compile("auth|pass|secret|token|key|credential", re.IGNORECASE)
+HARMLESS_PARTS = re.compile(
+    r"^traefik\.\w+\.(routers|services|middlewares)\.[^.]+"
+    "|keycloak|keydb|valkey|keyword|authelia|authentik|author(?!i[sz])|passbolt|bypass|passthrough|passhostheader|passtlsclientcert",
+    re.IGNORECASE,
+)
+"""Parts of the name of a label that say nothing about its value, such as the name of a router or of a product."""
+HARMLESS_SETTINGS = frozenset(
+    {"enable", "enabled", "port", "version", "address", "realm", "usersfile", "removeheader", "trustforwardheader", "authresponseheaders"}
+)
+"""The last parts of names of labels that have no credential, also below a part such as `forwardauth`."""
 
 
 @dataclass(frozen=True)
@@ -83,21 +94,38 @@ def keyed_digest(key: str, value: Any) -> str:
 
 def patch_to(target: Document, current: Document, planned: Document) -> Json:
     """Return the patch that turns both other specs into `target`, with HIDDEN for private values, and only the names of Env."""
-    # our labels say which options have a value from the vault
-    labeled = {**target, "Labels": {**planned["Labels"], **target["Labels"]}}
-    secrets = [value for value in places(read(SERVICE, {"Spec": labeled})).values() if is_sensitive(value)]
-    return _patch(target, current, planned, "", secrets)
+    return _patch(target, current, planned, (), _secret_paths({**planned["Labels"], **target["Labels"]}))
 
 
-def _patch(target: Document, current: Document, planned: Document, section: str, secrets: Sequence[Any]) -> Json:
+def _secret_paths(labels: Document) -> set[tuple[str, ...]]:
+    """Return the places of a spec that have a value from the vault, according to our labels. This run can no longer know the value."""
+    paths = set()
+    for row in SERVICE:
+        label = PREFIX + row.option
+        path = tuple(row.path.split("/")[1:])
+        names = [name.removeprefix(f"{label}.") for name in labels if name.startswith(f"{label}.")]
+        if path[-1] == "Labels":
+            paths.update((*path, name) for name in names)
+        elif names or label in labels:
+            paths.add(path)
+    if PREFIX + "image" in labels:
+        paths.add(("Labels", IMAGE_LABEL))
+    return paths
+
+
+def _patch(target: Document, current: Document, planned: Document, path: tuple[str, ...], secret: set[tuple[str, ...]]) -> Json:
     patch: Json = {}
+    section = path[-1] if path else ""
     for key in sorted({*differing(target, current), *differing(target, planned)}):
         value = target.get(key)
-        if isinstance(value, Mapping):
-            patch[key] = _patch(value, current.get(key) or {}, planned.get(key) or {}, key, secrets)
-        elif value and (section, key) == ("ContainerSpec", "Env"):
+        if value and (section, key) == ("ContainerSpec", "Env"):
             patch[key] = [variable.partition("=")[0] for variable in value]
-        elif value and (value in secrets or _is_private(section, key, value)):
+        elif value and (*path, key) in secret:
+            patch[key] = HIDDEN
+        elif isinstance(value, Mapping):
+            patch[key] = _patch(value, current.get(key) or {}, planned.get(key) or {}, (*path, key), secret)
+        # what a secret replaces was one, too
+        elif value and (rare_secrets_in([value, planned.get(key)]) or _is_private(section, key, value)):
             patch[key] = HIDDEN
         else:
             patch[key] = value
@@ -105,7 +133,7 @@ def _patch(target: Document, current: Document, planned: Document, section: str,
 
 
 def _is_private(section: str, key: str, value: Any) -> bool:
-    if key in PRIVATE_FIELDS or (section == "Labels" and PRIVATE_LABEL.search(key)):
+    if key in PRIVATE_FIELDS or (section == "Labels" and _is_private_label(key, value)):
         return True
     if isinstance(value, Mapping):
         return any(_is_private(key, name, inner) for name, inner in value.items())
@@ -113,6 +141,13 @@ def _is_private(section: str, key: str, value: Any) -> bool:
         return any(_is_private(section, key, inner) for inner in value)
     option = {section.lower(): {key: value}}
     return bool(hide(option) != option)
+
+
+def _is_private_label(name: str, value: Any) -> bool:
+    # the query of an address can have a token
+    if name.rpartition(".")[2].lower() in HARMLESS_SETTINGS and "?" not in str(value):
+        return False
+    return bool(PRIVATE_LABEL.search(HARMLESS_PARTS.sub("", name)))
 
 
 def private_fields(patch: Document) -> list[str]:

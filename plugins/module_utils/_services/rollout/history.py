@@ -60,6 +60,8 @@ class Member:
     attempt: State | None = None
     """The unfinished deploy that `after` replaces."""
     is_created: bool = False
+    is_closed: bool = False
+    """Whether a deploy has succeeded although this service looks failed. Docker keeps the state `paused` until its next update."""
 
     @property
     def states(self) -> list[State]:
@@ -177,26 +179,45 @@ class History:
         known = release.fingerprints or self.member(name).after.fingerprints
         return "the service has changed since" if known and not self.runs(name, State(known)) else ""
 
-    def is_unfinished(self, changing: Collection[str]) -> bool:
-        """Return whether the deploy failed or was canceled. The next one then continues its record."""
+    def is_unfinished(self, changing: Collection[str], is_running: Callable[[str], bool]) -> bool:
+        """Return whether the deploy failed or was canceled. The next one then continues its record.
+
+        `is_running` says whether all tasks of a service run with its current spec.
+        """
         if self.record.is_rolled_back:
             return False
-        if self.record.is_open or any(map(self._has_failed, self.services)):
+        if self.record.is_open or any(self._has_failed(name, is_running) for name in self.services):
             return True
         members = self.record.services
         missing = [name for name in changing if name not in self.services and self.member(name).is_created]
         behind = [name for name in members if self.state(name) is not members[name].after]
         return bool(missing or behind) and not is_older(self.record.time, self.clock)
 
-    def _has_failed(self, name: str) -> bool:
+    def _has_failed(self, name: str, is_running: Callable[[str], bool]) -> bool:
         """Return whether the update of a service has not passed. That of a restart does not count."""
         service = self.services[name]
+        if self.member(name).is_closed:
+            return False
         if name in self.record.unverified and not self.why_stale(name):
             earlier = self.record.unverified[name].earlier
             return earlier is None or earlier.fingerprint != self.fingerprint(service["Spec"])
-        if not is_unfinished(service) or not self.runs(name, self.member(name).after):
+        if not self._looks_unfinished(name) or not changed_options(service.get("PreviousSpec") or service["Spec"], service["Spec"]):
             return False
-        return bool(changed_options(service.get("PreviousSpec") or service["Spec"], service["Spec"]))
+        return not is_running(name)
+
+    def _looks_unfinished(self, name: str) -> bool:
+        """Return whether Docker has not completed an update that belongs to this deploy."""
+        member = self.member(name)
+        is_updated = bool(member.before or member.attempt)
+        return is_updated and is_unfinished(self.services[name]) and self.runs(name, member.after)
+
+    def closed(self, names: Collection[str]) -> Record:
+        """Return the record after a successful deploy. The next one does not continue it for any of these services."""
+        members = dict(self.record.services)
+        for name in set(names).intersection(members, self.services):
+            if self._looks_unfinished(name) or name in self.record.unverified:
+                members[name] = replace(members[name], is_closed=True)
+        return replace(self.record, services=members)
 
     def begun(self, continues: bool, deploy: Deploy | None) -> History:
         """Return the history at the start of a deploy, which accepts each service as it is."""
@@ -231,7 +252,7 @@ class History:
         if self.runs(name, after):
             return replace(member, after=after)
         if member.is_created:
-            return replace(member, after=after, attempt=member.after)
+            return replace(member, after=after, attempt=member.after, is_closed=False)
         before = member.before or member.after
         # after a rollback, a variable that is new in this deploy is not kept
         before = replace(before, used=sorted({*before.used, *after.used}))

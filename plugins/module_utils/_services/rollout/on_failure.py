@@ -12,7 +12,7 @@ from typing import Any, Optional
 
 from ..._base.core.errors import InvalidOption
 from ..._base.core.item import Item
-from ..._base.core.plan import Step
+from ..._base.core.plan import Step, Wait
 from ..._base.core.table import Document, dig
 from ..endpoints.port_change import PortChange, as_port_change
 from ..local_data.data_steps import correction_of_rollback
@@ -73,6 +73,9 @@ def plan_rollback(
     explanations: list[str] = []
     for progress in found:
         policy = policies.get(progress.name, "fail")
+        if progress.name in updated and progress.canceled and progress.updating == "rollback_paused" and not ways_back.get(progress.name):
+            steps.append(_complete_rollback(progress.name))
+            continue
         if progress.job or policy == "fail" or progress.name not in by_name:
             continue
         service = by_name[progress.name]
@@ -90,6 +93,12 @@ def plan_rollback(
         elif policy == "pause" and progress.name in updated and progress.updating != "paused":
             explanations.append(f"Docker pauses the update of service {progress.name} only when a task fails")
     return _together(steps), explanations
+
+
+def _complete_rollback(name: str) -> Step:
+    """Return the step for a rollback that Docker has begun, and then paused for a canceled task. Its wait continues it."""
+    wait = Wait(f"the rollback of service {name} is complete")
+    return Step("wait", f"service {name}", f"complete the rollback of service {name}", wait, awaits=f"{ROLLED_BACK}{name}", name=name)
 
 
 def _together(rollbacks: Sequence[Step]) -> list[Step]:
@@ -173,8 +182,8 @@ def open_rollbacks(awaited: str, found: Sequence[Progress]) -> list[Progress]:
     """Return the services whose rollback is not complete. Docker pauses that of a periodic job when its task ends with 0, too."""
     remaining = []
     for service in found:
-        # a rollback with a cutover has no state in Docker
-        if f"{RUNS}{service.name}" in awaited.split() or service.periodic or not service.updating:
+        # a rollback with a cutover has no state in Docker, and a continued one has that of an update
+        if f"{RUNS}{service.name}" in awaited.split() or service.periodic or not service.updating.startswith("rollback"):
             is_open = not service.done
         else:
             is_open = service.updating in ("rollback_started", "rollback_paused")

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import base64
 import secrets
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -19,9 +19,10 @@ from ..._base.core.table import argument_spec, check_api, dig
 from ..._base.engine import client
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
 from ..._cluster.nodes.read import list_nodes
+from ..rollout.apply_canceled import SentUpdates
 from ..rollout.old_objects import ContentRemoval
 from ..rollout.read import ServiceList
-from ..rollout.service_progress import unfinished
+from ..rollout.service_progress import Progress, unfinished
 from ..secrets.digest import SALT_BYTES
 from ..secrets.model import SECRET, Family, check_content, content_of, content_options, generation, generations, read_content, show_content
 from ..secrets.read import has_content, needs_comparison
@@ -82,6 +83,7 @@ class ContentsWork(ManagerWork[Contents]):
         self.listed: ServiceList | None = None
         self._ids: dict[str, str] = {}
         self._same: dict[str, bool] = {}
+        self._sent = SentUpdates(self, module)
         super().__init__(module, family.plural)
         for item in items:
             check_api(family.table, item.values, self.engine.api, item.where)
@@ -143,6 +145,7 @@ class ContentsWork(ManagerWork[Contents]):
             raise OutOfSequence(str(move), 404, f"service {move.service} or its new {self.family.noun} no longer exists")
         successors = {old: (self._ids[name], name) for old, name in move.successors.items()}
         body = with_successors(service["Spec"], self.family.noun, successors)
+        self._sent.note(service, body)
         return write_service(service, body)
 
     def settled(self, awaited: str, found: Contents) -> bool:
@@ -156,11 +159,19 @@ class ContentsWork(ManagerWork[Contents]):
         condition, _colon, services = awaited.partition(":")
         names = services.split()
         if condition == UPDATED:
-            return unfinished(self.listed.progress(names)) if self.listed else []
+            return unfinished(self._progress(self.listed, names)) if self.listed else []
         busy = [service["Spec"]["Name"] for service in found.services if dig(service, ("UpdateStatus", "State")) in IN_PROGRESS]
         running = [service["Spec"]["Name"] for service in found.services if has_running_run(service)]
         remaining = [f"service {name}: the update has not ended" for name in names if name in busy]
         return remaining + [f"job {name}: its run has not ended" for name in names if name in running]
+
+    def _progress(self, listed: ServiceList, names: Sequence[str]) -> list[Progress]:
+        found = {service.name: service for service in listed.progress(names)}
+        # a new content can be wrong, so an update continues only after the monitor time
+        canceled = listed.progress([name for name in found if found[name].canceled], self.clock)
+        for service in canceled:
+            found[service.name] = self._sent.continued(listed.by_name[service.name], service)
+        return list(found.values())
 
     def show(self, state: Contents) -> Mapping[str, Any]:
         return {name: self._shown(objects) for name, objects in generations(state.items).items()}

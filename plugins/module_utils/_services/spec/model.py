@@ -15,7 +15,7 @@ from ..._base.core.table import Json, Kind, Row, Table, dig, get, nested, read
 from ..._base.core.values import BOOLEAN, COUNTS, CPUS, DURATION, INTEGER, LABELS, MEMORY, RATIO, SIZE, TEXT, choice, limit
 from ..._networks.definitions.access import team_row
 from . import container
-from .auto_pin import AUTO, has_auto_pin
+from .auto_pin import AUTO, ONE_NODE, has_auto_pin
 from .hidden_options import with_hidden_options
 from .local_data import PINNED_LABEL, is_pinned
 from .placement import CONSTRAINTS, PLATFORMS, PREFERENCES
@@ -208,6 +208,14 @@ def read_service(document: Mapping[str, Any]) -> Item:
         version=int(document["Version"]["Index"]),
         document=document,
     )
+
+
+def own_options(values: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the options without an automatic pin, which no entry can request."""
+    if values.get("pinned") != AUTO:
+        return values
+    constraints = tuple(text for text in values.get("placement.constraints") or () if not text.startswith(ONE_NODE))
+    return {**values, "pinned": False, "placement.constraints": constraints}
 
 
 def with_defaults(values: dict[str, Any]) -> dict[str, Any]:
