@@ -15,10 +15,11 @@ from operator import methodcaller
 from typing import Any
 
 from ..._base.core.private import HIDDEN, hide
-from ..._base.core.sensitive import rare_secrets_in
+from ..._base.core.sensitive import is_sensitive, rare_secrets_in
 from ..._base.core.stack import IMAGE_LABEL
 from ..._base.core.table import Document, Json, read
 from ..jobs.entries import without_additions
+from ..registries.pulls import DEPLOYED_LABEL
 from ..spec.auto_pin import without_auto_pin
 from ..spec.hidden_options import PREFIX
 from ..spec.local_data import AWAITS_LABEL
@@ -94,22 +95,26 @@ def keyed_digest(key: str, value: Any) -> str:
 
 def patch_to(target: Document, current: Document, planned: Document) -> Json:
     """Return the patch that turns both other specs into `target`, with HIDDEN for private values, and only the names of Env."""
-    return _patch(target, current, planned, (), _secret_paths({**planned["Labels"], **target["Labels"]}))
+    labeled = {**target, "Labels": {**planned["Labels"], **target["Labels"]}}
+    return _patch(target, current, planned, (), _secret_paths(labeled))
 
 
-def _secret_paths(labels: Document) -> set[tuple[str, ...]]:
-    """Return the places of a spec that have a value from the vault, according to our labels. This run can no longer know the value."""
-    paths = set()
+def _secret_paths(spec: Document) -> set[tuple[str, ...]]:
+    """Return the places of a spec that have a value from the vault. Our labels name those whose value this run no longer knows."""
+    labels = spec["Labels"]
+    values = read(SERVICE, {"Spec": spec})
+    paths: set[tuple[str, ...]] = set()
     for row in SERVICE:
         label = PREFIX + row.option
         path = tuple(row.path.split("/")[1:])
         names = [name.removeprefix(f"{label}.") for name in labels if name.startswith(f"{label}.")]
         if path[-1] == "Labels":
+            names += [name for name, text in values[row.option].items() if is_sensitive(text)]
             paths.update((*path, name) for name in names)
-        elif names or label in labels:
+        elif names or label in labels or is_sensitive(values[row.option]):
             paths.add(path)
     if PREFIX + "image" in labels:
-        paths.add(("Labels", IMAGE_LABEL))
+        paths.update(("Labels", name) for name in (IMAGE_LABEL, DEPLOYED_LABEL))
     return paths
 
 
