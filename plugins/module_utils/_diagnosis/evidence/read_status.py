@@ -22,6 +22,7 @@ from ..._cluster.membership.model import instant
 from ..._cluster.nodes.read import list_nodes, show_node
 from ..._operations.job_timers.read_results import last_result
 from ..._services.spec.image_names import image_of
+from ..._services.spec.lost_tasks import down_nodes, without_lost_tasks
 from ..._services.spec.model import is_job
 from ..._services.spec.tasks import created, of_template
 from .read_backups import read_backups
@@ -62,7 +63,9 @@ def read_swarm(engine: Engine) -> Json:
         tasks.get(task.get("ServiceID", ""), []).append(task)
     nodes = list_nodes(engine)
     documents = [node.document for node in nodes]
-    shown = [_service(service, tasks[service["ID"]], documents) for service in services]
+    down = down_nodes(documents)
+    lost = [task for own in tasks.values() for task in own if task.get("NodeID") in down]
+    shown = [_service(service, tasks[service["ID"]], documents) for service in without_lost_tasks(services, lost)]
     return {"nodes": [show_node(node) for node in nodes], "services": shown}
 
 

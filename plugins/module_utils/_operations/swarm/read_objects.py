@@ -21,6 +21,7 @@ from ..._networks.definitions.read import network_names
 from ..._networks.definitions.read_containers import attachments, show_attachments
 from ..._services.secrets.model import CONFIG, SECRET, Family, generations, newest_objects, read_content, show_content
 from ..._services.spec.completion import can_complete, completed_tasks
+from ..._services.spec.lost_tasks import down_nodes, without_lost_tasks
 from ..._services.spec.model import SERVICE, named_networks, read_service
 from ..._services.spec.ports import read_ports, show_ports
 from ..._services.spec.references import with_names
@@ -61,8 +62,9 @@ def _services(engine: Engine) -> list[Shown]:
     ending = [service["ID"] for service in services if can_complete(service)]
     tasks = list_tasks(engine, "service", ending)
     sources = _sources(engine, services)
+    lost = list_tasks(engine, "node", down_nodes(engine.get("/nodes") or ()))
     shown = []
-    for service in services:
+    for service in without_lost_tasks(services, lost):
         own_tasks = [task for task in tasks or () if task["ServiceID"] == service["ID"]]
         shown.append({**_service(with_names(service, sources), names), "completed": len(completed_tasks(service, own_tasks))})
     return shown

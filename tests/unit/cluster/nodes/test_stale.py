@@ -6,11 +6,14 @@
 from __future__ import annotations
 
 import copy
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import node_name
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.read import list_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.stale import stale_nodes
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import read_swarm
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_objects import READERS
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.scheduling import Candidates
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._hosts.rolling_restart import why_not_now
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.options.hosts import cluster
@@ -70,6 +73,16 @@ def test_a_message_has_the_id_of_a_stale_node(engine):
 def test_a_constraint_on_the_hostname_binds_a_service_to_the_live_node(engine):
     suitable = Candidates(list_nodes(engine)).suitable({"placement.constraints": ["node.hostname == node1"]})
     assert [each.id for each in suitable] == [engine.node_id]
+
+
+def test_the_last_task_of_a_stale_node_does_not_count_as_running(run_module, engine):
+    run_module("services", engine, {"services": [{"name": "agent", "image": "agent:1", "mode": "global"}]})
+    service = {**engine.get("/services")[0], "ServiceStatus": {"RunningTasks": 2, "DesiredTasks": 1}}
+    lost = {**engine.get("/tasks")[0], "NodeID": "old", "DesiredState": "shutdown"}
+    recorded = {"/services": [service], "/tasks": [lost]}
+    reader = SimpleNamespace(get=lambda path, query=None: recorded.get(path) or engine.get(path, query))
+    assert read_swarm(reader)["services"][0]["running"] == 1
+    assert READERS["services"](reader)[0]["running"] == 1
 
 
 def test_a_rotation_of_the_ca_that_could_not_end_does_not_begin(run_module, engine):
