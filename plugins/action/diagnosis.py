@@ -39,6 +39,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.report import render, summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_applications import checks_to_repeat
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.services.checks_standalone import check_standalone
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers import check_routes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.junit import doctor_junit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._report.metrics import doctor_metrics
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.evidence import all_evidence
@@ -116,7 +117,8 @@ class ActionModule(ActionBase):
             refused = check_access(cluster, run)
             cases = [*check_firewall(cluster, run), *check_floating(cluster, run), *check_standalone(cluster, run)]
             cases += [Case(finding, TASKS, proven=True) for finding in refused]
-            return cases, list(firewall_notes(cluster))
+            route_cases, route_notes = check_routes(run)
+            return [*cases, *route_cases], [*firewall_notes(cluster), *route_notes]
         except (SwarmError, AnsibleError) as error:
             return [], [Note(NOT_CHECKED, "swarm", "firewall, floating addresses, standalone containers, teams", str(error))]
 

@@ -12,6 +12,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import announce, with_edge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import count_warnings, readable, show_result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.deploy.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.masking import ansible_mask, masking_warning
@@ -49,13 +51,15 @@ class ActionModule(ActionBase):
         plan = reviews.reviewed_plan(run)
         if not plan.problems and any(change.action == "create" for change in plan.changes if change.role in ("services", "stacks")):
             plan = replace(plan, warnings=(*plan.warnings, *dns_warnings(run)))
+        edge_lines, edge_warnings = announce(run, plan, hosts_in_limit(self._task))
+        plan = replace(plan, warnings=(*plan.warnings, *edge_warnings))
         diffs = object_diffs({host: result["plans"] for host, result in host_results(run).items()}) if self._task.diff else []
         # Ansible shows a diff only for a task that has changed something
-        _show(run, plan, [] if checking else diffs)
+        _show(run, plan, [] if checking else diffs, edge_lines)
         for text in untested(run, plan) if checking and not plan.problems else ():
             Display().display(f"Not tested yet: {text}", color="cyan")
         # each plan is made in check mode
-        includes = [] if checking else with_comparison(replace(run, check_mode=False), plan.includes)
+        includes = [] if checking else with_comparison(replace(run, check_mode=False), with_edge(run, plan))
         try:
             review = reviews.read_review(run, path)
             gate = reviews.Gate(summary(plan)) if plan.problems else reviews.judge(review, plan)
@@ -118,11 +122,12 @@ def _done(plan: SitePlan) -> str:
     return f"Applied the plan for {plan.subject or 'the swarm'}: {count} {noun}."
 
 
-def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]]) -> None:
+def _show(run: Run, plan: SitePlan, diffs: list[dict[str, Any]], edge_lines: list[str]) -> None:
     lines = render(plan, details=Display().verbosity > 0)
     if plan.problems:
         # Ansible shows the summary of a failure
         lines = lines[:-1]
+    lines += [(line, "cyan") for line in edge_lines]
     for line, color in lines:
         Display().display(line, color=color or None)
     count_warnings(plan.warnings)

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import collections
 import csv
-import subprocess
 import time
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -15,6 +14,7 @@ from typing import Any
 import pytest
 from stories.machines import Machines, eventually, run
 from stories.playing import Ansible, Run
+from stories.requests import Requests
 
 IMAGE = "meshwork-lab:1"
 EDGE = "node3"
@@ -134,24 +134,6 @@ def test_second_run_and_invalid_labels_change_nothing(cluster: Machines, ansible
     finally:
         cluster.shell(cluster.manager, f"docker service update -d --label-rm {LABEL}mode --label-rm {LABEL}listen story-any")
     assert cluster.shell(EDGE, "sha256sum /etc/meshwork-swarm-edge/haproxy.cfg; systemctl show -p MainPID meshwork-swarm-edge") == before
-
-
-class Requests:
-    """Sends requests with curl while the block runs, and counts the HTTP status codes. 000 means no answer."""
-
-    def __init__(self, cluster: Machines, url: str, *options: str) -> None:
-        curl = ["curl", "-o", "/dev/null", "--silent", "--max-time", "10", "--rate", "30/s", "--write-out", "%{stderr}%{http_code}\\n"]
-        self._command = ["ip", "netns", "exec", cluster.netns, *curl, *options, f"{url}?[1-100000]"]
-
-    def __enter__(self) -> Requests:
-        # curl writes its standard output in blocks of about a thousand requests, and the last block would be lost
-        self._process = subprocess.Popen(self._command, stderr=subprocess.PIPE, text=True)
-        return self
-
-    def __exit__(self, *_raised: object) -> None:
-        self._process.terminate()
-        _none, output = self._process.communicate(timeout=30)
-        self.counts = collections.Counter(output.split())
 
 
 def reloaded(ansible: Ansible, seconds: int) -> Run:

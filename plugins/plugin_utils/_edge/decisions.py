@@ -6,20 +6,25 @@
 
 from __future__ import annotations
 
-from ...module_utils._base.core.table import Json
+from ...module_utils._base.core.table import Document, Json
 from .._site.model.node_names import node_names
 from .._site.model.run import Run
-from .role import plan_host, refusal, service_state
+from .role import idle_endpoints, plan_host, refusal
 
 
 def plan(run: Run) -> Json:
     """Return the files and the ports of HAProxy on this host, or the problems."""
-    return plan_host(run.variable("__edge_variables"), _swarm_with_names(run), run.result("edge_node"), run.result("edge_host"))
+    swarm = with_names(run, run.result("edge_swarm"))
+    return plan_host(run.variable("__edge_variables"), swarm, run.result("edge_node"), run.result("edge_host"))
 
 
-def _swarm_with_names(run: Run) -> Json:
+def list_idle(run: Run) -> Json:
+    """Return the `endpoints` at which only another program can answer."""
+    return {"endpoints": idle_endpoints(run.variable("__edge_variables"), with_names(run, run.result("edge_swarm")))}
+
+
+def with_names(run: Run, swarm: Document) -> Document:
     """Return what the manager listed, with the `name` that each node has in the inventory."""
-    swarm = dict(run.result("edge_swarm"))
     if "nodes" not in swarm:
         return swarm
     names = node_names(run, swarm["nodes"])
@@ -35,10 +40,3 @@ def _swarm_with_names(run: Run) -> Json:
 def explain_refusal(run: Run) -> Json:
     """Return why the configuration was not written, as a problem."""
     return {"problems": [refusal(run.result("edge_config_file"))]}
-
-
-def choose_state(run: Run) -> Json:
-    """Return whether systemd starts, reloads or restarts HAProxy."""
-    is_written = bool(run.result("edge_config_file").get("changed"))
-    is_outdated = run.result("edge_running_config").get("content") != run.result("__edge_plan")["digest"]
-    return {"state": service_state(run.variable("__edge_restart"), is_written or is_outdated)}

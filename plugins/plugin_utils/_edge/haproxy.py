@@ -10,8 +10,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ...module_utils._hosts.haproxy.model import RUN, endpoint, section
+
 Shown = Mapping[str, Any]
-RUN = "/run/meshwork-swarm-edge"
+RETRIES_PER_SERVER = 3
 UNLESS_HTTPS = "unless { req.hdr(X-Forwarded-Proto) -m str https }"
 HEAD = """\
 # Managed by meshwork.swarm. To change it, edit the labels of the services or the variables of the role `edge`.
@@ -65,35 +67,18 @@ def configuration(settings: Settings, routes: Shown, source: str, digest: str) -
     """
     sections = []
     if settings.http_port or source:
-        sections.append(_section("frontend edge:http", *_http(settings, source, digest), *_rules(routes["rules"])))
+        sections.append(section("frontend edge:http", *_http(settings, source, digest), *_rules(routes["rules"])))
         missing = 'http-request return status 404 content-type text/plain string "No service matches this host name and path."'
-        sections.append(_section("backend edge:not_found", missing))
+        sections.append(section("backend edge:not_found", missing))
     for listener in routes["listeners"]:
         lines = ("mode tcp", "option tcplog", *_binds(settings, listener["port"]), f"default_backend {listener['backend']}")
-        sections.append(_section(f"frontend edge:{listener['port']}", *lines))
-    sections += [_section(f"backend {backend['name']}", *_backend(backend)) for backend in routes["backends"]]
+        sections.append(section(f"frontend edge:{listener['port']}", *lines))
+    sections += [section(f"backend {backend['name']}", *backend_lines(backend)) for backend in routes["backends"]]
     if settings.statistics:
         metrics = "http-request use-service prometheus-exporter if { path /metrics }"
-        sections.append(_section("frontend edge:statistics", f"bind {settings.statistics}", metrics, "stats enable", "stats uri /"))
-    sections += [_section(settings.extra_config)] if settings.extra_config else []
+        sections.append(section("frontend edge:statistics", f"bind {settings.statistics}", metrics, "stats enable", "stats uri /"))
+    sections += [section(settings.extra_config)] if settings.extra_config else []
     return HEAD.format(run=RUN, **vars(settings)) + "".join(sections)
-
-
-def state_frontend(digest: str) -> str:
-    """Return the frontend on which HAProxy reports the digest of its running configuration.
-
-    After a failed reload, the old process still runs.
-    """
-    answer = f"http-request return status 200 content-type text/plain string {digest}"
-    return _section("frontend edge:state", f"bind unix@{RUN}/state.sock mode 600", answer)
-
-
-def _section(title: str, *lines: str) -> str:
-    return f"\n{title}\n" + "".join(f"    {line}\n" for line in lines)
-
-
-def _endpoint(address: str, port: int) -> str:
-    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
 
 
 def _binds(settings: Settings, port: int, more: str = "") -> list[str]:
@@ -101,7 +86,7 @@ def _binds(settings: Settings, port: int, more: str = "") -> list[str]:
     lines = []
     for address in settings.bind_addresses:
         v6only = " v6only" if address == "::" else ""
-        lines.append(f"bind {_endpoint(address, port)}{v6only}{more}")
+        lines.append(f"bind {endpoint(address, port)}{v6only}{more}")
     return lines
 
 
@@ -133,11 +118,16 @@ def _rules(rules: Sequence[Shown]) -> Iterator[str]:
     yield "default_backend edge:not_found"
 
 
-def _backend(backend: Shown) -> Iterator[str]:
+def backend_lines(backend: Shown) -> Iterator[str]:
+    """Yield the lines of the section of a backend."""
     yield f"mode {backend['mode']}"
     if backend["check"]:
         yield f"option httpchk GET {backend['check']}"
         if backend["check_host"]:
             yield f"http-check send hdr Host {backend['check_host']}"
     proxy = {"": "", "v1": " send-proxy check-send-proxy", "v2": " send-proxy-v2 check-send-proxy"}[backend["proxy_protocol"]]
-    yield from (f"server {server['name']} {_endpoint(server['address'], server['port'])}{proxy}" for server in backend["servers"])
+    yield from (f"server {server['name']} {endpoint(server['address'], server['port'])}{proxy}" for server in backend["servers"])
+    yield "load-server-state-from-file global"
+    if len(backend["servers"]) > 1:
+        # until the checks have noticed a move, all servers but one can refuse a connection
+        yield from ("option redispatch 1", f"retries {RETRIES_PER_SERVER * len(backend['servers'])}")

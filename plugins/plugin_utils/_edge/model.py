@@ -101,6 +101,18 @@ class Route:
     proxy_protocol: str
 
     @property
+    def pairs(self) -> list[tuple[str, str]]:
+        """Return each host name with each path. An empty one stands for any."""
+        return [(host, path) for host in self.hosts or ("",) for path in self.paths or ("",)]
+
+    @property
+    def title(self) -> str:
+        """Return what clients ask for: "shop.example.org/cart", or "port 7000"."""
+        if self.mode == TCP:
+            return f"port {self.listen}"
+        return ", ".join(f"{host or '*'}{path}" for host, path in self.pairs)
+
+    @property
     def where(self) -> str:
         """Return the place for messages: "service web, route public"."""
         return f"service {self.service}" + (f", route {self.name}" if self.name else "")

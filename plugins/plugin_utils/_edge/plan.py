@@ -9,11 +9,14 @@ from __future__ import annotations
 import ipaddress
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._hosts.haproxy.model import endpoint
 from .model import HTTP, PREFIX, TCP, Route, read_routes
+from .swarm import Swarm
 
 Shown = Mapping[str, Any]
 _NAME = re.compile(r"[A-Za-z0-9._-]+")
@@ -22,7 +25,7 @@ _NAME = re.compile(r"[A-Za-z0-9._-]+")
 
 @dataclass(frozen=True)
 class Node:
-    """A node that can answer: ready, and not drained."""
+    """A node, with the name and the address that HAProxy uses."""
 
     id: str
     hostname: str
@@ -31,7 +34,7 @@ class Node:
 
 @dataclass(frozen=True)
 class Backend:
-    """A route with its published port, and the nodes on which this port answers."""
+    """A route with its published port, and the nodes on which this port answers or can answer after a move."""
 
     route: Route
     published: int
@@ -41,6 +44,15 @@ class Backend:
     def name(self) -> str:
         """Return the name of the backend in HAProxy. It is unique, since names of services have no colon."""
         return ":".join(filter(None, ("service", self.route.service, self.route.name)))
+
+    def serving(self, swarm: Swarm) -> set[str]:
+        """Return the endpoints at which the service answers now."""
+        nodes = [node for node in self.nodes if self.route.service in swarm.answering(node.id, self.published)]
+        return {endpoint(node.address, self.published) for node in nodes}
+
+    def idle(self, swarm: Swarm) -> set[str]:
+        """Return the endpoints on the nodes without a running task."""
+        return {endpoint(node.address, self.published) for node in self.nodes} - self.serving(swarm)
 
 
 def plan_edge(
@@ -52,6 +64,7 @@ def plan_edge(
     on_node: bool = False,
     node_id: str = "",
     used_ports: Mapping[int, str] | None = None,
+    occupied: Collection[str] = (),
 ) -> dict[str, Any]:
     """Return the backends, the HTTP rules in the order of their priority, the TCP listeners, and the problems.
 
@@ -61,26 +74,58 @@ def plan_edge(
     `addresses` has other addresses of nodes, by hostname or name. `reserved_ports` has the ports that the proxy itself needs,
     with their variables. `on_node` is set if the proxy runs on a node of the swarm, where it cannot use
     published ports; `node_id` is the ID of this node, if known. `used_ports` has the ports of other programs on the host.
+    `occupied` has the endpoints on nodes without a task at which another program answers.
     """
     problems = _invalid_names(nodes, services, addresses)
     if problems:
         return _routes(problems, ())
-    pool = _pool(nodes, addresses)
+    swarm = Swarm(nodes, services, tasks)
+    pool = proxied_nodes(available(nodes), addresses)
     taken, problems = _ports_in_use(services, tasks, reserved_ports, on_node, node_id, used_ports or {})
+    # HAProxy must not become its own server
+    own = [endpoint(node.address, port) for node in pool if node.id == node_id for port in reserved_ports]
+    occupied = {*occupied, *own}
     backends: list[Backend] = []
     for service in services:
         try:
-            backends += [_backend(route, service, pool, tasks) for route in read_routes(service["name"], service.get("labels") or {})]
+            backends += _backends(service, pool, swarm, occupied)
         except SwarmError as error:
             problems.append(str(error))
     problems += _conflicts(backends, taken)
     return _routes(problems, () if problems else backends)
 
 
+def valid_backends(swarm: Swarm, addresses: Mapping[str, str], occupied: Collection[str] = ()) -> list[Backend]:
+    """Return the backends of the services whose labels are valid. The mistake of one team must not stop the routes of the others."""
+    pool = proxied_nodes(available(swarm.nodes), addresses)
+    backends: list[Backend] = []
+    for service in swarm.services:
+        with suppress(SwarmError):
+            backends += _backends(service, pool, swarm, occupied)
+    return backends
+
+
+def shared_ports(swarm: Swarm, backends: Sequence[Backend]) -> list[str]:
+    """Return a warning for each route whose service can trade places with another one. No health check tells them apart."""
+    warnings = []
+    for backend in backends:
+        service = backend.route.service
+        nodes = [node["id"] for node in available(swarm.nodes) if swarm.can_run(service, node["id"])]
+        others = [name for name in swarm.publishers(backend.published) if name != service]
+        rivals = [name for name in others if any(swarm.can_run(name, node) for node in nodes)]
+        if rivals:
+            warnings.append(
+                f"{backend.route.where}: {', '.join(rivals)} can publish port {backend.published} on the same nodes. "
+                f"So {backend.route.title} does not follow a task that moves there, and the other service can take its place. "
+                "Give them different ports, or constraints that separate them."
+            )
+    return warnings
+
+
 def _routes(problems: list[str], backends: Sequence[Backend]) -> dict[str, Any]:
     return {
         "problems": problems,
-        "backends": [_shown(backend) for backend in backends],
+        "backends": [show_backend(backend) for backend in backends],
         "rules": _rules(backends),
         "listeners": [{"port": backend.route.listen, "backend": backend.name} for backend in backends if backend.route.mode == TCP],
     }
@@ -117,7 +162,7 @@ def _invalid_names(nodes: Sequence[Shown], services: Sequence[Shown], addresses:
     problems += [
         f"node {node.get('name', node['hostname'])!r}: {node['address']!r} is not an IP address. "
         "Set the address of the node in edge_addresses."
-        for node in _available(nodes)
+        for node in available(nodes)
         if not (_other_address(node, addresses) or _is_address(node["address"]))
     ]
     invalid = [service["name"] for service in services if not _NAME.fullmatch(str(service["name"]))]
@@ -128,6 +173,12 @@ def _other_address(node: Shown, addresses: Mapping[str, str]) -> str | None:
     return addresses.get(node["hostname"]) or addresses.get(node.get("name", ""))
 
 
+def addresses_by_hostname(nodes: Sequence[Shown], addresses: Mapping[str, str]) -> dict[str, str]:
+    """Return the entries of `edge_addresses` that belong to a node, by its hostname."""
+    found = {node["hostname"]: _other_address(node, addresses) for node in nodes}
+    return {hostname: address for hostname, address in found.items() if address}
+
+
 def _is_address(text: Any) -> bool:
     try:
         ipaddress.ip_address(str(text))
@@ -136,13 +187,18 @@ def _is_address(text: Any) -> bool:
     return "%" not in str(text)
 
 
-def _available(nodes: Sequence[Shown]) -> list[Shown]:
+def available(nodes: Sequence[Shown]) -> list[Shown]:
     """Return the nodes that can serve. A new leader lists a node as unknown until it has registered there."""
     return [node for node in nodes if node["state"] in ("ready", "unknown") and node["availability"] != "drain"]
 
 
-def _pool(nodes: Sequence[Shown], addresses: Mapping[str, str]) -> tuple[Node, ...]:
-    found = [Node(node["id"], _name(node), _other_address(node, addresses) or node["address"]) for node in _available(nodes)]
+def proxied_nodes(nodes: Sequence[Shown], addresses: Mapping[str, str]) -> tuple[Node, ...]:
+    """Return the nodes that have a valid ID and address, in the order of their names."""
+    found = []
+    for node in nodes:
+        other = _other_address(node, addresses)
+        if _NAME.fullmatch(node["id"]) and (other or _is_address(node["address"])):
+            found.append(Node(node["id"], _name(node), other or node["address"]))
     return tuple(sorted(found, key=lambda node: (node.hostname, node.id)))
 
 
@@ -174,7 +230,19 @@ def _published(services: Sequence[Shown], with_tasks: Collection[str] | None) ->
     }
 
 
-def _backend(route: Route, service: Shown, pool: tuple[Node, ...], tasks: Sequence[Shown]) -> Backend:
+def _backends(service: Shown, pool: Sequence[Node], swarm: Swarm, occupied: Collection[str]) -> list[Backend]:
+    """Return the backends of a service. In host mode, each has the nodes that can get a task, and the health check chooses."""
+    name = service["name"]
+    backends = []
+    for route in read_routes(name, service.get("labels") or {}):
+        port = _published_port(route, service)
+        own = [node for node in pool if name in swarm.possible(node.id, port) and not swarm.has_rival(name, node.id, port)]
+        free = [node for node in own if endpoint(node.address, port) not in occupied]
+        backends.append(Backend(route, port, tuple(free)))
+    return backends
+
+
+def _published_port(route: Route, service: Shown) -> int:
     ports = [port for port in service["ports"] if port["protocol"] == "tcp" and route.port in (0, port["target_port"])]
     if not ports:
         wanted = f"container port {route.port}" if route.port else "a TCP port"
@@ -186,10 +254,7 @@ def _backend(route: Route, service: Shown, pool: tuple[Node, ...], tasks: Sequen
     if not port.get("published_port"):
         reason = f"each task publishes port {port['target_port']} on a random port"
         raise SwarmError(f"{route.where}: {reason}. Set `published_port` in `publish`.")
-    if port["mode"] == "host":
-        with_tasks = {task["node_id"] for task in tasks if task["service"] == service["name"]}
-        pool = tuple(node for node in pool if node.id in with_tasks)
-    return Backend(route, int(port["published_port"]), pool)
+    return int(port["published_port"])
 
 
 def _conflicts(backends: Sequence[Backend], taken: Mapping[int, str]) -> list[str]:
@@ -212,12 +277,8 @@ def _claims(route: Route) -> Iterable[tuple[Any, str]]:
     if route.mode == TCP:
         yield route.listen, f"port {route.listen}"
         return
-    for host, path in _pairs(route):
+    for host, path in route.pairs:
         yield (host, path), f"{host or 'any host name, path '}{path or '/'}"
-
-
-def _pairs(route: Route) -> list[tuple[str, str]]:
-    return [(host, path) for host in route.hosts or ("",) for path in route.paths or ("",)]
 
 
 def _rules(backends: Sequence[Backend]) -> list[dict[str, str]]:
@@ -225,7 +286,7 @@ def _rules(backends: Sequence[Backend]) -> list[dict[str, str]]:
 
     Exact host names come before wildcards, and those before rules for any name; then the longer name and path come first.
     """
-    rules = [(host, path, backend.name) for backend in backends if backend.route.mode == HTTP for host, path in _pairs(backend.route)]
+    rules = [(host, path, backend.name) for backend in backends if backend.route.mode == HTTP for host, path in backend.route.pairs]
 
     def order(rule: tuple[str, str, str]) -> tuple[Any, ...]:
         host, path, name = rule
@@ -240,7 +301,8 @@ def _rules(backends: Sequence[Backend]) -> list[dict[str, str]]:
     return [{"host": host, "path": path, "backend": name} for host, path, name in sorted(rules, key=order)]
 
 
-def _shown(backend: Backend) -> dict[str, Any]:
+def show_backend(backend: Backend) -> dict[str, Any]:
+    """Return the settings and the servers of a backend."""
     route = backend.route
     return {
         "name": backend.name,

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import fields
@@ -14,13 +13,13 @@ from typing import Any
 
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int, check_type_list
 
-from .haproxy import Settings, configuration, state_frontend
-from .plan import plan_edge
+from ...module_utils._hosts.haproxy.model import FOLDER, UNIT, completed
+from .haproxy import Settings, configuration
+from .plan import Backend, addresses_by_hostname, plan_edge, shared_ports, valid_backends
 from .ports import used_ports
+from .swarm import Swarm
 
 Shown = Mapping[str, Any]
-UNIT = "meshwork-swarm-edge.service"
-FOLDER = "/etc/meshwork-swarm-edge"
 _TYPES: Mapping[str, Any] = {
     "int": check_type_int,
     "bool": check_type_bool,
@@ -31,7 +30,7 @@ _TYPES: Mapping[str, Any] = {
 
 
 def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[str, Any]:
-    """Return the `problems`, or the `files` and `links` of certificates, the `configuration` with its `digest`, and the `ports` to open.
+    """Return the `problems`, or the `files` and `links` of certificates, the `configuration`, its `routes`, and the `ports` to open.
 
     `swarm` is cluster_info of a manager, `own` that of this host, and `host` the result of _edge_host.
     """
@@ -48,16 +47,34 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     node_id = (own.get("membership") or {}).get("node_id") or ""
     on_node = node_id in [node["id"] for node in swarm["nodes"]]
     addresses = check_type_dict(variables["addresses"])
-    routes = plan_edge(swarm["nodes"], swarm["services"], swarm["tasks"], addresses, reserved, on_node, node_id, used)
+    occupied = host.get("open", ())
+    routes = plan_edge(swarm["nodes"], swarm["services"], swarm["tasks"], addresses, reserved, on_node, node_id, used, occupied)
     certificates = host.get("certificates") or {}
     source, files, links = _certificates(settings.certificates, certificates)
     text = configuration(settings, routes, source, certificates.get("digest", ""))
-    digest = hashlib.sha256(text.encode()).hexdigest()
+    text = completed(text, swarm.get("membership", {}).get("cluster_id", ""), addresses_by_hostname(swarm["nodes"], addresses))
     ports = []
     if check_type_bool(variables["open_firewall"]):
         ports = list(public) + [listener["port"] for listener in routes["listeners"]]
-    written = {"files": files, "links": links, "configuration": text + state_frontend(digest), "digest": digest}
-    return {"problems": routes["problems"], "warnings": _unused_addresses(addresses, swarm["nodes"]), "ports": ports, **written}
+    state = Swarm(swarm["nodes"], swarm["services"], swarm["tasks"])
+    backends = valid_backends(state, addresses, occupied)
+    warnings = [*_unused_addresses(addresses, swarm["nodes"]), *shared_ports(state, backends)]
+    warnings += [f"Another program answers at {place}, so HAProxy does not use it. Stop it, or publish another port." for place in occupied]
+    written = {"files": files, "links": links, "configuration": text, "routes": sorted(map(_route_line, backends))}
+    return {"problems": routes["problems"], "warnings": warnings, "ports": ports, **written}
+
+
+def idle_endpoints(variables: Shown, swarm: Shown) -> list[str]:
+    """Return the ports in host mode on the nodes that can get a task, and have none."""
+    state = Swarm(swarm.get("nodes", ()), swarm.get("services", ()), swarm.get("tasks", ()))
+    backends = valid_backends(state, check_type_dict(variables["addresses"]))
+    complete = [backend for backend in backends if state.is_complete(backend.route.service)]
+    return sorted({place for backend in complete for place in backend.idle(state)})
+
+
+def _route_line(backend: Backend) -> str:
+    nodes = ", ".join(node.hostname for node in backend.nodes) or "no node"
+    return f"  {backend.route.title} -> {backend.route.where}, port {backend.published} on {nodes}"
 
 
 def _unused_addresses(addresses: Shown, nodes: Sequence[Shown]) -> list[str]:
@@ -78,13 +95,6 @@ def _certificates(path: str, found: Shown) -> tuple[str, dict[str, str], dict[st
         return f"crt {path}" if path else "", {}, {}
     links = {link + suffix: pair[part] for link, pair in pairs.items() for suffix, part in (("", "chain"), (".key", "key"))}
     return f"crt-list {FOLDER}/certificates.txt", {f"{FOLDER}/certificates.txt": "".join(f"{link}\n" for link in pairs)}, links
-
-
-def service_state(restart: bool, reload: bool) -> str:
-    """Return the state for the systemd unit. A running process keeps the settings of the unit with which it was started."""
-    if restart:
-        return "restarted"
-    return "reloaded" if reload else "started"
 
 
 def refusal(result: Shown) -> str:

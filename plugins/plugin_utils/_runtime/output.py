@@ -27,6 +27,8 @@ from .node_names import with_node_names
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 OMITTED, WARNINGS = "omitted", "warnings"
+FOLLOWING = "following"
+"""The commands that the routes of the edge need after this run."""
 UNCHECKED = "unchecked"
 """The updated services that stay after a failed release."""
 UNREAD_HEALTH = "health"
@@ -116,7 +118,7 @@ def show_result(done: Sequence[str], omitted: Sequence[str] = (), following: Seq
         ("Result", done, None),
         ("Left out", left_out, "yellow"),
         ("Warnings", warnings, "yellow"),
-        ("Next", [_with_command(text) for text in following], "cyan"),
+        ("Next", [_with_command(text) for text in dict.fromkeys([*take(FOLLOWING), *following])], "cyan"),
     )
     if done:
         Display().display("")

@@ -35,6 +35,8 @@ from .._verify import role as verify
 from . import own_play
 
 IN_ANY_PLAY: Mapping[str, Callable[[Run], Json]] = {
+    # each decision first checks that the inventory is complete
+    "whole_inventory": lambda _run: {},
     "backup_folder": archives.check_folder,
     "backup_path": archives.backup_path,
     "restore_path": archives.restore_path,
@@ -45,7 +47,7 @@ IN_ANY_PLAY: Mapping[str, Callable[[Run], Json]] = {
     "maintenance_resume": maintenance.resume,
     "edge_plan": edge.plan,
     "edge_refusal": edge.explain_refusal,
-    "edge_service": edge.choose_state,
+    "edge_idle": edge.list_idle,
     "mend_before_tests": mend_role.before_tests,
     "mend_after_tests": mend_role.after_tests,
     "verify_summary": verify.summarize,

@@ -35,6 +35,8 @@ Result = Mapping[str, Any]
 Row = dict[str, Any]
 # These tests have one row for the whole cluster. The others have one row for each subject.
 ONE_ROW = (NODES, TASKS, DNS)
+ROUTES = "routes"
+"""The test of the edge hosts. It follows those of the nodes."""
 MAX_NAMES = 3
 LEAKS = (ISOLATION, INTERNAL, CLOSED_PORTS)
 MAX_LEAKS = 20
@@ -123,7 +125,7 @@ def _tests(results: Iterable[Result]) -> list[Row]:
     for result in results:
         if not result["skipped"]:
             groups.setdefault((result["test"], "" if result["test"] in ONE_ROW else result["subject"]), []).append(result)
-    ordered = sorted(groups, key=lambda group: (TESTS.index(group[0]), group[1]))
+    ordered = sorted(groups, key=lambda group: ((*TESTS, ROUTES).index(group[0]), group[1]))
     return [_row(test, subject, groups[(test, subject)]) for test, subject in ordered]
 
 
@@ -212,6 +214,7 @@ DETAILS: Mapping[str, Callable[[Sequence[Result]], str]] = {
     NODES: _nodes_details,
     TASKS: _tasks_details,
     CHECKS: _checks_details,
+    ROUTES: _checks_details,
     DNS: _dns_details,
     VIP: _vip_details,
     ROUTING_MESH: _mesh_details,

@@ -75,10 +75,15 @@ def combine(run: Run) -> Json:
     answers = read_answers(run.result("checks_found").get("results", ()))
     untested = [] if outsiders else [skip(CLOSED_PORTS, "from outside", run.live_manager, NO_OUTSIDER).shown()]
     others.append({"node": {"hostname": run.live_manager}, "results": [*check_results(answers, run.live_manager), *untested]})
+    others += [{"node": {"hostname": test["to"] or run.live_manager}, "results": [test]} for test in _route_tests(run)]
     swarm = run.info_of(run.live_manager)
     facts = {**swarm, "nodes": named_nodes(run, swarm["nodes"])}
     inactive = [name for name in run.targeted if name not in run.active]
     return {"report": report(nodes + others, inactive, facts)}
+
+
+def _route_tests(run: Run) -> list[Json]:
+    return list(run.result("__edge_answers").get("tests", ()))
 
 
 def summarize(run: Run) -> Json:

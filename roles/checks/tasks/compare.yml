@@ -2,6 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# The URL of a check can lead through the edge.
+- name: Update the edge
+  ansible.builtin.include_role:
+    name: meshwork.swarm.edge
+    tasks_from: follow
+    apply:
+      tags: [always]
+  when: groups.edge | default([]) | length > 0 and site_phase is not defined
+
 - name: Wait until the ports and checks answer as before
   meshwork.swarm._answers:
     step: compare

@@ -16,3 +16,12 @@
     __checks_step: note
     __checks_errands: "{{ __checks_notes.errands }}"
   when: __checks_notes.errands | length > 0
+
+# The plan of site knows whether its changes concern the edge.
+- name: Prepare the edge
+  ansible.builtin.include_role:
+    name: meshwork.swarm.edge
+    tasks_from: prepare
+    apply:
+      tags: [always]
+  when: groups.edge | default([]) | length > 0 and site_phase is not defined

@@ -16,3 +16,14 @@
   vars:
     live_manager_host: "{{ __doctor_checks.manager }}"
   when: __doctor_checks.send
+
+- name: Ask the routes of the edge
+  ansible.builtin.include_role:
+    name: meshwork.swarm.edge
+    tasks_from: ask
+    apply:
+      tags: [always]
+  vars:
+    live_manager_host: "{{ __doctor_checks.manager | default('') }}"
+  run_once: true
+  when: groups.edge | default([]) | length > 0

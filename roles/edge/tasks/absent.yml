@@ -2,6 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Check that the inventory is complete
+  meshwork.swarm._decide:
+    what: whole_inventory
+
 - name: Check whether the HAProxy unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/meshwork-swarm-edge.service

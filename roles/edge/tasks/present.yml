@@ -15,9 +15,15 @@
   # without Docker, this host is not a node
   failed_when: false
 
+- name: Plan the search for other programs on the ports of the services
+  meshwork.swarm._decide:
+    what: edge_idle
+  register: __edge_idle
+
 - name: Read the certificates and the listening sockets
   meshwork.swarm._edge_host:
     certificates: "{{ edge_certificates }}"
+    endpoints: "{{ __edge_idle.endpoints }}"
   register: edge_host
 
 - name: Plan the configuration from the labels of the services
@@ -93,18 +99,6 @@
       meshwork.swarm._decide:
         what: edge_refusal
 
-# After a failed reload in an earlier run, the file is up to date, but HAProxy still uses the old configuration.
-- name: Read the digest of the running configuration
-  ansible.builtin.uri:
-    url: http://edge/
-    unix_socket: /run/meshwork-swarm-edge/state.sock
-    return_content: true
-  register: edge_running_config
-  # the first run has no HAProxy to ask yet, and the request only reads
-  failed_when: false
-  changed_when: false
-  check_mode: false
-
 - name: Announce the restart of HAProxy
   meshwork.swarm._show:
     msg: >-
@@ -112,33 +106,26 @@
       not apply this.
   when: __edge_restart
 
-- name: Decide whether HAProxy needs a reload or a restart
-  meshwork.swarm._decide:
-    what: edge_service
-  register: __edge_unit_choice
-
-- name: Start, reload or restart HAProxy
+- name: Start or restart HAProxy
   ansible.builtin.systemd_service:
     name: meshwork-swarm-edge.service
     enabled: true
-    state: "{{ __edge_unit_choice.state }}"
+    state: "{{ 'restarted' if __edge_restart else 'started' }}"
     daemon_reload: "{{ edge_unit is changed }}"
   register: edge_service
   # in check mode, a new unit does not exist yet
   when: not (ansible_check_mode and not edge_unit_before.stat.exists)
 
-- name: Wait until HAProxy uses the new configuration
-  ansible.builtin.uri:
-    url: http://edge/
-    unix_socket: /run/meshwork-swarm-edge/state.sock
-    return_content: true
-  register: edge_applied_config
-  until: edge_applied_config.content | default('') == __edge_plan.digest
-  retries: "{{ edge_reload_timeout }}"
-  delay: 1
-  when: edge_service is changed and not ansible_check_mode
+# After a failed reload in an earlier run, the file is up to date, but HAProxy still uses the old configuration.
+- name: Reload HAProxy unless it uses this configuration
+  meshwork.swarm._edge_reload:
+    seconds: "{{ edge_reload_timeout }}"
 
 - name: Open the HAProxy ports in firewalld or ufw
   meshwork.swarm.open_ports:
     ports: "{{ __edge_plan.ports }}"
     zone: "{{ edge_firewalld_zone | default(omit, true) }}"
+
+- name: Show the routes
+  meshwork.swarm._show:
+    msg: "{{ ['Routes on ' ~ inventory_hostname ~ ':'] + __edge_plan.routes | default(['  none'], true) }}"

@@ -10,5 +10,13 @@
 - name: Change the nodes
   ansible.builtin.import_tasks: apply.yml
 
+- name: Update the edge
+  ansible.builtin.include_role:
+    name: meshwork.swarm.edge
+    tasks_from: follow
+    apply:
+      tags: [always]
+  when: groups.edge | default([]) | length > 0
+
 - name: Complete the demotions
   ansible.builtin.import_tasks: demoted.yml

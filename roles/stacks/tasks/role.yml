@@ -35,31 +35,41 @@
     name: meshwork.swarm.checks
     tasks_from: note
 
-- name: Deploy the stacks
-  ansible.builtin.import_tasks: stacks.yml
+- name: Deploy and check the release
+  block:
+    - name: Deploy the stacks
+      ansible.builtin.import_tasks: stacks.yml
 
-- name: Clear stale conntrack entries for new UDP ports
-  ansible.builtin.include_role:
-    name: meshwork.swarm.ingress
-    tasks_from: udp
-    apply:
-      tags: [always]
-  when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
+    - name: Clear stale conntrack entries for new UDP ports
+      ansible.builtin.include_role:
+        name: meshwork.swarm.ingress
+        tasks_from: udp
+        apply:
+          tags: [always]
+      when: __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
 
-- name: Remove the timers of removed jobs
-  ansible.builtin.include_role:
-    name: meshwork.swarm.services
-    tasks_from: role_timers
-    apply:
-      tags: [always]
-  vars:
-    __services_removed: "{{ __stacks_result._release.removed | default([]) }}"
-  when: __services_removed | length > 0
+    - name: Remove the timers of removed jobs
+      ansible.builtin.include_role:
+        name: meshwork.swarm.services
+        tasks_from: role_timers
+        apply:
+          tags: [always]
+      vars:
+        __services_removed: "{{ __stacks_result._release.removed | default([]) }}"
+      when: __services_removed | length > 0
 
-- name: Check that the updated services answer as before
-  ansible.builtin.include_role:
-    name: meshwork.swarm.checks
-    tasks_from: compare
-    apply:
-      tags: [always]
-  when: __stacks_result._release is defined
+    - name: Check that the updated services answer as before
+      ansible.builtin.include_role:
+        name: meshwork.swarm.checks
+        tasks_from: compare
+        apply:
+          tags: [always]
+      when: __stacks_result._release is defined
+  always:
+    - name: Update the edge after a failure
+      ansible.builtin.include_role:
+        name: meshwork.swarm.edge
+        tasks_from: follow
+        apply:
+          tags: [always]
+      when: __edge_has_changed is defined and inventory_hostname not in ansible_play_hosts

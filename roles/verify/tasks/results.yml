@@ -26,6 +26,15 @@
     name: meshwork.swarm.checks
     tasks_from: read
 
+- name: Ask the routes of the edge
+  ansible.builtin.include_role:
+    name: meshwork.swarm.edge
+    tasks_from: ask
+    apply:
+      tags: [always]
+  run_once: true
+  when: groups.edge | default([]) | length > 0
+
 - name: Combine the results of all hosts
   meshwork.swarm._decide:
     what: verify_report

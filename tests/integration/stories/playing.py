@@ -34,6 +34,7 @@ CONTROLLER_SIDE = (
     "debug",
     "site_plan",
     "_decide",
+    "_edge_routes",
     "_show",
 )
 

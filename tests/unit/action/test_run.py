@@ -77,6 +77,8 @@ def test_every_module_that_changes_something_knows_its_run() -> None:
     texts = {path.stem: path.read_text() for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     # a module can read with some options, and change something with others
     changing = {name for name, text in texts.items() if "run_reading(" not in text or " run(module, " in text}
+    # parallel deploys run it, so it has a lock of its own
+    changing.remove("_edge_reload")
     assert routed | own == changing
 
 
@@ -86,5 +88,6 @@ def test_every_module_that_names_nodes_gets_the_inventory() -> None:
     modules = {path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py")}
     actions = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")}
     without_names = {"_count_packets", "_edge_host", "_engine_documents", "_maintenance_host", "_wait_for_tasks", "trace_probe"}
+    without_names.add("_edge_reload")
     # the action plugin of the firewall runs it
     assert modules - actions - set(routing) - {"_prepare"} == without_names

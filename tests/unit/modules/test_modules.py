@@ -38,7 +38,20 @@ PACKAGE = "ansible_collections.meshwork.swarm.plugins.modules."
 UTILITIES = "ansible_collections.meshwork.swarm.plugins.module_utils."
 ALL = sorted(path.stem for path in (CHECKOUT / "plugins" / "modules").glob("*.py"))
 EACH = pytest.mark.parametrize("name", ALL)
-ON_CONTROLLER = ("_adopt", "_decide", "_decrypt", "_report", "_show", "_validate", "diagnosis", "preflight", "site_plan", "stacks", "trace")
+ON_CONTROLLER = (
+    "_adopt",
+    "_decide",
+    "_decrypt",
+    "_edge_routes",
+    "_report",
+    "_show",
+    "_validate",
+    "diagnosis",
+    "preflight",
+    "site_plan",
+    "stacks",
+    "trace",
+)
 """Modules whose action plugin does all the work."""
 EACH_ON_HOSTS = pytest.mark.parametrize("name", [name for name in ALL if name not in ON_CONTROLLER])
 TABLES: dict[str, tuple[Table, str]] = {

@@ -103,6 +103,8 @@ class Node:
     answers: tuple[str, str] = ("passed", "passed")
     """The state of a published port before and after the changes of a run."""
     variables: Mapping[str, Any] = field(default_factory=dict)
+    results: Mapping[str, Any] = field(default_factory=dict)
+    """The results of further modules."""
 
 
 @dataclass(frozen=True)
@@ -252,6 +254,7 @@ def answers(name: str, nodes: Mapping[str, Node], listing: Mapping[str, Any], pl
         "firewall": {"backend": "nftables"},
         "ping": {"ping": "pong"},
         "host_plan": {"*": CHANGED, "job_timers": {}, **plans.get("*", {}), **plans.get(name, {})},
+        **node.results,
         node.refusing: {"failed": True, "msg": "The host has refused."},
     }
 

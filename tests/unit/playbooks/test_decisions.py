@@ -22,23 +22,19 @@ def run_edge_tasks(play, tmp_path, names, **variables):
     """Run some tasks of the role edge, since the others write to /etc. Then show the results of the decisions."""
     tasks = yaml.safe_load((conftest.CHECKOUT / "roles/edge/tasks/present.yml").read_text())
     chosen = [task for task in tasks if task["name"].startswith(names)]
-    shown = {"ansible.builtin.debug": {"msg": "Ports {{ __edge_plan.ports }}, state {{ __edge_unit_choice.state | default('none') }}."}}
+    shown = {"ansible.builtin.debug": {"msg": "Ports {{ __edge_plan.ports }}, restart {{ __edge_restart | default('none') }}."}}
     files = [str(conftest.CHECKOUT / f"roles/edge/{folder}/main.yml") for folder in ("defaults", "vars")]
     playbook = {"hosts": "m1", "gather_facts": False, "vars_files": files, "tasks": [*chosen, shown]}
     (tmp_path / "edge.yml").write_text(json.dumps([playbook]))
     return play("edge.yml", {"m1": Node("manager")}, listing=LISTING, edge_manager="m1", **variables)
 
 
-@pytest.mark.parametrize(("unit_changed", "state"), [(True, "restarted"), (False, "reloaded")])
-def test_haproxy_gets_a_configuration_that_it_does_not_run_yet(play, tmp_path, unit_changed, state):
-    results = {
-        "edge_unit": {"changed": unit_changed},
-        "edge_unit_before": {"stat": {"exists": True}},
-        "edge_config_file": {"changed": False},
-        "edge_running_config": {"content": "an older digest"},
-    }
-    done = run_edge_tasks(play, tmp_path, ("Read the node", "Read the certificates", "Plan", "Decide"), edge_http_port="8080", **results)
-    assert f"Ports [8080], state {state}." in done.text, done.output
+@pytest.mark.parametrize("unit_changed", [True, False])
+def test_haproxy_gets_a_configuration_that_it_does_not_run_yet(play, tmp_path, unit_changed):
+    results = {"edge_unit": {"changed": unit_changed}, "edge_unit_before": {"stat": {"exists": True}}}
+    done = run_edge_tasks(play, tmp_path, ("Read the node", "Read the certificates", "Plan", "Reload"), edge_http_port="8080", **results)
+    assert f"Ports [8080], restart {unit_changed}." in done.text, done.output
+    assert done.of("_edge_reload") == {"m1": {"seconds": 30}}
 
 
 def test_a_wrong_label_stops_the_edge_before_any_change(play):

@@ -6,8 +6,6 @@
 
 from __future__ import annotations
 
-import csv
-import socket
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -15,27 +13,11 @@ from ..._base.core.errors import CommandFailed
 from ..._base.core.plan import Plan, Step
 from ..._base.core.waiting import look_until
 from ..._base.core.work import Reconciliation
+from .send import ask, server_rows
 
-SOCKET = "/run/meshwork-swarm-edge/admin.sock"
-SOCKET_SECONDS = 10.0
 CONNECTION_SECONDS = 30.0
 """How long current connections get to end. A WebSocket can stay open for days."""
 Servers = Sequence[Mapping[str, str]]
-
-
-def ask(command: str) -> str:
-    """Return the answer of HAProxy, "" if it does not run. Raises CommandFailed."""
-    try:
-        with socket.socket(socket.AF_UNIX) as connection:
-            connection.settimeout(SOCKET_SECONDS)
-            connection.connect(SOCKET)
-            connection.sendall(f"{command}\n".encode())
-            with connection.makefile(encoding="utf-8", errors="replace") as answer:
-                return answer.read().strip()
-    except (FileNotFoundError, ConnectionRefusedError):
-        return ""
-    except OSError as error:
-        raise CommandFailed(f"HAProxy does not answer at {SOCKET}: {error}. Check `systemctl status meshwork-swarm-edge`.") from None
 
 
 class ServersWork(Reconciliation[Servers]):
@@ -47,8 +29,8 @@ class ServersWork(Reconciliation[Servers]):
 
     def read(self) -> Servers:
         def look() -> Servers:
-            rows = csv.DictReader(ask("show stat -1 4 -1").removeprefix("# ").splitlines())
-            return [row for row in rows if row["pxname"].startswith("service:") and row["svname"] in self._names]
+            # during a change of its port, a node has a second server, NAME:PORT
+            return [row for row in server_rows() if row["svname"].partition(":")[0] in self._names]
 
         def idle(rows: Servers) -> bool:
             return all(row["scur"] == "0" for row in rows)

@@ -2,24 +2,42 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads the certificates and the listening sockets of a host of HAProxy."""
+"""Reads the routes, the certificates and the listening sockets of a host of HAProxy."""
 
 from __future__ import annotations
 
 import hashlib
 import json
 import os
+from collections.abc import Mapping
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
+from .model import FILE, parse
+from .send import failing_backends, open_endpoints, running_digest
 
 CHAIN, KEY = "fullchain.pem", "privkey.pem"
 """The files of a certificate in the directories of certbot."""
 ADDITIONS = (".key", ".issuer", ".ocsp", ".sctl")
 """HAProxy does not take files with these extensions for certificates."""
+
+
+def read_host(options: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the results of the module `_edge_host`."""
+    found: dict[str, Any] = {"open": open_endpoints(options["endpoints"])}
+    if options["step"] == "host":
+        path = options["certificates"]
+        return {**found, "sockets": read_sockets(), "certificates": read_certificates(path) if path else {}}
+    text = Host().read(FILE)
+    if not text:
+        return {**found, "configured": {}}
+    if options["step"] == "ask":
+        found["failing"] = failing_backends(text)
+    return {**found, "configured": asdict(parse(text)), "running": running_digest()}
 
 
 def read_sockets() -> str:

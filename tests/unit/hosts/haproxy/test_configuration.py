@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host, refusal, service_state
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host, refusal
 
 ROLE = Path(__file__).resolve().parents[4] / "roles" / "edge"
 NODE = {"id": "n1", "hostname": "node1", "address": "fd00::1", "state": "ready", "availability": "active"}
@@ -68,11 +68,6 @@ def test_redirect_leads_to_the_https_port(variables: dict[str, Any], added: str)
         f"http-request redirect scheme https code 308 {other}",
     ]
     assert [line for line in lines if line.endswith(other)] == [expected[0], *expected[1 if added else 2 :]]
-
-
-def test_changed_unit_restarts_haproxy() -> None:
-    """After a reload, the process would still have the settings of the old unit."""
-    assert [service_state(*each) for each in ((True, True), (False, True), (False, False))] == ["restarted", "reloaded", "started"]
 
 
 def test_routes_become_rules_and_backends() -> None:

@@ -64,10 +64,10 @@ def test_drained_and_lost_nodes_get_no_requests(change: dict[str, str]) -> None:
     assert [each["name"] for each in routes["backends"][0]["servers"]] == ["n1", "n3"]
 
 
-def test_port_in_host_mode_uses_only_nodes_with_a_task() -> None:
+def test_port_in_host_mode_uses_each_node_that_can_get_a_task() -> None:
     tasks = [{"service": "agent", "node_id": "id-n3"}, {"service": "web", "node_id": "id-n1"}]
     routes = planned(service("agent", {**METRICS, "mode": "host"}, host="a"), tasks=tasks)
-    assert [each["name"] for each in routes["backends"][0]["servers"]] == ["n3"]
+    assert [each["name"] for each in routes["backends"][0]["servers"]] == ["n1", "n2", "n3"]
 
 
 def test_nodes_can_have_other_addresses_for_the_proxy() -> None:

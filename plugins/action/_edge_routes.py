@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Compares the routes of the edge hosts with the swarm. Runs on the controller only."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.answers import judge
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.hosts import EdgeHosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import FOLLOWING, readable, remember, take
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run
+
+
+class ActionModule(ActionBase):
+    """Runs one `step`."""
+
+    _supports_check_mode = True
+    _supports_async = False
+    _requires_connection = False
+    _VALID_ARGS = frozenset(("step",))
+
+    @readable
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the result of the step."""
+        super().run(tmp, task_vars)
+        run = current_run(self, task_vars or {})
+        hosts = EdgeHosts(run, hosts_in_limit(self._task), prepares="__edge_prepares" in run.own.raw)
+        steps = {
+            "idle": lambda: {"hosts": hosts.idle_endpoints()},
+            "plan": lambda: {"hosts": {} if read_gate(run).refusal else hosts.updates()},
+            "report": lambda: _report(hosts),
+            "judge": lambda: judge(hosts),
+        }
+        return {**steps[self._task.args["step"]](), "changed": False, "_ansible_verbose_override": True}
+
+
+def _report(hosts: EdgeHosts) -> dict[str, Any]:
+    report = hosts.report()
+    for line in report.lines:
+        Display().display(line)
+    for warning in report.warnings:
+        Display().warning(warning)
+    # only the last report of a run counts
+    take(FOLLOWING)
+    remember(FOLLOWING, report.following)
+    return {"serving": hosts.serving()}

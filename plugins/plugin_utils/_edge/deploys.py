@@ -1,0 +1,151 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a deploy means for the edge, before any edge host is read."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+
+from ...module_utils._base.core.table import Document, Json
+from .._site.model.run import Run
+from .._site.options.hosts.floating import EDGE
+from .._site.plan.across_hosts import host_results
+from .._site.plan.combined import SitePlan
+from .model import Route
+from .plan import Backend, valid_backends
+from .swarm import Swarm
+
+RELEASE_ROLES = ("services", "stacks")
+NODE_ROLES = ("cluster", "nodes")
+PREPARE, FOLLOW = {"role": "edge", "tasks": "prepare"}, {"role": "edge", "tasks": "follow"}
+OUTSIDE_OF_LIMIT = "--limit excludes this host"
+
+
+def edge_hosts(run: Run) -> Sequence[str]:
+    """Return the hosts of the group."""
+    return list(run.own.raw["groups"].get(EDGE, ()))
+
+
+def titles(routes: Iterable[Route]) -> str:
+    """Return the routes for a message."""
+    return ", ".join(sorted({route.title for route in routes}))
+
+
+def not_updated(host: str, reason: str, routes: str) -> str:
+    """Return the warning for a host whose backends stay as they are."""
+    return f"{host}: HAProxy does not follow this run ({reason}). These routes can fail until you run the playbook edge: {routes}."
+
+
+@dataclass(frozen=True)
+class Changes:
+    """The options of the changed services, by name."""
+
+    before: Document
+    after: Document
+
+    @classmethod
+    def of_diffs(cls, diffs: Sequence[Document]) -> Changes:
+        """Return the changes in the diffs of modules. Those of a stack also have its networks and secrets."""
+
+        def services(side: str) -> Json:
+            return {name: options for diff in diffs for name, options in diff.get(side, {}).items() if "image" in options}
+
+        return cls(services("before"), services("after"))
+
+    @classmethod
+    def of_plan(cls, run: Run) -> Changes:
+        """Return the changes in the plan of `site`, or of a deploy."""
+        plans = [plan for result in host_results(run).values() for plan in result.get("plans", {}).values()]
+        return cls.of_diffs([diff for plan in plans if plan.get("phase") in RELEASE_ROLES for diff in plan.get("diff", ())])
+
+    @property
+    def entries(self) -> list[Json]:
+        return _entries(self.after) + [{"name": name, "state": "absent"} for name in self.before if name not in self.after]
+
+    def _differs(self, service: str, option: str) -> bool:
+        return bool((self.before.get(service, {}).get(option) or None) != (self.after.get(service, {}).get(option) or None))
+
+    def _has_host_port(self, service: str) -> bool:
+        return any(port.get("mode") == "host" for port in self.after.get(service, {}).get("publish") or ())
+
+    @property
+    def moved_routes(self) -> list[Route]:
+        """Return the routes that get another port, other nodes, or other labels."""
+        later = {backend.name: backend for backend in _backends(self.after)}
+        moved = []
+        for backend in _backends(self.before):
+            service = backend.route.service
+            has_new_nodes = self._has_host_port(service) and self._differs(service, "placement")
+            if has_new_nodes or later.get(backend.name) != backend:
+                moved.append(backend.route)
+        return moved
+
+    @property
+    def new_routes(self) -> list[Route]:
+        earlier = {backend.route.title for backend in _backends(self.before)}
+        return [backend.route for backend in _backends(self.after) if backend.route.title not in earlier]
+
+    @property
+    def concern_edge(self) -> bool:
+        """Return whether a backend can change. A service without a route can take the port of one with a route."""
+        has_ports = any(self._differs(name, "publish") or self._has_host_port(name) for name in {*self.before, *self.after})
+        return has_ports or bool(self.moved_routes or self.new_routes)
+
+
+def _entries(services: Document) -> list[Json]:
+    return [{"publish": [], "labels": {}, "placement": {}, **options, "name": name} for name, options in services.items()]
+
+
+def _backends(services: Document) -> list[Backend]:
+    return valid_backends(Swarm((), (), ()).after(_entries(services)), {})
+
+
+def planned_entries(run: Run) -> Sequence[Document]:
+    """Return the services that the run is about to deploy."""
+    if run.in_site:
+        return Changes.of_plan(run).entries
+    role = run.own_play.role if run.own_play else ""
+    if role == "stacks":
+        return run.site[run.live_manager].stack_services
+    return run.site[run.live_manager].services_list if role == "services" else ()
+
+
+def announce(run: Run, plan: SitePlan, allowed: Collection[str]) -> tuple[list[str], list[str]]:
+    """Return the lines and the warnings that the plan has about the edge. `allowed` are the hosts in `--limit`."""
+    hosts = edge_hosts(run)
+    if not hosts or plan.problems:
+        return [], []
+    changes = Changes.of_plan(run)
+    moved, new = titles(changes.moved_routes), titles(changes.new_routes)
+    lines, warnings = [], []
+    if moved:
+        lines += [f"HAProxy on {host} follows the change of {moved}." for host in hosts if host in allowed]
+        warnings += [not_updated(host, OUTSIDE_OF_LIMIT, moved) for host in hosts if host not in allowed]
+    if new:
+        lines.append(f"These routes are new, and answer after you run the playbook edge: {new}.")
+    return lines, warnings
+
+
+def with_edge(run: Run, plan: SitePlan) -> list[Json]:
+    """Return the files of tasks of a plan, with those of the edge around the changes of nodes and services."""
+    files = plan.includes
+    if not edge_hosts(run) or not run.live_manager:
+        return files
+    changes_nodes = any(role in NODE_ROLES for role in plan.roles)
+    if not changes_nodes and not Changes.of_plan(run).concern_edge:
+        return files
+    # the nodes that have just joined can get the tasks of the release
+    for roles in (NODE_ROLES, RELEASE_ROLES):
+        positions = [index for index, file in enumerate(files) if file["role"] in roles]
+        if positions:
+            files.insert(positions[0], PREPARE)
+    return [*files, FOLLOW]
+
+
+def module_warnings(result: Document) -> list[str]:
+    """Return a warning if a user's task with the module `services` or `stacks` changes a route."""
+    moved = titles(Changes.of_diffs(result.get("diff") or ()).moved_routes)
+    return [f"A module does not update HAProxy. These routes can fail until you run the playbook edge: {moved}."] if moved else []

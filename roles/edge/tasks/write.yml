@@ -1,0 +1,24 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Read the routes and the swarm
+  ansible.builtin.import_tasks: read.yml
+
+- name: Plan the backends of HAProxy
+  meshwork.swarm._edge_routes:
+    step: plan
+  register: __edge_updates
+
+- name: Update the backends of HAProxy
+  meshwork.swarm._edge_reload:
+    update: "{{ __edge_updates.hosts[__edge_host] }}"
+  loop: "{{ __edge_updates.hosts | list }}"
+  loop_control:
+    loop_var: __edge_host
+  delegate_to: "{{ __edge_host }}"
+  register: __edge_written
+  ignore_unreachable: true
+  any_errors_fatal: false
+  # the report names the host and its error
+  ignore_errors: true

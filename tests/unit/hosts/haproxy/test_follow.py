@@ -1,0 +1,131 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The backends follow the swarm, and never lead to another service."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.haproxy.model import parse, servers_in, with_backends
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings, titles
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.follow import Edge, leads_to, other_addresses
+from fakes.edge import API, NODES, OF_1_7, WIKI, node, role_plan, service, swarm, written
+
+MOVED_WIKI = service("wiki", 8083, host="wiki.test")
+
+
+def edge_of(text, state):
+    return Edge(parse(text), state, other_addresses(parse(text), state, {}))
+
+
+def followed(text, state, *entries):
+    edge = edge_of(text, state)
+    return with_backends(text, edge.backends(replace(edge, swarm=state.after(entries))), "swarm1", edge.addresses)
+
+
+def servers(text, name):
+    """The servers of a service, as "NUMBER OF THE NODE:PORT"."""
+    return " ".join(server.endpoint.removeprefix("10.97.0.1") for server in servers_in(parse(text).backends[f"service:{name}"]))
+
+
+@pytest.mark.parametrize(
+    ("constraint", "expected"),
+    [
+        ("node.hostname != node1", "2:80 3:80"),
+        ("node.labels.zone == a", "1:80 3:80"),
+        ("node.role == worker", "3:80"),
+        ("engine.labels.disk == ssd", "1:80 2:80 3:80"),
+    ],
+)
+def test_host_mode_lists_the_nodes_that_have_or_can_get_a_task(constraint, expected):
+    nodes = [node(1, labels={"zone": "a"}), *NODES[1:]]
+    assert servers(written(swarm(service("api", 80, "host", constraint, host="a"), nodes=nodes)), "api") == expected
+
+
+@pytest.mark.parametrize(("constraints", "expected"), [((), "3:8082"), (("node.hostname == node1",), "2:8082 3:8082")])
+def test_nodes_on_which_another_service_can_take_the_port_are_left_out(constraints, expected):
+    plan = role_plan(swarm(API, service("admin", 8082, "host", *constraints), admin=1))
+    assert servers(plan["configuration"], "api") == expected
+    assert "admin can publish port 8082 on the same nodes" in plan["warnings"][0]
+
+
+def test_neither_another_program_nor_haproxy_itself_becomes_a_server():
+    assert servers(written(swarm(), occupied=["10.97.0.12:8082"]), "api") == "1:8082 3:8082"
+    assert servers(written(swarm(service("api", 80, "host", host="a")), node_id="id-node1"), "api") == "2:80 3:80"
+
+
+def test_the_role_lists_its_routes():
+    assert role_plan(swarm(API))["routes"] == ["  api.test -> service api, port 8082 on node1, node2, node3"]
+
+
+@pytest.mark.parametrize("text", [OF_1_7, written(swarm())], ids=["1.7.0", "today"])
+@pytest.mark.parametrize(
+    "state",
+    [swarm(), swarm(nodes=NODES[:2], api=1), swarm(API, MOVED_WIKI), swarm(nodes=[*NODES, node(4)])],
+    ids=["unchanged", "removed node", "new port", "new node"],
+)
+def test_a_followed_file_equals_a_new_one(text, state):
+    assert not parse(text).is_edited
+    assert followed(text, state) == written(state)
+
+
+def test_settings_and_addresses_that_only_the_role_had_stay():
+    variables = {"addresses": {"node1": "192.0.2.1"}, "http_port": 81, "extra_config": "backend own\n    server x 192.0.2.9:80"}
+    readdressed = swarm(nodes=[node(1), node(2, address="10.98.0.12"), node(3)])
+    assert followed(written(swarm(), **variables), readdressed) == written(readdressed, **variables)
+    assert other_addresses(parse(OF_1_7.replace("10.97.0.11", "192.0.2.1")), swarm(), {}) == {"node1": "192.0.2.1"}
+
+
+@pytest.mark.parametrize("away", [{"state": "down"}, {"availability": "drain"}])
+def test_a_node_that_is_away_stays_and_gets_the_new_port(away):
+    state = swarm(API, MOVED_WIKI, nodes=[node(1, **away), *NODES[1:]])
+    assert followed(written(swarm()), state) == written(swarm(API, MOVED_WIKI))
+
+
+def test_a_deploy_has_the_old_and_the_new_port_until_it_ends():
+    during = followed(OF_1_7, swarm(), MOVED_WIKI)
+    assert servers(during, "wiki") == "1:8081 2:8081 3:8081 1:8083 2:8083 3:8083"
+    assert followed(during, swarm()) == written(swarm())
+    assert followed(during, swarm(API, MOVED_WIKI)) == written(swarm(API, MOVED_WIKI))
+
+
+def test_a_server_goes_before_another_service_gets_its_port():
+    text = written(swarm())
+    assert servers(followed(text, swarm(), service("admin", 8082, "host", "node.hostname == node1")), "api") == "2:8082 3:8082"
+    assert servers(followed(text, swarm(), MOVED_WIKI, service("admin", 8081)), "wiki") == "1:8083 2:8083 3:8083"
+    assert servers(followed(text, swarm(API, service("admin", 8081))), "wiki") == ""
+
+
+def test_a_deploy_that_docker_will_refuse_takes_no_server():
+    assert followed(written(swarm()), swarm(), service("admin", 8081)) == written(swarm())
+
+
+def test_a_renamed_service_keeps_its_route_and_a_wrong_label_changes_nothing():
+    renamed = swarm(API, {**MOVED_WIKI, "name": "docs_wiki"})
+    assert servers(followed(OF_1_7, renamed), "wiki") == "1:8083 2:8083 3:8083"
+    assert edge_of(OF_1_7, renamed).missing_routes() == []
+    assert followed(written(swarm()), swarm(API, service("wiki", 8081, hots="wiki.test"))) == written(swarm())
+
+
+def test_each_kind_of_route_is_read_back():
+    kinds = [{"host": "*.test", "path": "/a,/b/c"}, {"path": "/d"}, {"path": "/"}, {}]
+    services = [service(f"s{index}", 9000 + index, **labels) for index, labels in enumerate(kinds)]
+    services[-1]["labels"] = {"io.meshwork.edge.mode": "tcp", "io.meshwork.edge.listen": "7000"}
+    state = swarm(*services)
+    assert edge_of(written(state), state).missing_routes() == []
+    assert titles(edge_of(OF_1_7, state).missing_routes()) == "*, *.test/a, *.test/b/c, */d, port 7000"
+
+
+def test_the_edge_of_another_swarm_and_an_edited_file_are_known():
+    assert leads_to(parse(OF_1_7), "swarm1", swarm(), {})
+    assert not leads_to(parse(OF_1_7), "swarm2", swarm(nodes=[node(1, address="10.98.0.11")]), {})
+    assert not leads_to(parse(written(swarm())), "swarm2", swarm(), {})
+    assert parse(OF_1_7 + "listen own\n").is_edited
+
+
+def test_a_module_names_the_routes_that_it_moves():
+    (warning,) = module_warnings({"diff": [{"prepared": ""}, {"before": {"wiki": WIKI}, "after": {"wiki": MOVED_WIKI}}]})
+    assert warning.endswith("until you run the playbook edge: wiki.test.")
+    assert module_warnings({"diff": [{"before": {"wiki": WIKI}, "after": {"wiki": {**WIKI, "image": "app:2"}}}]}) == []
