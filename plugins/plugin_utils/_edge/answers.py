@@ -90,7 +90,7 @@ def _unanswered(host: str, edge: Edge, backend: Backend, failing: Mapping[str, s
     cause, fix = OUTDATED, RUN_EDGE
     if "" not in targets and route not in edge.stale_routes():
         cause = f"{UNKNOWN}: the configuration has the nodes and the port of the service"
-        fix = f"Read `journalctl -u {UNIT}`, and check that {host} can reach port {backend.published} of the nodes"
+        fix = f"Check that {host} can reach port {backend.published} of the nodes, read `journalctl -u {UNIT}`, and run the playbook edge"
     return Finding(
         id="F197",
         host=host,

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from ...module_utils._cluster.nodes.stale import without_stale
 from ...module_utils._hosts.haproxy.model import Configured, Server, endpoint, servers_in
 from .haproxy import backend_lines
 from .model import TCP, Route
@@ -54,10 +55,9 @@ class Edge:
 
     @cached_property
     def _nodes(self) -> dict[str, Node]:
-        """Return the nodes by address. A stale node can have the address of a live one."""
-        ready = [node for node in self.swarm.nodes if node["state"] == "ready"]
-        nodes = (*proxied_nodes(self.swarm.nodes, self.addresses), *proxied_nodes(ready, self.addresses), *self._active.values())
-        return {node.address: node for node in nodes}
+        """Return the nodes by address, also those that are drained or down."""
+        nodes = proxied_nodes(without_stale(self.swarm.nodes), self.addresses)
+        return {**{node.address: node for node in nodes}, **self._active}
 
     def targets(self, route: Route) -> set[str]:
         """Return the configured backends that get the requests of a route, with "" if the host lacks a part of the route."""

@@ -106,7 +106,7 @@ def valid_backends(swarm: Swarm, addresses: Mapping[str, str], occupied: Collect
 
 
 def shared_ports(swarm: Swarm, backends: Sequence[Backend]) -> list[str]:
-    """Return a warning for each route whose service can trade places with another one. No health check tells them apart."""
+    """Return a warning for each route whose service can trade places with another one. Both pass the health check."""
     warnings = []
     for backend in backends:
         service = backend.route.service

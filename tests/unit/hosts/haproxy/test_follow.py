@@ -84,6 +84,11 @@ def test_a_node_that_is_away_stays_and_gets_the_new_port(away):
     assert followed(written(swarm()), state) == written(swarm(API, MOVED_WIKI))
 
 
+def test_a_stale_node_is_no_server():
+    state = swarm(nodes=[node(1, id="old", state="down"), node(1, address="10.97.0.19"), node(2, id="older", state="down"), *NODES[1:]])
+    assert servers(followed(OF_1_7, state), "wiki") == "9:8081 2:8081 3:8081"
+
+
 def test_a_deploy_has_the_old_and_the_new_port_until_it_ends():
     during = followed(OF_1_7, swarm(), MOVED_WIKI)
     assert servers(during, "wiki") == "1:8081 2:8081 3:8081 1:8083 2:8083 3:8083"
