@@ -14,8 +14,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.decisions import BEFORE_PLAN, DECISIONS, IN_ANY_PLAY
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import inventory_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal, variable_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import role_refusal
 
 
 class ActionModule(ActionBase):
@@ -31,6 +33,8 @@ class ActionModule(ActionBase):
         """Return the decision. Fails if it has problems, or if a variable that it needs is not valid."""
         super().run(tmp, task_vars)
         variables = task_vars or {}
+        if incomplete := role_refusal(variables):
+            return refusal(self, [incomplete])
         what = self._task.args["what"]
         run = current_run(self, variables)
         result = self._decide(what, run, variables)
@@ -39,6 +43,8 @@ class ActionModule(ActionBase):
         if what not in BEFORE_PLAN and what not in IN_ANY_PLAY:
             warnings += variable_warnings(run)
             problems = [*run.site.problems, *problems]
+        if what == "role":
+            warnings += inventory_warnings(run)
         for warning in warnings:
             Display().warning(warning)
         if problems:

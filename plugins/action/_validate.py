@@ -13,6 +13,7 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, show_result, warn
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.check import validate
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.report import counted
 
 
 class ActionModule(ActionBase):
@@ -35,7 +36,6 @@ class ActionModule(ActionBase):
         for message in report.problems:
             Display().display(message, color="red")
         if report.problems:
-            noun = "problem" if len(report.problems) == 1 else "problems"
-            return refusal(self, [f"The inventory has {len(report.problems)} {noun}."])
-        show_result(["The inventory is valid."])
+            return refusal(self, [f"The inventory has {counted(len(report.problems), 'problem')}. {report.summary}"])
+        show_result([f"The inventory is valid. {report.summary}"])
         return {"changed": False}

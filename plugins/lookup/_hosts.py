@@ -25,7 +25,7 @@ options:
     type: list
     elements: str
   playbook:
-    description: The playbook whose first play asks for its hosts. The lookup checks its extra variables, which needs no task.
+    description: The playbook whose first play asks for its hosts. The lookup checks its inventory and its extra variables.
     type: str
 """
 
@@ -67,6 +67,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line
     chosen_hosts,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import targeted_hosts
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import check_playbook
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.unknown import is_only_playbook, skip_locked_files
 
 
@@ -84,6 +85,7 @@ class LookupModule(LookupBase):
         if playbook == "validate" and is_only_playbook():
             skip_locked_files(self._loader)
         try:
+            check_playbook(playbook, variables, self._loader)
             for warning in warnings_without_areas(playbook, context.CLIARGS.get("args") or (), context.CLIARGS.get("tags") or ()):
                 warn(warning)
             hosts = self._hosts(terms, variables)

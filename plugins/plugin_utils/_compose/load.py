@@ -70,7 +70,12 @@ def _parse(text: str, place: Place) -> list[Node]:
             raise place.error(f"line {line + 1} has a no-break space, as in text from a web page. Replace it with a space.") from None
         # PyYAML without libyaml quotes the text
         problem = re.sub(" '.*'$", "", error.problem or "")
-        has_inserted = any(value.line == line for value in place.tally.inserted.get(place.file, ()))
+        lines = {line}
+        if problem == "could not find expected" and error.context_mark:
+            # the parser notices a missing colon only at the next name
+            line, problem = error.context_mark.line, "could not find expected ':'"
+            lines.add(line)
+        has_inserted = any(value.line in lines for value in place.tally.inserted.get(place.file, ()))
         fix = FOR_YAML if has_inserted else "Correct the YAML syntax there."
         raise place.error(f"line {line + 1}: {problem}. {fix}") from None
     if place.tally.inserted.get(place.file):

@@ -70,7 +70,9 @@ def _parse(value: Any, place: Place) -> list[Json]:
         targets = _range(found["target"])
         published = _range(found["published"]) if found["published"] else None
     except ValueError:
-        raise invalid(place, _EXPECTED, value) from None
+        numbers = re.findall("[0-9]+", f"{found['published']}:{found['target']}")
+        is_too_high = any(int(number) > 65535 for number in numbers)
+        raise invalid(place, "a port from 1 to 65535" if is_too_high else _EXPECTED, value) from None
     if published and len(targets) > 1 and len(published) != len(targets):
         raise place.error(f"{found[0]!r} has {len(published)} published and {len(targets)} container ports. Use ranges of the same length.")
     place.tally.count(place, 5 * len(targets))

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from ansible.template import trust_as_template
 
+from ...module_utils._base.core.errors import SwarmError
 from .read_sources import Template
 
 COLLECTION = Path(__file__).resolve().parents[3]
@@ -32,6 +33,9 @@ def _find_file(name: str, folders: Sequence[Path], warn: Callable[[str], None]) 
     relative = _outside_of_our_role(name)
     places = [folder / subfolder / relative for folder in folders for subfolder in SUBFOLDERS]
     found = next((os.path.abspath(place) for place in places if os.path.isfile(place)), given)
+    if not os.path.exists(found) and os.path.isabs(name) and Path(name).resolve().is_relative_to(COLLECTION / "playbooks"):
+        fix = "Use inventory_dir, or a path from the current directory."
+        raise SwarmError(f"the file {name} does not exist. In this playbook, playbook_dir is a folder of the collection. {fix}")
     if not os.path.exists(given):
         return found
     if not os.path.samefile(given, found):

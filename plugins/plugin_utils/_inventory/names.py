@@ -47,6 +47,12 @@ OURS = {
     "destination": "target",
     "ipam": "subnets",
     "file": "src",
+    "constraint": "placement.constraints",
+    "placement_pref": "placement.preferences",
+    "limit_cpu": "limits.cpus",
+    "reserve_cpu": "reservations.cpus",
+    "health_cmd": "healthcheck.test",
+    "log_opt": "logging.options",
     # community.docker
     "published_ports": "publish",
     "restart_config": "restart_policy",
@@ -76,6 +82,16 @@ OURS = {
     "force": "replace",
 }
 """Our names for those of other tools. A row applies where our option exists."""
+FLAG_PREFIXES = {
+    "limit": "limits",
+    "reserve": "reservations",
+    "update": "update_config",
+    "rollback": "rollback_config",
+    "restart": "restart_policy",
+    "health": "healthcheck",
+    "log": "logging",
+}
+"""Our mapping for the first word of a flag of the docker CLI, such as --update-delay."""
 ADVICE = {
     "privileged": {
         "replicas mode placement deploy update_config endpoint_mode": "Only services have it. Remove it, or use swarm_services.",
@@ -92,9 +108,16 @@ ADVICE = {
         "security_opt": "Use seccomp, apparmor, selinux or no_new_privileges.",
         "build depends_on expose links privileged devices": "A service of a swarm does not have it. Remove it.",
         "resolve_image": "Use `swarm_images: {digests: true}`.",
+        "with_registry_auth": "Use swarm_registries.",
     },
     "files": {"resolve_image": "Use `swarm_images: {digests: true}`.", "with_registry_auth": "Use swarm_registries."},
-    "subnets": {"connected containers appends": "Use swarm_attachments.", "ingress": "Use swarm_ingress."},
+    "subnets": {
+        "connected containers appends": "Use swarm_attachments.",
+        "ingress": "Use swarm_ingress.",
+        "external": "Remove it. A network that the inventory does not manage needs no entry.",
+        "opt opts": "Use `encrypted: true` for encryption, and driver_opts for other options of the driver.",
+        "ip_range": "Use ip_range.",
+    },
     "content": {"rolling_versions versions_to_keep": "Remove it: new content always makes a new version."},
     "subnet_size": {
         "advertise_addr": "Use swarm_address.",
@@ -124,6 +147,10 @@ def meant_option(name: str, options: Mapping[str, Any]) -> tuple[str, str]:
         return "", advice[0]
     if OURS.get(name, "").partition(".")[0] in options:
         return OURS[name], f"Use {OURS[name]}."
+    prefix, _underscore, rest = name.partition("_")
+    outer = FLAG_PREFIXES.get(prefix, prefix)
+    if rest in (options.get(outer, {}).get("options") or ()) and options[outer].get("type") == "dict":
+        return "", f"Use {outer}.{rest}."
     if below and name not in options:
         return "", f"Use {' or '.join(below)}."
     public = sorted(option for option in options if not option.startswith("_"))

@@ -239,7 +239,7 @@ class Reader:
         element = {"type": spec.get("elements", "raw"), "options": spec.get("options"), "choices": spec.get("choices")}
         expand = short_forms.entries(option, spec["options"]) if spec.get("options") else None
         if isinstance(at.value, dict) or (not isinstance(at.value, LISTS) and element["type"] == "dict" and not expand):
-            return self._problem(at, f"must be a list, not {_kind(at.value)}.")
+            return self._problem(at, f"must be a list, not {_kind(at.value)}.{_ini_hint(at.value)}")
         entries: Iterable[At]
         if isinstance(at.value, LISTS):
             entries = self._inner(at)
@@ -292,6 +292,8 @@ class Reader:
         if short_forms.is_pairs(option) and not spec.get("options"):
             return self._pairs(at, option)
         if not isinstance(at.value, dict):
+            if _ini_hint(at.value):
+                return self._problem(at, f"must be a mapping of options, not a single value.{_ini_hint(at.value)}")
             names = list(spec.get("options") or ())
             example = next((name for name in names if spec["options"][name].get("required")), names[0] if names else "NAME")
             return self._problem(at, f"must be a mapping of options, not {_kind(at.value)}. Write {{{example}: ...}}.")
@@ -372,6 +374,14 @@ def _plain(value: Any) -> Any:
 
 def _shown(value: Any) -> str:
     return repr(hide(str(value)[:1000])[:60])
+
+
+def _ini_hint(value: Any) -> str:
+    """Return the fix for JSON that has stayed text in an INI file, whose values have a line but no column."""
+    found = origin(value)
+    if found and found.line and not found.column and str(value).startswith(("[", "{")):
+        return " An INI file needs the syntax of Python, with True and False. Or move the variable to group_vars."
+    return ""
 
 
 def _kind(value: Any) -> str:

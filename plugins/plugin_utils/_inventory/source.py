@@ -49,7 +49,12 @@ def where(raw: Any, *path: str | int) -> str:
         raw = inner
     if found is None or not found.path:
         return ""
-    return min(os.path.relpath(found.path), found.path, key=len) + (f":{found.line}" if found.line else "")
+    return short_path(found.path) + (f":{found.line}" if found.line else "")
+
+
+def short_path(path: str) -> str:
+    """Return a path for a message: from the current folder, unless that is longer."""
+    return min(os.path.relpath(path), path, key=len)
 
 
 def located(place: str, message: str) -> str:

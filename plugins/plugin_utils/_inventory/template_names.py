@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any
 
 from jinja2 import Environment, TemplateSyntaxError, meta, nodes
@@ -18,12 +18,13 @@ BY_NAME = frozenset(("vars", "hostvars", "ansible.builtin.vars"))
 def referenced_names(value: Any) -> set[str]:
     """Return the variables that the templates and the conditions in a value use."""
     names: set[str] = set()
-    for template in set(_templates(value)):
-        names.update(_variables_of(template))
+    for template in set(templates_of(value)):
+        names.update(_variables_of(str(template)))
     return names
 
 
-def _templates(value: Any) -> Iterator[str]:
+def templates_of(value: Any) -> Iterator[str]:
+    """Yield the templates and the conditions in a value."""
     waiting, seen = [value], set()
     while waiting:
         value = waiting.pop()
@@ -31,13 +32,14 @@ def _templates(value: Any) -> Iterator[str]:
         if id(value) in seen:
             continue
         seen.add(id(value))
-        if isinstance(value, Mapping):
+        # any other mapping is `hostvars`, which evaluates its values
+        if isinstance(value, dict):
             waiting += value.values()
             yield from _conditions(value.get("when", []))
         elif isinstance(value, list):
             waiting += value
         elif isinstance(value, str) and ("{{" in value or "{%" in value):
-            yield str(value)
+            yield value
 
 
 def _conditions(when: Any) -> list[str]:

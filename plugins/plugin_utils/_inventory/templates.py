@@ -23,6 +23,7 @@ UNKNOWN = "unknown-to-validate"
 _DATA = (int, float, list, tuple, set, dict, bytes, datetime.date, type(None))
 _JINJA = re.compile(r"\{[{%#]|^#jinja2:")
 _GO = re.compile(r"""\{\{-?\s*(?:[.$]|\w+\s+[."($])""")
+_MISSING_FILE = re.compile(r"file '?([^/'\s][^'\s]{0,200})'?(?:: File not found| could not be found)")
 _EXPRESSION = re.compile(r"\{\{-?([^{}]*?)-?\}\}")
 _VARIABLE = re.compile(r"\s*([A-Za-z_][\w.]*)\s*(?:\|\s*(?:default|d|string|trim|mandatory)\b.*)?")
 
@@ -100,6 +101,9 @@ def explain(error: AnsibleError) -> str:
     if isinstance(error, AnsibleTemplateSyntaxError) and isinstance(error.obj, str) and _GO.search(error.obj):
         return 'Ansible reads this template of Docker as Jinja. Write !unsafe before the value, as in !unsafe "{{.Node.Hostname}}".'
     text = str(error)
+    if missing := _MISSING_FILE.search(text):
+        fix = f"A relative path begins at the playbook. For a file beside the inventory, use inventory_dir ~ '/{missing[1]}'."
+        return f"Ansible cannot evaluate this value. {sentence(text[:300].partition(' Use -vvvvv')[0])} {fix}"
     if isinstance(error, AnsibleUndefinedVariable) or re.search(r"File not found|(could not be|was not) found|No \w+ named", text):
         return f"Ansible cannot evaluate this value. {sentence(text[:300])}"
     if isinstance(error, AnsibleTemplateSyntaxError):

@@ -33,6 +33,7 @@ from ...module_utils._services.secrets.model import CONFIG, SECRET
 from ...module_utils._services.volumes import apply as volumes
 from .._compose.options import stack_options
 from .._runtime.known_secrets import learn_contents
+from .guesses import guessed_variable
 from .names import meant_variable
 from .reader import TEXT, Reader, Spec
 from .source import located, where
@@ -95,8 +96,8 @@ class Parsed:
     value: Any
     problems: tuple[str, ...]
     warnings: tuple[str, ...]
-    undefined: bool = False
-    """True if a template uses something that is undefined."""
+    undefined: tuple[AnsibleError, ...] = ()
+    """The errors of the templates that use something undefined."""
 
 
 def parse_variable(
@@ -135,7 +136,7 @@ def parse_variable(
         problems = problems or _check_problems(name, value or (), raw)
         # no module validates them again before it sends them
         value = None if problems else value
-    return Parsed(value, tuple(dict.fromkeys(problems)), tuple(dict.fromkeys(warnings)), bool(undefined))
+    return Parsed(value, tuple(dict.fromkeys(problems)), tuple(dict.fromkeys(warnings)), tuple(undefined))
 
 
 def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -> list[str]:
@@ -161,6 +162,7 @@ def unknown_variables(variables: Mapping[str, Any], known: Collection[str]) -> l
         meant = meant_variable(str(name), variables[name], ours)
         has_plural = meant in variables and meant in _plurals(str(name))
         if meant and not has_plural:
+            meant = guessed_variable(str(name), VARIABLES, ours) or meant
             problems.append(located(where(variables, name), f"{name}: unknown variable. Did you mean {meant}?"))
     return problems
 

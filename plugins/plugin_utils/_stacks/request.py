@@ -62,12 +62,13 @@ class Request:
     warnings: tuple[str, ...]
 
 
-def load_stacks(options: Mapping[str, Any], template: Template | None = None) -> Request:
+def load_stacks(options: Mapping[str, Any], template: Template | None = None, files: StackFiles | None = None) -> Request:
     """Load the files of the module `stacks`. Its option `_planned` has the networks, secrets and configs that an earlier plan creates.
 
     `template` has the variables for the files that are templates. Filters have none, and read these files as they are.
+    `files` replaces the usual reader of the files.
     """
-    sources = StackFiles(template)
+    sources = files or StackFiles(template)
     stacks, problems, pruned = [], [], []
     for given in options["stacks"]:
         tally = Tally()

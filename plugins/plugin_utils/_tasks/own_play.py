@@ -15,7 +15,9 @@ from .._runtime.ansible_internals import COLLECTION, call_of, hosts_in_limit
 from .._runtime.output import in_our_playbook
 from .._site.model.call_variables import hidden_entries
 from .._site.model.run import SWARM_ROLES, OwnPlay, Run
+from .._site.model.without_effect import variables_without_effect
 from .._site.options import exclusive
+from .._site.options.networks.missed_limits import missed_limits
 from .._site.plan.across_hosts import no_manager_warning
 from .conditions import meets_conditions
 
@@ -67,6 +69,16 @@ def play_warnings(task: Any, run: Run, phase: str) -> list[str]:
             warnings += exclusive.exclusive_warnings(run, phase)
     elif phase in SWARM_ROLES and not any(map(play.allows, run.site.groups.managers)):
         warnings.append(no_manager_warning(run.hosts.manager))
+    return warnings
+
+
+def inventory_warnings(run: Run) -> list[str]:
+    """Return what the plan of `site` would say about variables without effect."""
+    if not run.own_play:
+        return []
+    warnings = variables_without_effect(run.site, [run.caller])
+    if run.own_play.role in ("containers", "firewall", "services", "stacks"):
+        warnings += missed_limits(run, run.live_manager or run.caller)
     return warnings
 
 

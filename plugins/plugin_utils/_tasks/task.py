@@ -36,6 +36,7 @@ from .before_install import run_or_plan
 from .declared import find_declared, record_entries
 from .own_play import our_roles, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
+from .whole_inventory import module_refusal, role_refusal
 
 PHASE = "_phase"
 WITH_SERIAL = (
@@ -180,6 +181,8 @@ def with_phase(run_module: ActionRun) -> ActionRun:
             record_entries(action._task.action.rpartition(".")[2], action._task.args)
             return run_or_plan(action, task_vars or {}, lambda: run_module(action, tmp, task_vars))
 
+        if incomplete := role_refusal(task_vars or {}):
+            return refusal(action, [incomplete])
         if PHASE in action._task.args:
             return _run_phase(action, current_run(action, task_vars or {}), execute)
         return _run_with_options(action, task_vars or {}, lambda: _with_long_forms(action, execute))
@@ -189,8 +192,8 @@ def with_phase(run_module: ActionRun) -> ActionRun:
 
 def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json]) -> Json:
     """Run the module of a task that has its own options."""
-    gate = RoleGate()
-    if not is_ours(variables) and any(name in variables for name in GUARDS):
+    gate = RoleGate(refusal=module_refusal(variables, action._task.action))
+    if not gate.refusal and not is_ours(variables) and any(name in variables for name in GUARDS):
         run = current_run(action, variables)
         gate = read_module_gate(replace(run, host=run.caller), action._task.action)
     if gate.problem:

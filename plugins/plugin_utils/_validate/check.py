@@ -19,21 +19,27 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._site.read import site_module
 from .._hosts.local_networks import overlapping_ranges, parse_host
+from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.source import located, where
+from .._runtime.loaded_inventory import inventory_of_task
 from .._runtime.messages import with_variables
 from .._site.model.groups import no_hosts
 from .._site.model.run import Run
 from .._site.model.site import OF_MANAGER, Site
 from .._site.model.variables import variables_by_role
+from .._site.model.without_effect import variables_without_effect
 from .._site.options.data.backup_warnings import backup_warnings
+from .._site.options.networks.missed_limits import missed_limits
 from .._site.options.networks.networks import requested_local
 from .._site.options.networks.ports import listeners_option
 from .._site.options.services.answers import plan_warnings
 from .._site.plan.on_each_host import LISTS
 from .._site.plan.phases import PHASES, TASKS, Phase
 from .assumed import assumed_run, used_subnets
-from .entries import Entry, entries_of, find_problems, names_placeholder, place_of
+from .contradictions import check_absent_objects, check_drivers, check_interfaces, check_names_of_stacks
+from .entries import Entry, entries_of, find_problems, names_placeholder, with_place
 from .existing import assume_existing, schedules, undefined_networks, undefined_objects
+from .nodes import INGRESS, check_on_nodes
 from .places import has_place, typed_value, variable_place
 from .planners import MODULES, module_messages
 from .report import Report
@@ -42,6 +48,16 @@ from .unknown import LOCKED_FILES
 
 LIST_OPTIONS = {"firewall": "published", "_volume_backups": "backups"}
 """The option with the entries, for the modules that it is not named after."""
+NOUNS = {
+    "networks": "network",
+    "services": "service",
+    "secrets": "secret",
+    "configs": "config",
+    "containers": "container",
+    "volumes": "volume",
+    "_volume_backups": "backup",
+    "firewall": "port limit",
+}
 MAIN_VARIABLES = {
     **LISTS,
     "engine": ("engine_daemon",),
@@ -58,36 +74,58 @@ MAIN_VARIABLES = {
 def validate(site: Site, host: str, templar: Any) -> Report:
     """Return all that the inventory and its Compose files alone can show. `host` is any host of the `site`."""
     report = Report()
+    if inventory := inventory_of_task(site[host].raw):
+        unparsed = unparsed_sources(inventory)
+        LOCKED_FILES.update(source.path for source in unparsed if source.is_locked)
+        report.refuse(source.message for source in unparsed if not source.is_locked)
     report.refuse(site.groups.problems)
     if not site.groups.hosts:
         report.refuse([no_hosts(site[host].raw["groups"], site[host].text)])
     if report.problems:
         return report
     try:
-        _check_site(assumed_run(site, templar, report), report)
+        _check_site(assumed_run(site, templar, report), site, report)
     except SwarmError as error:
         report.problems += str(error).splitlines()
     return report
 
 
-def _check_site(run: Run, report: Report) -> None:
+def _check_site(run: Run, given: Site, report: Report) -> None:
+    """Check the hosts of the `run`. `given` has their variables without the assumptions."""
     for file in sorted(LOCKED_FILES):
         report.skip(f"{file}: this file needs its vault password.")
     _check_variables(run, report)
-    defined: dict[str, set[str]] = defaultdict(set, networks=set(PREDEFINED))
+    report.warn(variables_without_effect(given, run.active))
+    listed: dict[str, list[Entry]] = defaultdict(list)
     valid: dict[str, list[Entry]] = defaultdict(list)
     for phase in PHASES:
         hosts = [run.host] if phase.manager else run.active
         for name in hosts:
-            _PhaseCheck(replace(run, host=name), phase, report, defined, valid).check()
+            _PhaseCheck(replace(run, host=name), phase, report, listed, valid).check()
     local = {network["name"] for name in run.active for network in requested_local(run.site[name])}
     attachable = {*PREDEFINED, *local, *run.hosts.attachable}
-    for message in (*undefined_objects(valid["services"], defined), *undefined_networks(valid["containers"], attachable)):
+    for message in (*undefined_objects(valid["services"], listed), *undefined_networks(valid["containers"], attachable)):
         report.skip(message)
     for message in schedules([*valid["services"], *valid["_volume_backups"]]):
         report.skip(message)
     _compare_local_networks(run, report)
-    report.warn([*plan_warnings(run), *backup_warnings(run)])
+    check_absent_objects(valid["services"], listed, report)
+    check_names_of_stacks(valid["services"], report)
+    check_drivers(listed["networks"], report)
+    if not given[run.host].networks_skip_encryption_check:
+        check_interfaces(run, valid["networks"], report)
+    check_on_nodes(run, valid["services"], valid["networks"], report)
+    report.warn([*plan_warnings(run), *backup_warnings(run), *missed_limits(run, run.host)])
+    report.counts = _counts(run, listed)
+
+
+def _counts(run: Run, listed: dict[str, list[Entry]]) -> dict[str, int]:
+    """Return the numbers for the last line. A 0 for the usual objects shows that their file was not read."""
+    counts = {"host": len(run.active), "network": 0, "service": 0, "stack": len(run.own.stacks_list)}
+    for module, noun in NOUNS.items():
+        if listed[module]:
+            counts[noun] = len({(entry.name, entry.options.get("protocol")) for entry in listed[module]})
+    return counts
 
 
 def _check_variables(run: Run, report: Report) -> None:
@@ -116,13 +154,13 @@ def _compare_local_networks(run: Run, report: Report) -> None:
 
 
 class _PhaseCheck:
-    """One phase on one host. It adds the names of its objects to `defined`, and their `valid` parts, both by module."""
+    """One phase on one host. It adds its entries to `listed`, and their `valid` parts, both by module."""
 
-    def __init__(self, run: Run, phase: Phase, report: Report, defined: dict[str, set[str]], valid: dict[str, list[Entry]]) -> None:
+    def __init__(self, run: Run, phase: Phase, report: Report, listed: dict[str, list[Entry]], valid: dict[str, list[Entry]]) -> None:
         self._run = run
         self._phase = phase
         self._report = report
-        self._defined = defined
+        self._listed = listed
         self._valid = valid
 
     def check(self) -> None:
@@ -151,7 +189,7 @@ class _PhaseCheck:
                 self._refuse("", message)
         if name == "ingress" and options.get("subnets") and not problems:
             place = partial(where, typed_value(run.own, "ingress_network"))
-            self._valid["networks"].append(Entry({"name": "swarm_ingress", "subnets": options["subnets"]}, place))
+            self._valid["networks"].append(Entry({"name": INGRESS, "subnets": options["subnets"]}, place))
 
     def _check_stacks(self) -> None:
         for module, entries in stack_objects(self._run.own, self._report).items():
@@ -162,10 +200,11 @@ class _PhaseCheck:
 
     def _check_list(self, module: str, options: Json, entries: list[Entry]) -> None:
         option = LIST_OPTIONS.get(module, module)
-        self._defined[module].update(entry.name for entry in entries if entry.is_present)
+        self._listed[module] += entries
         for entry in entries:
             reason = assume_existing(module, entry)
-            if reason:
+            # a dropped option has its own message
+            if reason and not entry.dropped:
                 self._report.skip(located(entry.place(), f"{module.removesuffix('s')} {entry.name}: {reason}"))
         if module == "networks" and self._phase.manager:
             options = {**options, "used_subnets": used_subnets(self._run)}
@@ -184,7 +223,7 @@ class _PhaseCheck:
             self._refuse(place, message)
         remaining = {**options, option: [entry.options for entry in entries]}
         for message in module_messages(module, remaining).warnings:
-            self._report.warn([self._located(place_of(entries, option, message), message)])
+            self._report.warn([self._located("", with_place(entries, option, message))])
         if self._phase.name != "local_networks":
             self._valid[module] += [entry for entry in entries if entry.is_present and entry not in others]
 

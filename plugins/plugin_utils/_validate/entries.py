@@ -13,10 +13,10 @@ from functools import partial
 from typing import Any
 
 from ...module_utils._base.core.table import Json
-from .._inventory.source import where
+from .._inventory.source import located, where
 from .._inventory.templates import UNKNOWN
 from .._site.model.variables import Variables
-from .places import mentions, typed_value
+from .places import mentions, position, typed_value
 
 _SUBJECT = re.compile(r"(?P<list>\w+)\[(?P<index>\d+)\](?: \([^)]+\))?(?P<path>(?:\.\w+)*)")
 IDENTITY = ("name", "path", "port", "container")
@@ -25,11 +25,21 @@ IDENTITY = ("name", "path", "port", "container")
 
 @dataclass(eq=False)
 class Entry:
-    """The `options` of an object. `place` returns the file and the line for the path of an option."""
+    """The `options` of an object. `place` returns the file and the line for the path of an option.
+
+    The parser has `dropped` some options, and a module has `removed` others. An object from a Compose file has its `stack`.
+    """
 
     options: Json
     place: Callable[..., str]
     removed: set[str] = field(default_factory=set)
+    dropped: frozenset[str] = frozenset()
+    stack: str = ""
+
+    @property
+    def lost(self) -> frozenset[str]:
+        """The options that the user wrote, and that are unknown or not valid."""
+        return self.dropped | self.removed
 
     @property
     def name(self) -> str:
@@ -74,8 +84,19 @@ def entries_of(own: Variables, variables: Sequence[str], requested: Sequence[Jso
         elif len(typed) == len(requested):
             # its name is a template
             source = typed[index]
-        entries.append(Entry(dict(options), partial(where, source)))
+        entries.append(Entry(dict(options), partial(where, source), dropped=_dropped(source, options)))
     return entries
+
+
+def _dropped(written: Any, parsed: Json) -> frozenset[str]:
+    """Return the options of an entry that the parser has left out. Half a placement would choose other nodes."""
+    if not isinstance(written, Mapping):
+        return frozenset()
+    dropped = {option for option in written if written[option] is not None and option not in parsed}
+    placement = written.get("placement")
+    if isinstance(placement, Mapping) and any(placement[key] and not parsed.get("placement", {}).get(key) for key in placement):
+        dropped.add("placement")
+    return frozenset(dropped)
 
 
 def find_problems(
@@ -92,7 +113,7 @@ def find_problems(
         for message in problems_of([entry.options for entry in entries]):
             subject = _SUBJECT.match(message)
             if not subject or subject["list"] != name:
-                yield place_of(entries, name, message), message
+                yield "", with_place(entries, name, message)
                 continue
             entry, path = entries[int(subject["index"])], subject["path"].split(".")[1:]
             option = next(iter(path), "")
@@ -104,14 +125,18 @@ def find_problems(
         has_changed = bool(refused)
 
 
-def place_of(entries: Sequence[Entry], name: str, message: str) -> str:
-    """Return the place of the first entry of the list `name` that a message is about; "" if there is none."""
+def with_place(entries: Sequence[Entry], name: str, message: str) -> str:
+    """Return a message with the place of the entry of the list `name` that it is about, if there is one."""
     subject = _SUBJECT.match(message)
-    if not subject:
-        return next((entry.place() for entry in entries if mentions(message, entry.name)), "")
-    if subject["list"] != name:
-        return ""
-    return entries[int(subject["index"])].place()
+    if subject:
+        return located(entries[int(subject["index"])].place(), message) if subject["list"] == name else message
+    named = [entry for entry in entries if mentions(message, entry.name)]
+    if not named:
+        return message
+    if not message.startswith("port "):
+        return located(min(named, key=lambda entry: position(message, entry.name)).place(), message)
+    first, *others = dict.fromkeys(entry.place("publish") for entry in named)
+    return located(first, f"{message} See also {', '.join(others)}." if any(others) else message)
 
 
 def _remove(entries: list[Entry], entry: Entry, option: str, spec: Json) -> None:

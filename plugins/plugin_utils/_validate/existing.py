@@ -6,9 +6,12 @@
 
 from __future__ import annotations
 
+import difflib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._networks.definitions.address_plan import list_names
+from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._services.secrets.model import SOURCES
 from ...module_utils._services.spec.schedule import SCHEDULE_LABEL
 from .._inventory.source import located
@@ -44,15 +47,27 @@ def assume_existing(module: str, entry: Entry) -> str:
     return ""
 
 
-def undefined_objects(users: Sequence[Entry], defined: Mapping[str, set[str]]) -> Iterator[str]:
-    """Yield the networks, secrets and configs that services use, and that no entry defines."""
-    for user in users:
+def used_objects(services: Sequence[Entry]) -> dict[tuple[str, str], list[Entry]]:
+    """Return the services that use each network, secret and config, by its kind and its name."""
+    users: dict[tuple[str, str], list[Entry]] = {}
+    for service in services:
         for kind, key in REFERENCES.items():
-            names = [reference.get(key) for reference in user.options.get(kind) or ()]
-            for name in names:
-                if name not in defined[kind]:
-                    reason = f"the inventory has no {kind.removesuffix('s')} {name}, so it must already exist."
-                    yield located(user.place(kind), f"service {user.name}: {reason}")
+            for reference in service.options.get(kind) or ():
+                users.setdefault((kind, str(reference.get(key))), []).append(service)
+    return users
+
+
+def undefined_objects(services: Sequence[Entry], listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]:
+    """Yield each network, secret and config that services use, and that has no entry."""
+    names = {kind: {entry.name for entry in listed[kind]} for kind in REFERENCES}
+    for (kind, name), users in used_objects(services).items():
+        if name in names[kind] or (kind == "networks" and name in PREDEFINED):
+            continue
+        noun = "service" if len(users) == 1 else "services"
+        reason = f"the inventory has no {kind.removesuffix('s')} {name}, so it must already exist."
+        for similar in difflib.get_close_matches(name, sorted(names[kind]), 1, 0.75):
+            reason += f" Did you mean {similar}?"
+        yield located(users[0].place(kind), f"{noun} {list_names([user.name for user in users])}: {reason}")
 
 
 def undefined_networks(containers: Sequence[Entry], attachable: set[str]) -> Iterator[str]:

@@ -31,6 +31,7 @@ from ...module_utils._operations.swarm.model import SWARM, check_swarm
 from ...module_utils._operations.swarm.root_ca import check_key
 from ...module_utils._services.containers.model import parse_containers
 from ...module_utils._services.containers.plan import Containers, RequestedContainers, plan_containers
+from ...module_utils._services.spec.taken_ports import STALE_FLOWS
 from ...module_utils._services.volumes.model import parse_volumes
 from ...module_utils._site.read import site_module
 from ...module_utils._site.read_plans import NoEngine
@@ -80,8 +81,8 @@ class Messages(NamedTuple):
     warnings: Sequence[str] = ()
 
 
-def module_messages(module: str, options: Json) -> Messages:
-    """Return what one of the MODULES would report on any new host."""
+def module_messages(module: str, options: Json, current: Any = None) -> Messages:
+    """Return what one of the MODULES would report on any new host, or for the `current` state."""
     spec, build = site_module(module)
     options, _warnings = renamed_options(module, options)
     validated = ArgumentSpecValidator(spec).validate(options)
@@ -93,12 +94,14 @@ def module_messages(module: str, options: Json) -> Messages:
             result = PURE_PARTS[module](params)
         else:
             work: Any = build(SimpleNamespace(params=params, check_mode=True))
-            result = work.plan(work.read())
+            empty = work.read()
+            result = work.plan(current or empty)
     except SwarmError as error:
         return Messages(str(error).splitlines())
     if not isinstance(result, Plan):
         return Messages()
-    warnings = [warning for warning in result.warnings if warning != ASSUMED]
+    # these two are about a deploy, and not about the inventory
+    warnings = [warning for warning in result.warnings if warning != ASSUMED and STALE_FLOWS not in warning]
     existing = _existing_entries(module, params)
     problems = [str(problem) for problem in result.problems if not problem.item.startswith(existing)]
     return Messages(problems, warnings)

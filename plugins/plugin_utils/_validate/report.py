@@ -20,6 +20,17 @@ class Report:
     problems: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     not_checked: list[str] = field(default_factory=list)
+    counts: dict[str, int] = field(default_factory=dict)
+    """How many objects the inventory has, by their noun."""
+
+    @property
+    def summary(self) -> str:
+        """The sentences that say how much was checked."""
+        checked = ", ".join(counted(number, noun) for noun, number in self.counts.items())
+        text = f"Checked {checked or 'nothing'}."
+        if self.not_checked:
+            text += f" Left out {counted(len(self.not_checked), 'item')}, see above."
+        return text
 
     def refuse(self, messages: Iterable[str]) -> None:
         """Add the messages with which `site` would stop. A missing vault password is no mistake."""
@@ -37,6 +48,11 @@ class Report:
     def skip(self, message: str) -> None:
         """Add something that the inventory alone cannot show."""
         _add(self.not_checked, message)
+
+
+def counted(number: int, noun: str) -> str:
+    """Return "1 host" or "3 hosts"."""
+    return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
 
 
 def _add(messages: list[str], message: str) -> None:

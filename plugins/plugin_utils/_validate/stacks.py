@@ -13,13 +13,14 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from .._inventory.source import located
+from .._compose.search_path import find_files
+from .._inventory.source import located, short_path
 from .._inventory.templates import UNKNOWN
 from .._site.model.variables import Variables
 from .._stacks.kept_env import LAST_DEPLOY, last_deploy_of
-from .._stacks.request import load_stacks
+from .compose_places import option_place, with_compose_line
 from .entries import Entry, entries_of
-from .places import compose_files, compose_place, with_compose_line
+from .locked_stacks import PartlyLocked, load_with_placeholders
 from .report import Report
 from .unknown import REST
 
@@ -30,8 +31,11 @@ def stack_objects(own: Variables, report: Report) -> dict[str, list[Entry]]:
     """Return the objects of all stacks by their module, and report the mistakes in their files."""
     objects: dict[str, list[Entry]] = {kind: [] for kind in KINDS}
     for entry in entries_of(own, ["stacks_list"], own.stacks_list):
-        files = compose_files(entry.options)
-        request = load_stacks({"stacks": [_with_kept_values(entry, report)]}, partial(_rendered, own))
+        files = _compose_files(own, entry)
+        sources = PartlyLocked(partial(_rendered, own))
+        request = load_with_placeholders(_with_kept_values(entry, report), sources, has_unknown_env="env" in entry.dropped)
+        for file in sorted(sources.locked):
+            report.skip(f"{short_path(file)}: its encrypted values need the vault password.")
         report.refuse(with_compose_line(text, files, entry.place()) for text in request.problems)
         report.warn(with_compose_line(text, files, entry.place()) for text in request.warnings)
         if not request.stacks:
@@ -40,8 +44,16 @@ def stack_objects(own: Variables, report: Report) -> dict[str, list[Entry]]:
         for kind in KINDS:
             for options in getattr(request.stacks[0], kind):
                 path = f"{kind}.{options['name'].removeprefix(f'{entry.name}_')}"
-                objects[kind].append(Entry(dict(options), partial(_place, entry, files, path)))
+                objects[kind].append(Entry(dict(options), partial(_place, entry, files, path), stack=entry.name))
     return objects
+
+
+def _compose_files(own: Variables, stack: Entry) -> list[str]:
+    """Return the paths of the files of a stack. Its load reports what is wrong with them."""
+    try:
+        return find_files(stack.options.get("files") or (), own.template, lambda _warning: None)
+    except SwarmError:
+        return []
 
 
 def _rendered(own: Variables, lookup: str) -> Any:
@@ -53,7 +65,7 @@ def _rendered(own: Variables, lookup: str) -> Any:
 
 
 def _place(stack: Entry, files: Sequence[str], path: str, *options: str) -> str:
-    return compose_place(files, ".".join((path, *options))) or stack.place()
+    return option_place(files, path, options) or stack.place()
 
 
 def _with_kept_values(stack: Entry, report: Report) -> Json:

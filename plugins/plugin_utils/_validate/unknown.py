@@ -6,17 +6,18 @@
 
 from __future__ import annotations
 
-import os
+import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
 from ansible import context
-from ansible.parsing.vault import AnsibleVaultError
+from ansible.parsing.vault import AnsibleVaultError, EncryptedString
 from ansible.template import trust_as_template
 
-from .._inventory.facts import find_fact_use
-from .._inventory.source import located, where
+from .._inventory.facts import OF_ALL_HOSTS, find_fact_use
+from .._inventory.source import located, short_path, where
+from .._inventory.template_names import templates_of
 from .._inventory.templates import UNKNOWN
 from .._runtime.ansible_internals import Unresolved, has_vault_password, with_replacements
 from .._runtime.output import PLAYBOOKS
@@ -28,6 +29,8 @@ REST = f"{UNKNOWN}-rest"
 """The placeholder for the rest of a template, after a condition or a loop with an unknown value."""
 LOCKED_FILES: set[str] = set()
 """The files of variables that no password of this run opens. The worker of a task inherits them."""
+_REQUIRED = re.compile(r"""(?<![\w.])([a-zA-Z_]\w*)[\w.]*\s*\|\s*(?:ansible\.builtin\.)?(?:mandatory|(?:default|d)\(\s*(?:''|""|\{\}))""")
+"""A variable whose absence a filter turns into an error or into an empty value."""
 
 
 def is_only_playbook() -> bool:
@@ -45,7 +48,7 @@ def skip_locked_files(loader: Any) -> None:
         try:
             return load(file_name, *args, **options)
         except AnsibleVaultError:
-            LOCKED_FILES.add(min(os.path.relpath(file_name), str(file_name), key=len))
+            LOCKED_FILES.add(short_path(str(file_name)))
             return {}
 
     loader.load_from_file = load_or_skip
@@ -53,10 +56,14 @@ def skip_locked_files(loader: Any) -> None:
 
 def tolerant_template(templar: Any, variables: Mapping[str, Any], report: Report) -> Callable[[Any], Any]:
     """Return `Templar.template` for the variables of a host. It lists each placeholder as not checked."""
+    required = _required_from_vault(variables)
 
     def placeholder(value: Unresolved) -> str | None:
         if value.is_rest:
             return REST
+        if value.is_encrypted and str(value.template) in required:
+            name = str(value.template)
+            value = Unresolved(required[name], name, is_encrypted=False, is_rest=False)
         reason = _reason(value, variables)
         if not reason:
             return None
@@ -66,7 +73,23 @@ def tolerant_template(templar: Any, variables: Mapping[str, Any], report: Report
             report.skip(message)
         return UNKNOWN
 
-    return with_replacements(templar.copy_with_new_env(available_variables=variables), placeholder)
+    # unlike an undefined value, one that no password opens passes through `mandatory` and `default`
+    locked = {name: EncryptedString(ciphertext=name) for name in required}
+    return with_replacements(templar.copy_with_new_env(available_variables={**variables, **locked}), placeholder)
+
+
+def _required_from_vault(variables: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the template for each undefined variable that a locked vault can have, and that a filter would take as missing."""
+    found = {}
+    for template in templates_of([value for name, value in variables.items() if name not in OF_ALL_HOSTS]):
+        for name in _REQUIRED.findall(template):
+            if name not in variables and (LOCKED_FILES or _is_of_vault(name)):
+                found[name] = template
+    return found
+
+
+def _is_of_vault(name: str) -> bool:
+    return name.startswith(VAULT_PREFIX) and (bool(LOCKED_FILES) or not has_vault_password())
 
 
 def _reason(value: Unresolved, variables: Mapping[str, Any]) -> str:
@@ -75,7 +98,7 @@ def _reason(value: Unresolved, variables: Mapping[str, Any]) -> str:
         return "this value needs the vault password."
     if not value.undefined_name:
         return ""
-    if value.undefined_name.startswith(VAULT_PREFIX) and (LOCKED_FILES or not has_vault_password()):
+    if _is_of_vault(value.undefined_name):
         return f"{value.undefined_name} needs the vault."
     if find_fact_use([trust_as_template(str(value.template))], variables).used:
         return "this value needs the facts of a host."

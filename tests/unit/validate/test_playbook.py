@@ -13,8 +13,9 @@ from pathlib import Path
 from textwrap import indent
 
 import pytest
-from ansible.parsing.vault import VaultLib, VaultSecret
 from fakes.playing import CHECKOUT, Ended
+
+from .validating import encrypted
 
 pytestmark = pytest.mark.playbook
 SECRET = "correct-horse"
@@ -32,10 +33,6 @@ inline: !vault |
 """
 VALIDATE = "meshwork.swarm.validate"
 Play = Callable[..., Ended]
-
-
-def encrypted(text: str) -> str:
-    return VaultLib().encrypt(text, VaultSecret(b"password")).decode()
 
 
 @pytest.fixture

@@ -11,19 +11,12 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from ansible.inventory.manager import InventoryManager
-from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar
-from ansible.vars.hostvars import HostVars
-from ansible.vars.manager import VariableManager
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.site import Site
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._site.plan.phases import PHASES
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.check import validate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.planners import MODULES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.report import Report
 
-CHECKOUT = Path(__file__).resolve().parents[3]
+from .validating import CHECKOUT, assert_messages, validated
+
 HOSTS = """
 swarm:
   children:
@@ -41,22 +34,6 @@ def without_the_outside(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(subprocess, "Popen", lambda command, **_options: pytest.fail(f"runs {command}"))
 
 
-def validated(*sources: Path) -> Report:
-    loader = DataLoader()
-    # Ansible caches the group_vars of "." for the whole process
-    loader.set_basedir(str(CHECKOUT / "playbooks"))
-    inventory = InventoryManager(loader, list(map(str, sources)))
-    manager = VariableManager(loader, inventory)
-    HostVars(inventory, manager, loader)
-
-    def variables_of(host: str) -> Variables:
-        raw = manager.get_vars(host=inventory.get_host(host))
-        return Variables(raw, Templar(loader, raw).template)
-
-    first = next(iter(inventory.hosts))
-    return validate(Site(inventory.get_groups_dict(), variables_of, first), first, Templar(loader))
-
-
 @pytest.fixture
 def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Check:
     """Validates two hosts with these lines as their variables."""
@@ -70,13 +47,6 @@ def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Check:
         return validated(tmp_path / "hosts.yml")
 
     return run
-
-
-def assert_messages(messages: list[str], *expected: tuple[str, str]) -> None:
-    """Each message has one of the places, with its words."""
-    assert len(messages) == len(expected), messages
-    for place, words in expected:
-        assert any(f"{place}: " in message and words in message for message in messages), (place, messages)
 
 
 def test_one_run_finds_invalid_values_and_conflicts_between_their_entries(check: Check) -> None:

@@ -22,6 +22,7 @@ from .ports import Port, published_ports, ranges
 from .scheduling import Candidates
 
 OTHER_PORT = "Publish another port"
+STALE_FLOWS = "miss the service until their conntrack entries are deleted"
 
 
 def with_taken_ports(plan: Plan[Any], entries: Sequence[Item], hosts: Callable[[], Sequence[Listeners]]) -> Plan[Any]:
@@ -98,7 +99,7 @@ def _earlier_senders(where: str, new: Sequence[Port]) -> Iterator[str]:
     numbers = [port.published for port in new if (port.protocol, port.mode) == ("udp", "ingress")]
     if numbers:
         yield (
-            f"{where}: clients that already send to {ranges(numbers)}/udp miss the service until their conntrack entries are deleted. "
+            f"{where}: clients that already send to {ranges(numbers)}/udp {STALE_FLOWS}. "
             "The playbooks and roles do so on their hosts. After a failed run, or on other nodes, "
             f"run `conntrack -D -p udp --dport {numbers[0] if len(numbers) == 1 else 'PORT'}`."
         )

@@ -76,11 +76,14 @@ class Site:
 
     def unknown_variables(self, hosts: Iterable[str]) -> list[str]:
         """Return a message for each variable of these hosts that looks like one of ours, but is none."""
-        known = frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES))
+        return [f"{problem} {HINT}" for problem in unknown_variables(self.variables_of_all(hosts), known_variables())]
+
+    def variables_of_all(self, hosts: Iterable[str]) -> dict[str, Any]:
+        """Return the variables that any of these hosts has, without the ignored ones."""
         variables: dict[str, Any] = {}
         for host in hosts:
             variables.update({name: value for name, value in self[host].raw.items() if name not in self[host].ignored})
-        return [f"{problem} {HINT}" for problem in unknown_variables(variables, known)]
+        return variables
 
     def differences(self, manager: str, hosts: Sequence[str], names: Iterable[str] = OF_SWARM) -> Iterator[str]:
         """Yield a message for each variable of the whole swarm that one of the `hosts` has with another value than the `manager`."""
@@ -109,6 +112,11 @@ class Site:
         subject = f"{source} uses {cause}, which" if cause else source
         places = f"{_at(manager, ours, cause or source)} and {_at(host, theirs, cause or other)}"
         return f"{subject} differs between {places}, but the swarm can have only one value. {fix}"
+
+
+def known_variables() -> frozenset[str]:
+    """Return the names of all variables of the inventory and of the roles, with the old ones."""
+    return frozenset((*VARIABLES, *role_variables(), *renames.VARIABLES))
 
 
 def _at(host: str, raw: Mapping[str, Any], name: str) -> str:

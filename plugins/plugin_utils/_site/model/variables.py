@@ -11,7 +11,9 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ansible.errors import AnsibleError
 from ansible.module_utils.common.yaml import yaml_load
+from ansible.template import trust_as_template
 
 from ....module_utils._base.core import renames
 from ....module_utils._base.core.table import Json
@@ -19,6 +21,7 @@ from ..._compose.convert import Stack
 from ..._inventory.facts import find_fact_use, has_facts
 from ..._inventory.names import PREFIX, common_default
 from ..._inventory.source import located
+from ..._inventory.templates import explain
 from ..._inventory.variables import VARIABLES, Parsed, parse_variable, where
 from ..._runtime.ansible_internals import extra_variables
 from ..._stacks.request import load_stacks
@@ -261,17 +264,24 @@ class Variables:
     def _with_cause(self, source: str, parsed: Parsed, problems: list[str]) -> list[str]:
         """Return the problems of a variable, with the missing facts or the other role that can be their cause."""
         host = self.raw.get("inventory_hostname", "this host")
-        if parsed.undefined and find_fact_use([self.raw[source]], self.raw).used:
+        of_facts = tuple(explain(error) for error in parsed.undefined if self._uses_facts(source, error))
+        if of_facts:
             if has_facts(self.raw):
                 return [*problems[:-1], f"{problems[-1]} `ansible {host} -m setup` shows the facts of {host}."]
             if source in ADDRESSES and "membership" not in self.result("live_manager_info"):
                 self._unanswered.add(source)
             fix = "Make sure that Ansible reaches it, and that a play of your own gathers facts. Or set the value without facts."
-            return [located(where(self.raw, source), f"{source}: this value uses facts of {host}, and the run has none. {fix}")]
+            others = [problem for problem in problems if not problem.endswith(of_facts)]
+            return [located(where(self.raw, source), f"{source}: this value uses facts of {host}, and the run has none. {fix}"), *others]
         # nothing of the value fits
         if parsed.value is None and not parsed.undefined and not source.startswith(PREFIX) and self._strict:
             return [*problems[:-1], f"{problems[-1]} {HINT}"]
         return problems
+
+    def _uses_facts(self, source: str, error: AnsibleError) -> bool:
+        """Return whether the template that has failed in a variable uses facts."""
+        template = trust_as_template(str(error.obj)) if isinstance(error.obj, str) else self.raw[source]
+        return find_fact_use([template], self.raw).used
 
     def _parse(self, source: str) -> Parsed:
         name = renames.VARIABLES.get(source, source)

@@ -1,0 +1,87 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The inventory that Ansible has loaded. A plugin gets only its hosts and groups in public, and not which sources have failed."""
+
+from __future__ import annotations
+
+import os
+import traceback
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.inventory.data import InventoryData
+from ansible.inventory.manager import IGNORED, InventoryManager
+from ansible.plugins.loader import inventory_loader
+from ansible.utils.path import unfrackpath
+
+DEFAULT_SOURCE = "/etc/ansible/hosts"
+
+
+class LoadedInventory:
+    """`sources` are the paths of `-i`. `parsed` has each file that a plugin accepted. `groups` and `hosts` are Ansible's objects."""
+
+    def __init__(self, manager: Any) -> None:
+        self.loader = manager._loader
+        self.groups: Mapping[str, Any] = manager.groups
+        self.hosts: Mapping[str, Any] = manager.hosts
+        self.parsed = frozenset(os.path.abspath(source) for source in manager._inventory.processed_sources if source)
+        self.sources = [str(unfrackpath(source, follow=False)) for source in manager._sources if _is_path(source)]
+
+    def files(self) -> Iterator[str]:
+        """Yield the paths that Ansible has offered to its plugins."""
+        for source in self.sources:
+            yield from _files(source)
+
+    def parser_error(self, plugin: str, path: str) -> BaseException | None:
+        """Return why a plugin refuses a file. Ansible prints this error, and does not keep it."""
+        try:
+            inventory_loader.get(plugin).parse(InventoryData(), self.loader, path)
+        except (AnsibleError, AttributeError, LookupError, TypeError, ValueError) as error:
+            return error
+        return None
+
+
+def error_line(error: BaseException | None) -> int:
+    """Return the line of a parser's error, or of the error that caused it. 0 if it is unknown."""
+    if error is None:
+        return 0
+    return getattr(getattr(error, "obj", None), "line_num", 0) or error_line(error.__context__)
+
+
+def inventory_of_task(variables: Mapping[str, Any]) -> LoadedInventory | None:
+    """Return the inventory behind the variables of a host. None if they come from none."""
+    manager = getattr(variables.get("hostvars"), "_inventory", None)
+    return LoadedInventory(manager) if manager else None
+
+
+def inventory_of_play(variables: Mapping[str, Any], loader: Any) -> LoadedInventory:
+    """Return the inventory for the keyword `hosts`, which has no `hostvars`. Only the callers of its template have it.
+
+    To read it again is the last resort: a script would run twice, and can fail only the first time.
+    """
+    for frame, _line in traceback.walk_stack(None):
+        if frame.f_globals.get("__name__") != "ansible.executor.playbook_executor":
+            continue
+        manager = getattr(frame.f_locals.get("self"), "_inventory", None)
+        if manager:
+            return LoadedInventory(manager)
+    return LoadedInventory(InventoryManager(loader, variables["ansible_inventory_sources"]))
+
+
+def _is_path(source: str) -> bool:
+    """Return false for a list of hosts, and for a default that does not exist."""
+    if os.path.exists(source):
+        return True
+    return bool(source) and "," not in source and source != DEFAULT_SOURCE
+
+
+def _files(path: str) -> Iterator[str]:
+    if not os.path.isdir(path):
+        yield path
+        return
+    for name in sorted(os.listdir(path)):
+        if not IGNORED.search(os.fsencode(name)):
+            yield from _files(os.path.join(path, name))

@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Warnings about variables that the user has written for this collection, and that no run reads."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import PurePath
+from typing import Any
+
+from ..._inventory.facts import OF_ALL_HOSTS
+from ..._inventory.guesses import guessed_variable
+from ..._inventory.names import meant_variable
+from ..._inventory.read_unused import unused_variables
+from ..._inventory.source import located, where
+from ..._inventory.template_names import referenced_names
+from ..._inventory.variables import VARIABLES
+from ..._runtime.loaded_inventory import inventory_of_task
+from .other_roles import FOREIGN_VALUES, HINT, ROLES_OF_SITE
+from .site import Site, known_variables
+from .variables import Variables, variables_by_role
+
+
+def variables_without_effect(site: Site, hosts: Sequence[str]) -> list[str]:
+    """Return the warnings for these hosts."""
+    if not hosts:
+        return []
+    return list(dict.fromkeys([*_for_no_host(site[hosts[0]]), *_guesses(site.variables_of_all(hosts))]))
+
+
+def _for_no_host(own: Variables) -> Iterator[str]:
+    inventory = inventory_of_task(own.raw)
+    if inventory is None:
+        return
+    groups = {name for name, hosts in own.raw["groups"].items() if hosts}
+    found = [unused for unused in unused_variables(inventory, own.raw["playbook_dir"]) if set(unused.places) - groups]
+    if not found:
+        return
+    ours = _names_for_us(own) - groups
+    for places, reason, is_replaced in found:
+        names = [name for name in places if name in ours]
+        if not is_replaced:
+            # -e and vars_files can read any file
+            names = [name for name in names if not _comes_from(own, name, places[name])]
+        if names:
+            others = f" The same holds for {', '.join(names[1:])}." if names[1:] else ""
+            yield located(places[names[0]], f"{names[0]} applies to no host, because {reason}{others}")
+
+
+def _comes_from(own: Variables, name: str, place: str) -> bool:
+    """Return whether the host has a variable from the file of a place."""
+    if name not in own.raw:
+        return False
+    # the name keeps the place of its first definition
+    found = where(own.raw[name]) or where(own.raw, name)
+    return found.partition(":")[0] == place.partition(":")[0]
+
+
+def _names_for_us(own: Variables) -> set[str]:
+    """Return our variables, and the undefined ones that their templates use."""
+    names = set(VARIABLES)
+    for role in (*ROLES_OF_SITE, "edge"):
+        names.update(variables_by_role()[role])
+    used = referenced_names([own.raw[name] for name in names if name in own.raw])
+    names.update(name for name in used if name not in own.raw)
+    return names.difference(own.ignored, FOREIGN_VALUES)
+
+
+def _guesses(variables: Mapping[str, Any]) -> Iterator[str]:
+    known = known_variables()
+    guesses = {}
+    for name in variables:
+        meant = guessed_variable(str(name), VARIABLES, known)
+        # a typo has its own message
+        if meant and not meant_variable(name, variables[name], known) and not _is_of_role(where(variables, name)):
+            guesses[name] = meant
+    if not guesses:
+        return
+    used = referenced_names([value for name, value in variables.items() if name not in OF_ALL_HOSTS])
+    for name, meant in guesses.items():
+        if name not in used:
+            yield located(where(variables, name), f"{name}: this variable has no effect. Use {meant}. {HINT}")
+
+
+def _is_of_role(place: str) -> bool:
+    folders = PurePath(place).parts[:-1]
+    return "defaults" in folders[-2:] or ("vars" in folders[-2:] and "roles" in folders)

@@ -1,0 +1,72 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a playbook, a role and a module do if Ansible has read only a part of the inventory.
+
+The missing part can have a service, a peer or the limit of a port. So all that only reads continues, and nothing changes.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...module_utils._base.core.errors import SwarmError
+from .._inventory.playbooks import PLAYBOOKS
+from .._inventory.read_unparsed import unparsed_sources
+from .._runtime.loaded_inventory import inventory_of_play, inventory_of_task
+from .._runtime.output import in_our_playbook, is_ours, recall, remember, warn
+from .own_play import our_roles
+
+READING_ROLES = ("checks", "doctor", "live_manager", "preflight", "report", "trace", "validate", "verify")
+READING_MODULES = ("cluster_info", "evidence", "image_references", "preflight", "preflight_host", "probe")
+INCOMPLETE = "The inventory is incomplete, so a run could remove services or open ports."
+
+
+def check_playbook(name: str, variables: Mapping[str, Any], loader: Any) -> None:
+    """Raise SwarmError if a playbook must not start."""
+    sources = unparsed_sources(inventory_of_play(variables, loader))
+    has_hosts = bool(variables["groups"]["all"])
+    if name == "validate" and has_hosts:
+        # its report lists an encrypted file as not checked
+        sources = [source for source in sources if not source.is_locked]
+    problems = [source.message for source in sources]
+    if problems and (PLAYBOOKS[name].changes or name == "validate" or not has_hosts):
+        raise SwarmError("\n".join([*problems, INCOMPLETE]))
+    for problem in problems:
+        warn(problem)
+
+
+def role_refusal(variables: Mapping[str, Any]) -> str:
+    """Return why the role of a task must stop in a play of the user. Empty if it can run."""
+    roles = our_roles(variables)
+    if not roles or roles[-1] in READING_ROLES or in_our_playbook(variables):
+        return ""
+    return _refusal(variables, f"The role {roles[-1]} has changed nothing.")
+
+
+def module_refusal(variables: dict[str, Any], module: str) -> str:
+    """Return why the module of a user's task may only plan. Empty if it can make changes."""
+    if is_ours(variables) or module.rpartition(".")[2] in READING_MODULES:
+        return ""
+    return _refusal(variables, f"The module {module} has not made these changes:")
+
+
+def _refusal(variables: Mapping[str, Any], result: str) -> str:
+    problems = _problems(variables)
+    return "\n".join([*problems, f"{INCOMPLETE} {result}"]) if problems else ""
+
+
+def _problems(variables: Mapping[str, Any]) -> Sequence[str]:
+    """Return the unparsed sources. Only the first task reads the files, until `refresh_inventory` has another result."""
+    inventory = inventory_of_task(variables)
+    if inventory is None:
+        return ()
+    state = json.dumps([inventory.sources, sorted(inventory.parsed)])
+    kind = f"unparsed-{hashlib.sha256(state.encode()).hexdigest()}"
+    if not recall(kind):
+        remember(kind, ["\n".join(source.message for source in unparsed_sources(inventory))])
+    return recall(kind)[0].splitlines()

@@ -1,0 +1,211 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The mistakes of a first inventory: each gets one message, at its place, with a hint that leads to the fix."""
+
+from __future__ import annotations
+
+from textwrap import indent
+
+import pytest
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose import limits
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate import compose_places
+
+from .validating import assert_messages, encrypted, project
+
+STACK = "swarm_stacks: [{name: app, files: [compose.yml]}]"
+WEB = "services:\n  web:\n    image: app\n"
+HOST_PORT = "publish: [{published_port: 80, target_port: 80, mode: host}]"
+GUESSES = {
+    "swarm_advertise_addr": "swarm_address",
+    "swarm_default_addr_pool": "swarm_settings.default_addr_pool",
+    "swarm_autolock": "swarm_settings.autolock_managers",
+    "swarm_ingress_subnet": "swarm_ingress.subnet",
+    "swarm_node_labels": "swarm_labels",
+    "swarm_node_availability": "swarm_availability",
+    "swarm_overlay_networks": "swarm_networks",
+    "swarm_published_ports": "swarm_published",
+    "swarm_services_exclusive": "services_exclusive",
+}
+
+
+def test_a_guessed_variable_gets_the_real_name() -> None:
+    report = project(*(f"{guess}: a" for guess in GUESSES))
+    assert report.problems == []
+    assert_messages(report.warnings, *((guess, f"Use {meant}.") for guess, meant in GUESSES.items()))
+
+
+def test_a_limit_that_misses_its_port_gets_a_warning() -> None:
+    report = project(
+        "swarm_services: [{name: a, image: app, publish: ['15432:5432', '5353:53/udp', '80:80', '8080:80', '9091:91']}]",
+        "swarm_containers: [{name: b, image: app, publish: ['16379:6379']}]",
+        "swarm_published:",
+        *(f"  - {{port: {port}, sources: []}}" for port in (5432, 5353, 6379, 80, 91, 9091, 7000)),
+    )
+    assert_messages(report.warnings, ("swarm.yml:4", "`port: 15432`"), ("swarm.yml:5", "`protocol: udp`"), ("swarm.yml:6", "`port: 16379`"))
+
+
+def test_the_hosts_are_the_nodes_and_entries_must_agree() -> None:
+    report = project(
+        "swarm_networks: [{name: small, subnet: 10.20.9.0/29}, {name: old, state: absent}, {name: typo, driver: overlya}]",
+        "swarm_secrets: [{name: key, state: absent}]",
+        "swarm_services:",
+        "  - {name: many, image: app, replicas: 20, networks: [small]}",
+        "  - {name: user, image: app, networks: [old], secrets: [key]}",
+        f"  - {{name: five, image: app, replicas: 5, {HOST_PORT.replace('80', '81')}}}",
+        f"  - {{name: one, image: app, mode: global, {HOST_PORT}}}",
+        f"  - {{name: two, image: app, mode: global, {HOST_PORT}}}",
+        "  - {name: app_web, image: other}",
+        STACK,
+        files={"compose.yml": WEB},
+    )
+    assert_messages(
+        report.problems,
+        ("swarm.yml:4", "it has 6 addresses"),
+        ("swarm.yml:5", "network old, which has `state: absent`"),
+        ("swarm.yml:5", "secret key, which has `state: absent`"),
+        ("swarm.yml:6", "only 3 of 5"),
+        ("swarm.yml:7", "only 3 of 6"),
+        ("swarm.yml:9", "belongs to stack app"),
+    )
+    assert_messages(report.warnings, ("swarm.yml:1", "Did you mean overlay?"))
+    assert report.summary == "Checked 3 hosts, 4 networks, 6 services, 1 stack, 1 secret."
+
+
+@pytest.mark.parametrize(
+    "placements",
+    [
+        ("constraints: [node.role == manager]", "constraints: [node.role == worker]"),
+        ("constraints: [node.hostname != a.example.org]", "constraints: [node.hostname != b.example.org]"),
+        ("constraints: [node.labels.zone != a]", "constraints: [node.labels.zone == a]"),
+        ("platforms: '{{ vault_arm }}'", "constraints: '{{ vault_others }}'"),
+        ("platforms: [{os: linux, architecture: arm64}]", "platforms: [{os: linux, architecture: amd64}]"),
+    ],
+)
+def test_services_that_can_be_on_different_nodes_can_share_a_port(placements: tuple[str, str]) -> None:
+    entries = [f"  - {{name: a{name}, image: app, mode: global, {HOST_PORT}, placement: {{{own}}}}}" for name, own in enumerate(placements)]
+    report = project("swarm_services:", *entries)
+    assert (report.problems, report.warnings) == ([], [])
+
+
+def test_an_inventory_without_workers_can_lack_nodes() -> None:
+    hosts = {"hosts.yml": "swarm: {children: {swarm_managers: {hosts: {m1: }}}}"}
+    report = project(f"swarm_services: [{{name: a, image: app, replicas: 2, {HOST_PORT}}}]", files=hosts)
+    assert report.problems == []
+    assert_messages(report.warnings, ("swarm.yml:1", "only 1 of 2"))
+
+
+def test_encryption_needs_one_interface() -> None:
+    report = project("swarm_networks: [{name: a, encrypted: true}]", "swarm_address: eth0", "swarm_data_path_addr: eth1")
+    assert_messages(report.warnings, ("swarm.yml:1", "does not encrypt"))
+
+
+def test_a_fact_hides_no_other_mistake() -> None:
+    report = project(
+        "swarm_services:",
+        "  - {name: web, image: 'app:{{ verison }}'}",
+        "  - {name: api, image: app, env: {NODE: '{{ ansible_facts.hostname }}'}}",
+        "  - {name: docs, image: app, ports: ['8080:80']}",
+    )
+    assert_messages(report.problems, ("swarm.yml:2", "'verison' is undefined"), ("swarm.yml:4", "Use publish"))
+    assert_messages(report.not_checked, ("swarm.yml:3", "facts"))
+
+
+@pytest.mark.parametrize(
+    ("line", "hint"),
+    [
+        ("swarm_data_path_port: 7789", "swarm_settings.data_path_port"),
+        ("swarm_networks: [{name: a, external: true}]", "needs no entry"),
+        ("swarm_networks: [{name: a, opts: [encrypted]}]", "`encrypted: true`"),
+        ("swarm_networks: [{name: a, opt: encrypted}]", "`encrypted: true`"),
+        ("swarm_networks: [{name: a, subnet: 10.21.0.0/24, ip-range: 10.21.0.0/25}]", "Use ip_range"),
+        ("swarm_services: [{name: a, image: app, constraint: a}]", "placement.constraints"),
+        ("swarm_services: [{name: a, image: app, limit_memory: 1G}]", "limits.memory"),
+        ("swarm_services: [{name: a, image: app, update_delay: 1s}]", "update_config.delay"),
+        ("swarm_services: [{name: a, image: app, with_registry_auth: true}]", "swarm_registries"),
+        ("swarm_services: [{name: a, image: app, publish: ['80800:80']}]", "65535"),
+        ("""swarm_secrets: [{name: a, content: "{{ lookup('file', 'key.txt') }}"}]""", "inventory_dir ~ '/key.txt'"),
+        ("""swarm_configs: [{name: a, content: "{{ lookup('template', 'a.j2') }}"}]""", "inventory_dir ~ '/a.j2'"),
+        ("swarm_stacks: [{name: a, files: ['{{ playbook_dir }}/compose.yml']}]", "inventory_dir"),
+    ],
+)
+def test_a_hint_leads_to_the_fix(line: str, hint: str) -> None:
+    report = project(line)
+    assert_messages(report.problems, ("swarm.yml:1", hint))
+    assert "already exist" not in str(report.not_checked)
+
+
+def test_json_in_an_ini_file_gets_its_fix() -> None:
+    hosts = '[swarm_managers]\nm1\n[all:vars]\nswarm_networks=[{"name": "a", "encrypted": true}]'
+    assert_messages(project(files={"hosts.ini": hosts}, source="hosts.ini").problems, ("hosts.ini:4", "True and False"))
+
+
+def test_an_object_without_an_entry_gets_one_note() -> None:
+    entries = [f"  - {{name: {name}, image: app, networks: [bakend]}}" for name in ("one", "two")]
+    report = project("swarm_networks: [{name: backend}]", "swarm_services:", *entries)
+    assert_messages(report.not_checked, ("swarm.yml:3", "Did you mean backend?"))
+
+
+def test_each_message_is_in_the_file_of_its_option() -> None:
+    labels = "[traefik.enable=true, traefik.http.services.web.loadbalancer.server.port=80]"
+    files = {
+        "proxy.yml": "services:\n  traefik:\n    image: traefik:v3.1\n    command: [--providers.swarm=true]\n    ports: ['80:80']",
+        "app.yml": f"{WEB}    ports: ['80:80']\n    deploy: {{labels: {labels}}}\n    container_name: web\n    user: $NOT_SET",
+        "base.yml": f"{WEB}    deploy:\n      placement:\n        constraints: [node.role = manager]",
+        "over.yml": "services:\n  web:\n    environment: {A: b}",
+        "syn.yml": f"{WEB}    ports\n      - 80\n    user: x",
+        "shop.yml.j2": WEB + "{% if true %}\n    user: {{ 1 }}\n    prots: []\n{% endif %}",
+    }
+    stacks = {"proxy": "proxy.yml", "app": "app.yml", "ov": "base.yml, over.yml", "syn": "syn.yml", "shop": "shop.yml.j2"}
+    report = project("swarm_stacks:", *(f"  - {{name: {name}, files: [{own}]}}" for name, own in stacks.items()), files=files)
+    assert_messages(
+        report.problems, ("base.yml:6", "constraint"), ("proxy.yml:5", "app.yml:4"), ("syn.yml:4", "':'"), ("shop.yml.j2:6", "prots")
+    )
+    assert_messages(report.warnings, ("app.yml:2", "Traefik"), ("app.yml:6", "container_name"), ("app.yml:7", "NOT_SET"))
+
+
+def test_a_stack_above_the_limit_is_not_parsed_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(limits, "MAX_VALUES", 5)
+    monkeypatch.setattr(compose_places, "yaml_root", lambda _text: pytest.fail("parses the file again"))
+    assert_messages(project(STACK, files={"compose.yml": WEB}).problems, ("swarm.yml:1", "more than 5 values"))
+
+
+@pytest.mark.parametrize("content", ["vault_key | mandatory", "vault_key | default('')", "key | mandatory | trim", "vault.key | d('')"])
+def test_a_correct_inventory_needs_no_vault_password(content: str) -> None:
+    report = project(
+        f'swarm_secrets: [{{name: key, content: "{{{{ {content} }}}}"}}]',
+        "swarm_stacks: [{name: app, files: [compose.yml], env: '{{ vault_env }}'}]",
+        files={"compose.yml": "services: {web: {image: 'app:${TAG}', user: '${PW:?}'}}", "group_vars/all/vault.yml": encrypted("a: 1")},
+    )
+    assert (report.problems, report.warnings) == ([], [])
+    assert_messages(report.not_checked, ("vault.yml", "password"), ("swarm.yml:1", ""), ("swarm.yml:2", "vault_env"))
+
+
+HIDDEN = f"""
+    env_file: app.env
+    secrets: [key]
+    volumes: ["${{DATA}}:/data"]
+    stop_grace_period: ${{GRACE}}
+    read_only: ${{READ_ONLY}}
+    ports: ["${{PORT}}:81", "90:80"]
+    user: !vault |
+{indent(encrypted("root"), "      ")}
+secrets: {{key: {{file: key}}}}
+"""
+
+
+@pytest.mark.parametrize(
+    ("option", "expected"),
+    [
+        ("deploy: {replicas: $COUNT, resources: {limits: {memory: $MEMORY}}}", []),
+        ("prots: ['90:80']", [("compose.yml:4", "Did you mean ports?")]),
+        ("deploy: {endpoint_mode: dnsrr}", [("compose.yml:4", "dnsrr")]),
+    ],
+)
+def test_an_encrypted_file_hides_only_its_values(option: str, expected: list[tuple[str, str]]) -> None:
+    locked = dict.fromkeys((".env", "app.env", "key"), encrypted("A=1"))
+    report = project(STACK, files={"compose.yml": f"{WEB}    {option}{HIDDEN}", **locked})
+    assert_messages(report.problems, *expected)
+    assert report.warnings == []
+    assert expected or report.counts["service"] == 1
