@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tells an inventory file from the other files in its folder, also if its syntax is wrong."""
+"""Distinguishes an inventory file from the other files in its folder, also if its syntax is wrong."""
 
 from __future__ import annotations
 

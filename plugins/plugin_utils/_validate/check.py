@@ -29,8 +29,9 @@ from .._site.model.site import OF_MANAGER, Site
 from .._site.model.variables import variables_by_role
 from .._site.model.without_effect import variables_without_effect
 from .._site.options.data.backup_warnings import backup_warnings
+from .._site.options.hosts.same_machine import same_machines
 from .._site.options.networks.missed_limits import missed_limits
-from .._site.options.networks.networks import requested_local
+from .._site.options.networks.networks import host_addresses, requested_local
 from .._site.options.networks.ports import listeners_option
 from .._site.options.services.answers import plan_warnings
 from .._site.plan.on_each_host import LISTS
@@ -95,6 +96,7 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
     for file in sorted(LOCKED_FILES):
         report.skip(f"{file}: this file needs its vault password.")
     _check_variables(run, report)
+    report.refuse(same_machines(run))
     report.warn(variables_without_effect(given, run.active))
     listed: dict[str, list[Entry]] = defaultdict(list)
     valid: dict[str, list[Entry]] = defaultdict(list)
@@ -196,6 +198,8 @@ class _PhaseCheck:
             if not entries:
                 continue
             options = listeners_option(self._run) if module == "services" else {}
+            if module == "networks":
+                options = host_addresses(self._run)
             self._check_list(module, options, entries)
 
     def _check_list(self, module: str, options: Json, entries: list[Entry]) -> None:
