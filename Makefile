@@ -125,7 +125,7 @@ unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
 
 .PHONY: unit-playbooks
 unit-playbooks: venv ## run the other tests of playbooks and roles, the complete sweeps, and the tests with real restic and databases
-	@hash restic psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic postgresql mariadb-server-core mariadb-client
+	@hash restic haproxy psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic haproxy postgresql mariadb-server-core mariadb-client
 	@pytest tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
 
 .PHONY: unit-newest

@@ -16,6 +16,7 @@ from ansible.utils.display import Display
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
+from .._edge.deploys import module_warnings
 from .._inventory.module_options import long_forms
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, without_origin
 from .._runtime.interpreter import execute_module
@@ -203,7 +204,10 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
     result = gate.judge(execute())
     if gate.warning and result.get("changed"):
         Display().warning(gate.warning)
-    for warning in missing_timers(result):
+    warnings = missing_timers(result)
+    if action._task.action.endswith(("services", "stacks")) and not is_ours(variables):
+        warnings += module_warnings(result)
+    for warning in warnings:
         Display().warning(warning)
     return result
 
