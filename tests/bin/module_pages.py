@@ -25,6 +25,19 @@ SETTINGS = CHECKOUT / "tests" / "docs" / "antsibull.cfg"
 SITE_LINK = re.compile(r"\.\./\.\./meshwork/swarm/(\w+)\.html")
 """In its tables, antsibull-docs links to the pages of a rendered site."""
 SHARED = ("galaxy.yml", "plugins/doc_fragments/*.py", "plugins/*_utils/**/*.py")
+DOCUMENT = re.compile(r'(?<== r""")\n.*?(?=""")', re.DOTALL)
+PRIVATE_ENTRY = re.compile(r"^( *)_\w+:.*\n(?:\1 .*\n|\n)*", re.MULTILINE)
+"""A private option or return value in such a document, with all that is indented below it."""
+EMPTY_OPTIONS = re.compile(r"^options:\n(?! )", re.MULTILINE)
+
+
+def without_private_entries(source: str) -> str:
+    """Return a module or a fragment without its private options. ansible-test requires that the real one documents them."""
+
+    def public(document: re.Match[str]) -> str:
+        return EMPTY_OPTIONS.sub("options: {}\n", PRIVATE_ENTRY.sub("", document[0]))
+
+    return DOCUMENT.sub(public, source)
 
 
 def is_internal(plugin: Path) -> bool:
@@ -49,6 +62,9 @@ def run_antsibull(arguments: list[str], sources: list[Path], target: Path) -> No
         shared = [path for pattern in SHARED for path in CHECKOUT.glob(pattern)]
         for path in [*sources, *shared]:
             copy(path, collection)
+        # in filters and lookups, _input and _terms are public
+        for path in [*collection.glob("plugins/modules/*.py"), *collection.glob("plugins/doc_fragments/*.py")]:
+            path.write_text(without_private_entries(path.read_text()))
         runtime = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())
         # the routes are those of internal plugins, and of action plugins
         without_routes = {key: runtime[key] for key in ("requires_ansible", "action_groups")}
