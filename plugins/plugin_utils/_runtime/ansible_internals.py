@@ -159,6 +159,19 @@ def inventory_of(node: Any) -> Any:
     return node.get_variable_manager()._inventory
 
 
+def loaded_variables(task: Any) -> list[Mapping[str, Any]]:
+    """Return the variables of all hosts that Ansible has loaded so far. `hostvars` would load and merge them again for each host."""
+    manager = task.get_variable_manager()
+    inventory = manager._inventory
+    found = [owner.vars for owner in (*inventory.hosts.values(), *inventory.groups.values())]
+    found += [content for path, content in manager._loader._FILE_CACHE.items() if "/host_vars/" in path or "/group_vars/" in path]
+    found += manager._vars_cache.values()
+    # the results of tasks are large, and have no value that is known to be from the vault
+    for facts in manager._nonpersistent_fact_cache.values():
+        found.append({name: value for name, value in facts.items() if not (isinstance(value, Mapping) and "changed" in value)})
+    return [variables for variables in found if isinstance(variables, Mapping)]
+
+
 def playbook_path(name: str) -> str:
     """Return the file of a playbook on the command line. No public function finds that of a collection."""
     found = import_module("ansible.utils.collection_loader._collection_finder")._get_collection_playbook_path(name)

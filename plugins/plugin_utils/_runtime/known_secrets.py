@@ -23,14 +23,22 @@ from ansible.errors import AnsibleError
 from ansible.parsing.vault import EncryptedString, VaultHelper
 
 from ...module_utils._base.core.private import PRIVATE
-from ...module_utils._base.core.sensitive import FREE_TEXTS, KNOWN, OPTION, READ_LABELS, SHORT, secrets_in, texts_in
-from ...module_utils._base.core.sensitive_results import WITH_LABELS, censored
+from ...module_utils._base.core.sensitive import (
+    FREE_TEXTS,
+    KNOWN,
+    OPTION,
+    READ_LABELS,
+    SHORT,
+    rare_secrets_in,
+    secrets_in,
+    texts_in,
+    without_secrets,
+)
+from ...module_utils._base.core.sensitive_results import MODULES, WITH_LABELS, censored, with_censored_messages
 from ...module_utils._base.core.table import Json, dig
-from .ansible_internals import origin
+from .ansible_internals import loaded_variables, origin, warning_text
 from .vault import is_vault_file
 
-MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "host_plan", "_deploy")
-"""These show the texts of users. The others need not wait for the decryption of all variables."""
 NEVER_SHOWN = ("env", "content", "content_base64", "password")
 NO_SECRETS = ("true", "false", "yes", "off", "none", "null")
 DELEGATED = "ansible_delegated_vars"
@@ -132,6 +140,22 @@ def is_from_vault_file(value: Any) -> bool:
 _is_encrypted = functools.cache(is_vault_file)
 
 
+def _with_censored_events(result: Json) -> Json:
+    """Censor the error and the warnings, which Ansible has wrapped in its own objects."""
+    found = dict(result)
+    if "exception" in found and rare_secrets_in(repr(found["exception"])):
+        # Ansible then takes its line [ERROR] from `msg`
+        del found["exception"]
+    if found.get("warnings"):
+        found["warnings"] = [_censored_warning(warning) for warning in found["warnings"]]
+    return found
+
+
+def _censored_warning(warning: Any) -> Any:
+    text = warning_text(warning)
+    return without_secrets(text) if rare_secrets_in(text) else warning
+
+
 @contextmanager
 def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: bool) -> Iterator[None]:
     """Tell the modules of an action plugin which secrets are in their options, and censor their results."""
@@ -142,18 +166,27 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
         learn_variables(variables)
         for of_delegate in variables.get(DELEGATED, {}).values():
             learn_variables(of_delegate)
+        # a template can read any host through hostvars
+        if "hostvars" in variables:
+            for loaded in loaded_variables(action._task):
+                learn_variables(loaded)
 
     def execute_censored(module_name: str | None = None, module_args: Any = None, **options: Any) -> Json:
         given = action._task.args if module_args is None else module_args
         module = (module_name or action._task.action).rpartition(".")[2]
         with_texts = ("services", *WITH_LABELS) if is_for_user else ("services",)
         if module not in MODULES and not any(part in (given.get("gather") or ()) for part in with_texts):
-            return dict(execute(module_name, module_args, **options))
+            result = dict(execute(module_name, module_args, **options))
+            # the decryption of all variables takes time
+            if not result.get("failed") and not result.get("warnings"):
+                return result
+            learn_once()
+            return _with_censored_events(with_censored_messages(result))
         learn_once()
         # a host gets no secret that it does not get anyway
         if used := secrets_in(given, NEVER_SHOWN):
             module_args = {**given, OPTION: sorted(used)}
-        return censored(execute(module_name, module_args, **options), is_for_user)
+        return _with_censored_events(censored(execute(module_name, module_args, **options), is_for_user))
 
     action._execute_module = execute_censored
     try:

@@ -27,7 +27,7 @@ from .read_controller import Controller
 from .read_inventory import HOSTS, take_hosts
 from .read_placeholders import with_current_values
 from .renames import renamed_options, with_old_results
-from .sensitive_results import censored, logged_options
+from .sensitive_results import MODULES, censored, logged_options, with_censored_messages
 from .venv import use_venv
 from .waiting import POLL_SECONDS
 from .work import Outcome, Reconciliation
@@ -77,10 +77,19 @@ class AnsibleModule(basic.AnsibleModule):
 
     def fail_json(self, msg: str, **result: Any) -> None:
         """End the module with an error. Ansible also calls this for invalid options."""
-        super().fail_json(msg=msg, **self._returned(result))
+        super().fail_json(**self._returned({**result, "msg": msg}))
+
+    def warn(self, warning: str, **more: Any) -> None:
+        """Add a warning to the result."""
+        super().warn(sensitive.without_secrets(warning), **more)
+
+    def log(self, msg: str, log_args: Any = None) -> None:
+        """Write to the journal."""
+        super().log(sensitive.without_secrets(msg), log_args)
 
     def _returned(self, result: Mapping[str, Any]) -> dict[str, Any]:
-        shown = censored(hide({"invocation": {"module_args": self.params}, **result}))
+        censor = censored if self._plugin in MODULES else with_censored_messages
+        shown = censor(hide({"invocation": {"module_args": self.params}, **result}))
         found: dict[str, Any] = with_old_results(self._plugin, shown)
         return found
 
@@ -346,7 +355,8 @@ def _timed_out(work: Reconciliation[State], seconds: float, remaining: Sequence[
 
 def _moved(work: Reconciliation[State], watch: Watch) -> bool:
     """Return whether progress changed since the last call."""
-    lines = dict(work.progress_lines())
+    # the lines of the last run come back as it has shown them
+    lines = {name: sensitive.without_secrets(line) for name, line in work.progress_lines().items()}
     moved = lines != watch.lines
     watch.lines = lines
     return moved
@@ -376,7 +386,7 @@ def run(module: Any, build: Callable[[Any], Reconciliation[Any]]) -> None:
     if work:
         outcome.returned.update(work.apply_results())
     for warning in outcome.warnings:
-        module.warn(sensitive.without_secrets(warning))
+        module.warn(warning)
     watched = {}
     if work and work.watch:
         _moved(work, work.watch)

@@ -21,9 +21,17 @@ HOSTS = "hosts"
 """The keys of this option are hostnames, which can have a secret. It is then hidden as a whole."""
 READ_LABELS = ("com.docker.", "meshwork.swarm.", "io.meshwork.")
 """The roles act on these labels."""
+NAMES = ("name", "id", "stack", "network", "team")
+"""These stay visible, since later tasks need them."""
 TEST_KINDS = ("CMD", "CMD-SHELL")
 LISTS = (list, tuple)
 SHORT, LONG = 6, 12
+
+
+class Suspected(str):
+    """One of the KNOWN texts: an earlier run had a secret in its place. The output hides it, but it marks no other option."""
+
+    __slots__ = ()
 
 
 def texts_in(value: Any, skipped: Collection[str] = ()) -> Iterator[str]:
@@ -43,6 +51,11 @@ def texts_in(value: Any, skipped: Collection[str] = ()) -> Iterator[str]:
 
 def secrets_in(value: Any, skipped: Collection[str] = ()) -> set[str]:
     """Return the secrets in a value. A short one does not count as a part of a word."""
+    found = _known_in(value, skipped)
+    return {secret for secret in found if not isinstance(secret, Suspected)}
+
+
+def _known_in(value: Any, skipped: Collection[str] = ()) -> set[str]:
     text = " ".join(texts_in(value, skipped)) if KNOWN else ""
     found = {secret for secret in KNOWN if secret in text}
     return {secret for secret in found if len(secret) >= SHORT or _is_word(secret, text)}
@@ -55,8 +68,22 @@ def _is_word(secret: str, text: str) -> bool:
 
 def rare_secrets_in(value: Any) -> set[str]:
     """Return the secrets that are not in a value by chance, as the user postgres is in the name of an image."""
-    found = {secret for secret in secrets_in(value) if len(secret) >= SHORT}
-    return {secret for secret in found if len(secret) >= LONG or not re.fullmatch("[a-z]+", secret)}
+    return set(filter(_is_rare, _known_in(value)))
+
+
+def _is_rare(secret: str) -> bool:
+    return len(secret) >= (LONG if re.fullmatch("[a-z]+", secret) else SHORT)
+
+
+def has_rare_secret(value: Any) -> bool:
+    """Return whether a value has a secret of this run, and not by chance."""
+    return any(map(_is_rare, secrets_in(value)))
+
+
+def suspect(texts: Sequence[str]) -> None:
+    """Hide texts that have a secret as a whole, unless this run knows which part it is."""
+    if not has_rare_secret(texts):
+        KNOWN.update(Suspected(text) for text in texts if _is_rare(text) and text not in (HIDDEN, CHANGED))
 
 
 def has_secret_hostname(option: str, value: Any) -> bool:
@@ -114,10 +141,9 @@ def _concealed(value: Any, other: Any, differing: str) -> Any:
 def _concealed_option(option: str, value: Any, other: Any, differing: str) -> Any:
     if value and (has_secret_hostname(option, value) or has_secret_hostname(option, other)):
         return {HIDDEN: HIDDEN if not other or other == value else differing}
-    if option not in PRIVATE:
+    # the options of `dns` are a list
+    if option not in PRIVATE or not isinstance(value, Mapping):
         return _concealed(value, other, differing)
-    if not isinstance(value, Mapping):
-        return value
     # `hide` replaces the others
     shown = {name: text for name, text in value.items() if is_shown(option, str(name))}
     return {**value, **_concealed(shown, other, differing)}

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Removes the known secrets from the result of a module.
+"""Removes the known secrets from all that leaves a module, except for what is listed here.
 
 The controller does so again, since it also knows the secrets that the module only read from Docker.
 """
@@ -18,6 +18,7 @@ from .sensitive import (
     HOSTS,
     KNOWN,
     LISTS,
+    NAMES,
     READ_LABELS,
     has_secret_hostname,
     hide_change,
@@ -26,40 +27,77 @@ from .sensitive import (
     secrets_in,
     without_secrets,
 )
+from .stack import IMAGE_LABEL
 from .table import Document, Json
 from .wording import describe_change
 
-MESSAGES = ("msg", "problems", "warnings", "failures", "_summaries", "logs")
+MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "host_plan", "_deploy")
+"""These show the texts of users. The others return the state of a host, on which later tasks act."""
+FOR_LATER_TASKS = frozenset(
+    {
+        *("ansible_facts", "results_file", "ansible_job_id"),
+        *("results", "pruned", "awaited", "periodic", "unproved", "_pins", "_digests", "_unlisted"),
+        *("kept", "baseline", "check_results", "_release", "_unread_health", "_loose_databases", "_test", "_move"),
+    }
+)
+"""What may be shown: the names, addresses and states on which later tasks act. A vault can have these, too."""
+QUOTING = frozenset({"msg", "module_stdout", "module_stderr", "warnings", "problems", "logs", "detail", "failure", "last_failure"})
+"""Even inside of what may be shown, these can quote an option."""
 WORKLOADS = ("services", "containers")
 WITH_LABELS = ("networks", "volumes", "secrets", "configs", "nodes")
-NAMES = ("name", "id", "stack", "network", "team")
-"""Later tasks need them."""
 
 
 def censored(result: Document, is_for_user: bool = False) -> Json:
-    """Return a result without secrets. The roles need the images and the mounts that a module has only read."""
-    found = dict(result)
+    """Return a result without secrets. The roles need the report of a host, with the images and the mounts that it has only read."""
     if not KNOWN:
-        return found
+        return dict(result)
     is_shown = is_for_user or "steps" in result
+    found = _plan(result["steps"], result.get("diff") or ()) if "steps" in result else {}
     for name, value in result.items():
-        if name in MESSAGES:
-            found[name] = _each_text(value, without_secrets)
-        elif name == "invocation":
-            found[name] = logged_options(value)
-        elif name in WORKLOADS and isinstance(value, list):
-            found[name] = [_entry(entry, is_shown) for entry in value]
-        elif name in WITH_LABELS and isinstance(value, list) and is_shown:
-            found[name] = [_with_hidden_labels(entry) for entry in value]
-        elif name == "outcomes":
-            found[name] = [censored(outcome) for outcome in value]
-        elif name == "plans":
-            found[name] = {phase: censored(plan) for phase, plan in value.items()}
-        elif name == "_planned":
-            found[name] = censored(value)
-    if result.get("steps") and result.get("diff"):
-        found.update(_plan(result["steps"], result["diff"]))
-    return found
+        if name not in found:
+            found[name] = _part(name, value, is_shown, is_report="membership" in result)
+    return {name: found[name] for name in result}
+
+
+def with_censored_messages(result: Document) -> Json:
+    """Return the result of a module that is none of the MODULES."""
+    return {name: _texts(value) if name in QUOTING else value for name, value in result.items()}
+
+
+def _part(name: str, value: Any, is_shown: bool, is_report: bool) -> Any:
+    if name == "invocation":
+        return logged_options(value)
+    if name in WORKLOADS and isinstance(value, list):
+        return [_entry(entry, is_shown) for entry in value]
+    if name in WITH_LABELS and isinstance(value, list):
+        return [_with_hidden_labels(entry) for entry in value] if is_shown else value
+    if name == "outcomes":
+        return [censored(outcome) for outcome in value]
+    if name == "plans":
+        return {phase: censored(plan) for phase, plan in value.items()}
+    if name in ("_planned", "progress"):
+        return censored(value)
+    if name == "_summaries":
+        return {without_secrets(state): without_secrets(summary) for state, summary in value.items()}
+    may_be_shown = is_report or name in FOR_LATER_TASKS
+    return _data(name, value) if may_be_shown else _texts(value)
+
+
+def _texts(value: Any) -> Any:
+    """Return a value without a secret in any text. Its keys can be the names of services, so none of them is an exception."""
+    if isinstance(value, Mapping):
+        return {name: _texts(inner) for name, inner in value.items()}
+    if isinstance(value, LISTS):
+        return [_texts(entry) for entry in value]
+    return without_secrets(value) if isinstance(value, str) else value
+
+
+def _data(name: str, value: Any) -> Any:
+    if name in QUOTING:
+        return _texts(value)
+    if isinstance(value, Mapping):
+        return {key: _data(key, inner) for key, inner in value.items()}
+    return [_data(name, entry) for entry in value] if isinstance(value, LISTS) else value
 
 
 def logged_options(options: Any) -> Any:
@@ -71,20 +109,24 @@ def logged_options(options: Any) -> Any:
     return HIDDEN if secrets_in(options) else options
 
 
-def _each_text(value: Any, change: Callable[[str], str]) -> Any:
+def _with_placeholders(value: Any) -> Any:
+    """Hide each text that has a secret. Only a whole placeholder can be given back."""
     if isinstance(value, Mapping):
-        names = [name for name in value if name not in NAMES and not str(name).startswith(READ_LABELS)]
-        return {**value, **{name: _each_text(value[name], change) for name in names}}
+        return {name: inner if _is_needed(str(name)) else _with_placeholders(inner) for name, inner in value.items()}
     if isinstance(value, LISTS):
-        return [_each_text(entry, change) for entry in value]
-    return change(value) if isinstance(value, str) else value
+        return [_with_placeholders(entry) for entry in value]
+    return HIDDEN if isinstance(value, str) and rare_secrets_in(value) else value
+
+
+def _is_needed(name: str) -> bool:
+    return name in NAMES or (name.startswith(READ_LABELS) and name != IMAGE_LABEL)
 
 
 def _entry(entry: Any, in_all_options: bool) -> Any:
     shown = hide(_with_marks(entry))
     if not in_all_options or not isinstance(entry, Mapping):
         return shown
-    return _each_text(_without_secret_hostnames(shown), _hidden_as_whole)
+    return _with_placeholders(_without_secret_hostnames(shown))
 
 
 def _without_secret_hostnames(entry: Document) -> Document:
@@ -94,12 +136,7 @@ def _without_secret_hostnames(entry: Document) -> Document:
 def _with_hidden_labels(entry: Any) -> Any:
     if not isinstance(entry, Mapping) or "labels" not in entry:
         return entry
-    return {**entry, "labels": _each_text(entry["labels"], _hidden_as_whole)}
-
-
-def _hidden_as_whole(text: str) -> str:
-    """Hide a text that has a secret. Only a whole placeholder can be given back."""
-    return HIDDEN if rare_secrets_in(text) else text
+    return {**entry, "labels": _with_placeholders(entry["labels"])}
 
 
 def _with_marks(entry: Any, prefix: str = "") -> Any:
@@ -137,7 +174,7 @@ def _plan(steps: Sequence[Document], diffs: Sequence[Document]) -> Json:
 
 def _step(step: Document, reworded: Callable[[str], str]) -> Json:
     """Return a step that still names its object. Later tasks need that name, except for an image."""
-    if step["action"] == "pull":
+    if step["action"] == "pull" or "item" not in step:
         return {name: reworded(text) for name, text in step.items()}
     action, item, changes = step["description"].partition(step["item"] or " ")
     description = reworded(action) + item + reworded(changes)
