@@ -37,7 +37,7 @@ from .._site.options.services.answers import plan_warnings
 from .._site.plan.on_each_host import LISTS
 from .._site.plan.phases import PHASES, TASKS, Phase
 from .assumed import assumed_run, used_subnets
-from .contradictions import check_absent_objects, check_drivers, check_interfaces, check_names_of_stacks
+from .contradictions import check_absent_objects, check_addresses, check_drivers, check_interfaces, check_names_of_stacks
 from .entries import Entry, entries_of, find_problems, names_placeholder, with_place
 from .existing import assume_existing, schedules, undefined_networks, undefined_objects
 from .nodes import INGRESS, check_on_nodes
@@ -97,6 +97,7 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
         report.skip(f"{file}: this file needs its vault password.")
     _check_variables(run, report)
     report.refuse(same_machines(run))
+    check_addresses(run, report)
     report.warn(variables_without_effect(given, run.active))
     listed: dict[str, list[Entry]] = defaultdict(list)
     valid: dict[str, list[Entry]] = defaultdict(list)

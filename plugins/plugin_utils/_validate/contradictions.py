@@ -9,11 +9,15 @@ from __future__ import annotations
 import difflib
 import re
 from collections.abc import Mapping, Sequence
+from itertools import product
 
+from ...module_utils._base.core.bridge_subnets import ipv4
+from ...module_utils._cluster.membership.addresses import host_part
 from ...module_utils._networks.definitions.model import BUILT_IN, is_encrypted
-from .._inventory.source import located
+from .._inventory.source import located, where
 from .._inventory.templates import UNKNOWN
 from .._site.model.run import Run
+from .._site.options.hosts.join_addresses import ADDRESSES
 from .entries import Entry
 from .existing import used_objects
 from .report import Report
@@ -62,6 +66,21 @@ def check_drivers(networks: Sequence[Entry], report: Report) -> None:
                 report.warn([f"{message} Did you mean {similar[0]}?"])
             else:
                 report.skip(message)
+
+
+def check_addresses(run: Run, report: Report) -> None:
+    """Refuse an IPv4 address that no host can have, and warn about one that two hosts have."""
+    owners: dict[str, str] = {}
+    for host, variable in product(run.active, ADDRESSES):
+        own = run.site[host]
+        address, source = host_part(own.value(variable) or ""), own.source(variable)
+        if not re.fullmatch(r"\d+(\.\d+)+", address):
+            continue
+        place = located(where(own.raw, source), source)
+        if not list(ipv4([address])):
+            report.refuse([f"{place}: {address} is not valid. Use an IP address of {host}, or the name of its interface."])
+        elif owners.setdefault(address, host) != host:
+            report.warn([f"{place}: {owners[address]} and {host} both have {address}. Set the address of each host in its own variables."])
 
 
 def check_interfaces(run: Run, networks: Sequence[Entry], report: Report) -> None:

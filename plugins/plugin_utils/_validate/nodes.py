@@ -49,7 +49,8 @@ def check_on_nodes(run: Run, services: Sequence[Entry], networks: Sequence[Entry
         return [without_positions(with_place(entries, "services", text)) for text in messages if text not in reported]
 
     report.warn(placed(found.warnings, known.warnings))
-    problems = placed(found.problems, known.problems)
+    # a warning without nodes depends on what only they know, such as their plugins
+    problems = placed(found.problems, [*known.problems, *known.warnings])
     if any(node.values["role"] == "worker" for node in nodes):
         report.refuse(problems)
     else:

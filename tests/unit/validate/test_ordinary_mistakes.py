@@ -96,6 +96,18 @@ def test_an_inventory_without_workers_can_lack_nodes() -> None:
     assert_messages(report.warnings, ("swarm.yml:1", "only 1 of 2"))
 
 
+def test_each_host_needs_a_valid_address_of_its_own() -> None:
+    report = project("swarm_address: 10.5.0.1", files={"host_vars/w2.yml": "swarm_address: 10.5.0.300"})
+    assert "w2.yml:1: swarm_address: 10.5.0.300 is not valid" in str(report.problems)
+    assert_messages(report.warnings, ("swarm.yml:1", "m1 and w1 both have 10.5.0.1"))
+
+
+def test_the_nodes_can_have_a_plugin_for_a_volume() -> None:
+    report = project("swarm_services: [{name: a, image: app, mounts: ['d:/data']}]")
+    assert report.problems == []
+    assert "local volume with the name 'd'" in str(report.warnings)
+
+
 def test_encryption_needs_one_interface() -> None:
     report = project("swarm_networks: [{name: a, encrypted: true}]", "swarm_address: eth0", "swarm_data_path_addr: eth1")
     assert_messages(report.warnings, ("swarm.yml:1", "does not encrypt"))
