@@ -20,6 +20,8 @@ LAB_NAME ?= main
 NODES ?= 3
 NICS ?= 2
 LABS ?= 2
+# TESTED_CORES of plugins/plugin_utils/_runtime/packed_modules.py, without the one in .venv
+CORES ?= 2.20 2.21 2.22
 SCENARIO ?= default
 SCENARIOS := $(patsubst molecule/%/molecule.yml,%,$(wildcard molecule/*/molecule.yml))
 LAB := $(PYTHON) tests/lab/lab --name $(LAB_NAME)
@@ -107,6 +109,14 @@ format: venv ## fix style, imports and old syntax with ruff
 	@ruff check --fix-only --quiet .
 	@ruff format --quiet .
 
+.PHONY: generate
+generate: venv ## write all generated files again; read the differences before you commit them
+	@python tests/bin/variable_tables.py
+	@python tests/bin/module_pages.py
+	@python tests/bin/released_names.py
+	@pytest -q --write-plans tests/unit/site/model/test_schema.py::test_the_schema_is_up_to_date \
+	    tests/unit/plans/test_cases.py tests/unit/operations/swarm/test_compare_hosts.py
+
 .PHONY: sanity
 sanity: venv ## run ansible-test sanity on the files that the collection ships
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
@@ -130,7 +140,17 @@ unit-playbooks: venv ## run the other tests of playbooks and roles, the complete
 
 .PHONY: unit-newest
 unit-newest: venv ## run the unit tests of the controller with the newest ansible-core, if a Python for it is installed
-	@tests/bin/newest-core.sh $(NEWEST_PYTHON) $(RESULTS)/unit-newest.xml
+	@tests/bin/other-core.sh $(NEWEST_PYTHON) newest --junitxml=$(RESULTS)/unit-newest.xml \
+	    tests/unit/{action,inventory,site,stacks} tests/unit/playbooks/test_{site,stack}.py
+
+.PHONY: unit-cores
+unit-cores: venv ## test our uses of the private interfaces of ansible-core with each version in CORES
+	@for core in $(CORES); do \
+	    tests/bin/other-core.sh $(NEWEST_PYTHON) $$core --junitxml=$(RESULTS)/unit-core-$$core.xml \
+	        tests/unit/base/core/test_{startup,code_cache,packed_modules}.py tests/unit/inventory/test_ansible_internals.py \
+	        tests/unit/action/test_plain_output.py tests/unit/compose/test_vault_and_templates.py \
+	        tests/unit/playbooks/test_exclusive_unknown_calls.py::test_a_later_call_keeps_its_service; \
+	done
 
 .PHONY: properties
 properties: venv ## run the property tests with new random examples; add each counterexample to its test as @example(...)
@@ -149,7 +169,7 @@ fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED re
 test-quick: lint-quick unit ## run lint-quick and unit, before each commit
 
 .PHONY: check
-check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, unit-newest, docs and galaxy-import
+check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, unit-newest, unit-cores, docs and galaxy-import
 	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
 	@.venv/bin/python tests/bin/suite.py check
 
@@ -240,15 +260,19 @@ test: venv system ## run the tests of CI: lint-quick, unit, molecule and the sto
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
 
 .PHONY: test-release
-test-release: venv system ## run the stories of a release on two new labs: in one run, on a clean commit, without a skip or a retry
+test-release: venv system lab-kernel ## run the stories of a release on two new labs: in one run, on a clean commit, without a skip or a retry
 	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
 	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-release
 	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
 
 .PHONY: test-all
-test-all: venv system ## run all tests, or PARTS, on LABS (2) labs
-	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-all --labs $(LABS) $(PARTS)
+test-all: venv system ## run all tests, or PARTS, on LABS (2) labs; continues where it stopped, unless AGAIN=1
+	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-all --labs $(LABS) $(if $(AGAIN),--again) $(PARTS)
 	@for lab in $(TEST_LAB)-{1..$(LABS)}; do $(LAB) --name $$lab down; done
+
+.PHONY: test-parts
+test-parts: venv ## list each part of test-all with the commit on which it last passed
+	@.venv/bin/python tests/bin/suite.py test-parts
 
 .PHONY: demo
 demo: ## create and test a swarm on three virtual machines; the lab keeps running

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-FILES = ("tests/integration/firewall/test_backends.py", "tests/integration/firewall/test_rollback.py")
+FILES = tuple(f"tests/integration/firewall/test_{name}.py" for name in ("backends", "port_ranges", "vrrp", "rollback"))
 ON_THE_LAB = ("iptables and not firewalld", "ufw", "firewalld-iptables")
 """The hosts in the lab in the order of their seats, as expressions for `pytest -k`."""
 IN_NAMESPACES = ("nftables and not firewalld", "firewalld-nftables")

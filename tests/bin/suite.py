@@ -15,11 +15,12 @@ import subprocess
 import sys
 import time
 import xml.etree.ElementTree as ET
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from itertools import chain
 from pathlib import Path
 
-from counts import report
+from counts import read, report
+from passed_parts import FAILED, PASSED, PassedParts
 from phases import CHECKOUT, Phase, Track, run
 
 RESULTS = CHECKOUT / ".build" / "results"
@@ -30,12 +31,34 @@ REMOVES_THE_CLUSTER = re.compile(r'\b(bare: None|building: list)|"(bare|building
 STARTS_A_LAB = re.compile(r'"up",|\brent\(|OWN_LAB')
 """What the file of a story has if it starts a lab of its own."""
 SLOWEST = 10
-WITHOUT_LAB = ("sanity-all", "unit", "unit-playbooks", "unit-newest", "properties", "browser", "lint", "docs", "galaxy-import")
+WITHOUT_LAB = (
+    "sanity-all",
+    "unit",
+    "unit-playbooks",
+    "unit-newest",
+    "unit-cores",
+    "properties",
+    "browser",
+    "lint",
+    "docs",
+    "galaxy-import",
+)
 
 SCENARIOS = tuple(sorted(path.parent.name for path in CHECKOUT.glob("molecule/*/molecule.yml")))
 
-WITH_NEW_CLUSTERS = (("test_credentials.py",),)
+SSH_ROLLBACK = ("firewall/test_rollback.py", "test_a_host_without_ssh_restores_its_previous_rules[iptables]")
+"""It starts a lab with one node, and changes its firewall."""
+WITH_NEW_CLUSTERS = (
+    ("test_before_change.py", "test_a_stack_cannot_take_ssh"),
+    ("test_credentials.py",),
+    ("test_first_run.py",),
+)
 """The stories of a release that begin without a swarm. Each is a file, with the names of its tests if not all of them run."""
+AFTER_THE_FIRST_RUN = (
+    ("test_life.py",),
+    ("test_data_stays.py", "test_a_killed_reboot_returns_data_containers_and_a_paused_node"),
+)
+"""The stories that use the cluster of test_first_run.py."""
 ON_ONE_CLUSTER = (
     (
         # The credentials and the takeover have the drill, the dump and the undo, and the sweeps have the failures.
@@ -53,7 +76,14 @@ ON_ONE_CLUSTER = (
     ("test_package_upgrade.py",),
 )
 """The stories that use the cluster of molecule/default."""
-ON_THEIR_OWN_LABS = (("test_changes.py",), ("test_guard.py",), ("test_takeover.py",), ("test_own_roles.py",))
+ON_THEIR_OWN_LABS = (
+    ("test_stock_hosts.py",),
+    ("test_changes.py",),
+    ("test_guard.py",),
+    ("test_takeover.py",),
+    ("test_takeover_firewalld.py",),
+    ("test_own_roles.py",),
+)
 """The next free lab takes each of these."""
 
 # The longest files run early, so that all labs finish at about the same time.
@@ -94,6 +124,11 @@ def stories(name: str, *selection: str) -> Phase:
     return Phase(f"integration tests: {name}", [*pytest, *selection], RESULTS / f"{name}.log")
 
 
+def contract() -> Phase:
+    """The contract tests with the real Engine. They take node1 out of its swarm."""
+    return stories("contract", "tests/integration/contract", "-m", "lab")
+
+
 def daily() -> list[list[Phase]]:
     """The phases of ``test``, in two lists that run at the same time."""
     on_the_lab = [make("lab-up", "lab"), make("molecule"), stories("test_life", "tests/integration/test_life.py")]
@@ -102,7 +137,8 @@ def daily() -> list[list[Phase]]:
 
 def slow() -> list[list[Phase]]:
     """The phases of ``check``, in two lists that run at the same time."""
-    return [[make("unit-playbooks")], [make("lint"), make("sanity"), make("unit-newest"), make("docs"), make("galaxy-import")]]
+    others = ("lint", "sanity", "unit-newest", "unit-cores", "docs", "galaxy-import")
+    return [[make("unit-playbooks")], [make(target) for target in others]]
 
 
 def everything() -> list[Phase]:
@@ -118,8 +154,8 @@ def everything() -> list[Phase]:
         *topologies(),
         make("firewall-matrix"),
         *(stories(name, f"tests/integration/{name}.py") for name in files if name not in own_labs),
-        stories("contract", "tests/integration/contract", "-m", "lab"),
-        stories("firewall-nftables", "tests/integration/firewall/backends/test_nftables.py"),
+        contract(),
+        stories("test_nftables", "tests/integration/firewall/test_nftables.py"),
         make("molecule"),
         *(make(target) for target in WITHOUT_LAB),
     ]
@@ -137,13 +173,14 @@ def release() -> list[Iterable[Phase]]:
         path = f"tests/integration/{file}"
         return stories(Path(file).stem, *([f"{path}::{test}" for test in tests] or [path]))
 
-    def lab_down(number: int) -> Phase:
-        return Phase(f"remove lab {number}", ["make", "--no-print-directory", "lab-down"], RESULTS / f"lab-down-{number}.log")
+    def lab_down(name: str) -> Phase:
+        return Phase(f"remove the lab: {name}", ["make", "--no-print-directory", "lab-down"], RESULTS / f"lab-down-{name}.log")
 
+    before_any_cluster = [story(SSH_ROLLBACK), lab_down("firewall"), contract(), lab_down("contract")]
     queue = map(story, ON_THEIR_OWN_LABS)
     return [
-        chain(map(story, WITH_NEW_CLUSTERS), [lab_down(1)], queue),
-        chain(topologies(), [make("molecule")], map(story, ON_ONE_CLUSTER), [lab_down(2)], queue),
+        chain(before_any_cluster, map(story, WITH_NEW_CLUSTERS + AFTER_THE_FIRST_RUN), [lab_down("first-run")], queue),
+        chain(topologies(), [make("molecule")], map(story, ON_ONE_CLUSTER), [lab_down("molecule")], queue),
     ]
 
 
@@ -171,7 +208,40 @@ def slowest(files: Iterable[Path]) -> list[str]:
     return [f"{float(case.get('time', 0)):7.1f} s  {case.get('name')}" for case in cases[:SLOWEST]]
 
 
-def run_lists(lists: Sequence[Iterable[Phase]], own_labs: bool = False) -> bool:
+def passed_parts() -> PassedParts:
+    return PassedParts(RESULTS / "parts")
+
+
+def current_commit() -> str:
+    commit = git("rev-parse", "--short", "HEAD").strip()
+    return f"{commit} with changes" if git("status", "--porcelain") else commit
+
+
+def recorder() -> Callable[[Phase], None]:
+    """Return a function that records the end of a phase, if that is a whole part of ``test-all``."""
+    commands = [phase.command for phase in everything()]
+    at_start = current_commit()
+
+    def record(phase: Phase) -> None:
+        if phase.command not in commands:
+            return
+        part, results = phase.log.stem, phase.log.with_suffix(".xml")
+        counts = read(results) if results.exists() else None
+        # pytest also succeeds if it skips all tests
+        if phase.failed or (counts and not counts.passed):
+            passed_parts().record(part, FAILED)
+            return
+        commit = current_commit()
+        if commit != at_start:
+            commit = f"{at_start} to {commit}"
+        if counts and counts.skipped:
+            commit += f", {counts.skipped} skipped"
+        passed_parts().record(part, PASSED, commit)
+
+    return record
+
+
+def run_lists(lists: Sequence[Iterable[Phase]], own_labs: bool = False, record: Callable[[Phase], None] | None = None) -> bool:
     """Run lists of phases at the same time, with ``own_labs`` each on its lab. Returns whether all have passed."""
     began = time.monotonic()
     for old in RESULTS.glob("*.xml"):
@@ -179,13 +249,40 @@ def run_lists(lists: Sequence[Iterable[Phase]], own_labs: bool = False) -> bool:
     tracks = []
     for number, phases in enumerate(lists, start=1):
         tracks.append(Track(phases, {**os.environ, "LAB_NAME": f"{LAB_NAME}-{number}" if own_labs else LAB_NAME}))
-    return summarize(list(run(sys.stdout, *tracks, keep_going=True)), began)
+    ended = []
+    for phase in run(sys.stdout, *tracks, keep_going=True):
+        ended.append(phase)
+        if record:
+            record(phase)
+    if record:
+        print(f"\n{table_of_parts()}")
+    return summarize(ended, began)
+
+
+def all_parts() -> dict[str, Phase]:
+    return {phase.log.stem: phase for phase in everything()}
+
+
+def table_of_parts() -> str:
+    return passed_parts().table(list(all_parts()))
+
+
+def run_all(chosen: Sequence[str], labs: int, again: bool = False) -> bool:
+    """Run the chosen parts, or else those that have not passed in this round. After a complete round, a new one begins."""
+    phases, passed = all_parts(), passed_parts()
+    names = list(phases)
+    if again or not (chosen or passed.remaining(names)):
+        passed.begin_round(names)
+    parts = chosen or passed.remaining(names)
+    print(f"Running {len(parts)} of {len(names)} parts.")
+    queue = (phases[part] for part in parts)
+    return run_lists([queue] * labs, own_labs=True, record=recorder())
 
 
 def run_release() -> bool:
     """Return whether all phases of a release have passed at their first attempt, on one commit."""
     commit = clean_commit()
-    passed = run_lists(release(), own_labs=True)
+    passed = run_lists(release(), own_labs=True, record=recorder())
     reasons = flaws(sorted(RESULTS.glob("*.xml")))
     if clean_commit() != commit:
         reasons.append("The commit has changed during the run.")
@@ -205,13 +302,15 @@ def summarize(ended: list[Phase], began: float) -> bool:
         for repair in ET.parse(path).iterfind(".//property[@name='repair']"):
             print(f"{path.stem}: {repair.get('value')}")
     print(f"\n{time.monotonic() - began:7.1f} s  total")
-    return report(files) and not failed
+    # parts such as lint have no tests to count
+    return (not files or report(files)) and not failed
 
 
 def main() -> bool:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("target", choices=("test", "check", "test-release", "test-all"))
-    parser.add_argument("parts", nargs="*", help="parts of test-all, such as test_networks (default: all)")
+    parser.add_argument("target", choices=("test", "check", "test-release", "test-all", "test-parts"))
+    parser.add_argument("parts", nargs="*", help="parts of test-all, such as test_networks (default: the remaining ones)")
+    parser.add_argument("--again", action="store_true", help="begin a new round of test-all")
     parser.add_argument("--labs", type=int, default=2)
     arguments = parser.parse_intermixed_args()
     if arguments.target == "test":
@@ -220,12 +319,14 @@ def main() -> bool:
         return run_lists(slow())
     if arguments.target == "test-release":
         return run_release()
-    phases = {phase.log.stem: phase for phase in everything()}
+    if arguments.target == "test-parts":
+        print(table_of_parts())
+        return True
+    phases = all_parts()
     for part in arguments.parts:
         if part not in phases:
             parser.error(f"there is no part {part}. Use {', '.join(phases)}.")
-    queue = (phases[part] for part in arguments.parts or phases)
-    return run_lists([queue] * arguments.labs, own_labs=True)
+    return run_all(arguments.parts, arguments.labs, arguments.again)
 
 
 if __name__ == "__main__":

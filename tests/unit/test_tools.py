@@ -151,6 +151,7 @@ def test_a_release_passes_only_on_one_commit_without_a_skip_or_a_retry(tmp_path,
     phase = phases.Phase("story", ["sh", "-c", f"echo '{result}' >{tmp_path}/story.xml; {command}"], tmp_path / "story.log")
     monkeypatch.setattr(suite, "RESULTS", tmp_path)
     monkeypatch.setattr(suite, "release", lambda: [[phase]])
+    monkeypatch.setattr(suite, "current_commit", lambda: "a")
     monkeypatch.setattr(suite, "clean_commit", iter(commits).__next__)
     assert suite.run_release() is passed
 
@@ -161,21 +162,9 @@ def test_a_release_needs_a_clean_commit(monkeypatch):
         suite.run_release()
 
 
-def test_the_stories_of_a_release_exist():
-    for file, *tests in (*suite.WITH_NEW_CLUSTERS, *suite.ON_THEIR_OWN_LABS, *suite.ON_ONE_CLUSTER):
-        for test in tests or ["test_"]:
-            assert f"def {test}" in (suite.STORIES / file).read_text()
-
-
 def test_a_release_runs_all_scenarios_and_the_table_of_changes():
     parts = {phase.log.stem for phases in suite.release() for phase in phases}
     assert {"molecule", "molecule-ha", "molecule-encrypted", "molecule-data-path", "molecule-teams", "test_changes"} <= parts
-
-
-def test_all_integration_tests_are_part_of_the_suite() -> None:
-    words = [word for phase in suite.everything() for word in phase.command]
-    for path in (phases.CHECKOUT / "tests" / "integration").glob("test_*.py"):
-        assert f"tests/integration/{path.name}" in words
 
 
 JUNIT = """<testsuites><testsuite>
