@@ -71,7 +71,11 @@ ON_ONE_CLUSTER = (
         "test_site_keeps_the_data_that_a_node_has_and_pins_the_service_there",
     ),
     ("test_trace.py",),
-    ("test_network_replacement.py", "test_a_client_and_its_server_lose_requests_only_to_the_engines_race"),
+    (
+        "test_network_replacement.py",
+        "test_a_client_and_its_server_lose_requests_only_to_the_engines_race",
+        "test_a_refusal_lists_the_services_on_the_network",
+    ),
     ("test_ingress.py", "test_the_role_replaces_the_network_while_a_client_works"),
     ("test_package_upgrade.py",),
 )
