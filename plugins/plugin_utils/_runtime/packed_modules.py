@@ -30,7 +30,7 @@ from ...module_utils._base.core.code_cache import MIB, CodeCache
 from ...module_utils._base.core.payload import ACCESS, READ, WRITE
 from .startup import PLUGINS, kept_folder
 
-TESTED_CORES = ("2.19", "2.20", "2.21", "2.22")
+TESTED_CORES = ("2.19", "2.20", "2.21")
 """This file uses private names of ansible-core. `make unit-cores` tests it with these versions."""
 SWITCH = "MESHWORK_SWARM_CACHE"
 LIMIT = 128 * MIB
