@@ -118,6 +118,11 @@ def stops_without_approval(trip: Trip) -> bool:
     return has_stopped(trip.run(site_approved_plan=approved), "apply what the inventory defines")
 
 
+def stops_at_half_an_inventory(trip: Trip) -> bool:
+    (trip.folder / "team.yml").write_text("swarm: {vars: {apps: []}")
+    return has_stopped(trip.run("-i", "team.yml"), "Ansible cannot parse this inventory file")
+
+
 def reports_a_typo(trip: Trip) -> bool:
     # the gate only keeps the run short
     return "Did you mean swarm_networks?" in trip.run(swarm_netwroks=[], site_fail_on_changes=True).text
@@ -145,6 +150,9 @@ TABLE = {
     "a run can be repeated": (can_be_repeated, dict.fromkeys(NO_ENTRIES, "Each run is meant to replace the tasks.")),
     "a removal is printed": (lambda trip: "remove service old" in trip.done.text, NO_ENTRIES | {"modules": "It returns its steps."}),
     "a misspelled variable": (reports_a_typo, NO_VARIABLES),
+    "a guessed variable": (lambda trip: "Use swarm_published." in trip.done.text, NO_VARIABLES),
+    "a limit that misses its port": (lambda trip: "Set `port: 9090`" in trip.done.text, NO_ENTRIES | NO_VARIABLES),
+    "an inventory that was not read whole": (stops_at_half_an_inventory, {}),
     "the drift gate": (stops_at_drift, {}),
     "an approved plan": (stops_without_approval, {"modules": "No plan has the tasks of a user."}),
 }

@@ -29,13 +29,13 @@ PLACED = {"placement": {"constraints": ["node.hostname == node2"]}}
 SCHEDULED = {"mode": "replicated-job", "labels": {"meshwork.swarm.schedule": "03:00"}}
 WEB = {"image": "web:1", "networks": ["back"], "secrets": ["key"], "configs": ["page"]}
 SERVICES = [
-    {"name": "shop_web", **WEB, "command": "/serve 80", "publish": ["8080:80"]},
+    {"name": "shop_web", **WEB, "command": "/serve 80", "publish": ["8080:80", "9090:90"]},
     {"name": "shop_db", "image": "postgres:17", "mounts": [f"data:{PGDATA}"], **PLACED},
     {"name": "shop_tick", "image": "web:1", **SCHEDULED},
 ]
 COMPOSE = {
     "services": {
-        "web": {**WEB, "entrypoint": "/serve 80", "ports": ["8080:80"]},
+        "web": {**WEB, "entrypoint": "/serve 80", "ports": ["8080:80", "9090:90"]},
         "db": {"image": "postgres:17", "volumes": [f"data:{PGDATA}"], "deploy": PLACED},
         "tick": {"image": "web:1", "deploy": SCHEDULED},
     },
@@ -51,7 +51,8 @@ INVENTORY = {
     "swarm_configs": [{"name": "page", "content": "hello"}],
     "swarm_volumes": [{"name": "data"}],
     "swarm_containers": [{"name": "agent", "image": "agent:1"}],
-    "swarm_published": [{"port": 8080, "sources": ["192.0.2.0/24"]}],
+    "swarm_published": [{"port": 8080, "sources": ["192.0.2.0/24"]}, {"port": 90, "sources": []}],
+    "swarm_published_ports": [],
     "swarm_checks": [{"service": "shop_web", "port": 80, "path": "/ready"}],
 }
 RUNNING = {"stack": "", "is_job": False, "is_database": False, "is_stopped": False, "labels": {}}
@@ -111,8 +112,8 @@ class Trip:
     run_module: Runner
     folder: Path
 
-    def run(self, **variables: Any) -> Played:
-        """Run Ansible with further variables in the inventory."""
+    def run(self, *arguments: str, **variables: Any) -> Played:
+        """Run Ansible with further arguments, and further variables in the inventory."""
         entries: Json = {"swarm_services": SERVICES}
         if self.way.has_compose_file:
             entries = {"swarm_stacks": [{"name": "shop", "files": [self.write("compose.yml", COMPOSE)]}]}
@@ -120,7 +121,7 @@ class Trip:
         hosts = {"m1": Node("manager", variables=inventory), "w1": Node(variables=inventory)}
         playbook = self.way.playbook or self.write("play.yml", [{"gather_facts": False, **self.way.own_play}])
         plans = {"*": {**{phase: {} for phase in OF_HOSTS}, "job_timers": CHANGED}}
-        return self.play(playbook, hosts, "--diff", "--tags", self.way.tags, listing=LISTING, plans=plans, **self.way.extra)
+        return self.play(playbook, hosts, "--diff", "--tags", self.way.tags, *arguments, listing=LISTING, plans=plans, **self.way.extra)
 
     def write(self, name: str, content: Any) -> str:
         path = self.folder / name

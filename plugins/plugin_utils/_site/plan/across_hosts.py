@@ -27,11 +27,13 @@ from ..deploy.selection import HOSTS
 from ..model.groups import CHOICE_VARIABLE
 from ..model.node_names import node_names
 from ..model.run import HOSTS_RESULT, Run
+from ..model.without_effect import variables_without_effect
 from ..options.data import volumes
 from ..options.hosts import cluster, engine, hosts
 from ..options.hosts.bridges import reported_addresses
 from ..options.hosts.hidden_clients import client_warnings
 from ..options.networks import networks
+from ..options.networks.missed_limits import missed_limits
 from ..options.networks.moved_ports import old_limits, plan_limits
 from .combined import SitePlan, plan_site
 from .phases import PHASES, selected
@@ -65,6 +67,8 @@ def whole_plan(run: Run) -> SitePlan:
     if run.selection:
         warnings += deploy_warnings(run, run.result(HOSTS))
         warnings += unknown
+    warnings += variables_without_effect(run.site, run.active)
+    warnings += missed_limits(run, manager or run.host)
     if groups.left_out:
         warnings.append(f"{', '.join(groups.left_out)}: these hosts are neither managers nor workers, so they are not part of the swarm.")
     if manager and manager not in results:
