@@ -181,6 +181,15 @@ class StackReleases(SwarmMachine):
         is_secret_gone = "needs the removed secret" in self.result["msg"]
         assert not (self.is_finished and can_return) or is_secret_gone, self.result["msg"]
 
+    @rule()
+    def deploy_an_update_that_stays_paused(self) -> None:
+        """The new task of cache has failed once, and its replacement runs."""
+        is_update = "cache" in self.release()
+        self.app.services["cache"] = {"image": f"cache:new{next(self.numbers)}"}
+        self.deploy("", None)
+        if is_update:
+            self.engine.managed().services[self.app.service("cache")["ID"]]["UpdateStatus"] = {"State": "paused"}
+
     # The docker CLI
 
     @rule()
