@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -32,7 +33,7 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         run = current_run(self, task_vars or {})
         hosts = EdgeHosts(run, hosts_in_limit(self._task), prepares="__edge_prepares" in run.own.raw)
-        steps = {
+        steps: dict[str, Callable[[], dict[str, Any]]] = {
             "idle": lambda: {"hosts": hosts.idle_endpoints()},
             "plan": lambda: {"hosts": {} if read_gate(run).refusal else hosts.updates()},
             "report": lambda: _report(hosts),

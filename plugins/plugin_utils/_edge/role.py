@@ -56,9 +56,9 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     ports = []
     if check_type_bool(variables["open_firewall"]):
         ports = list(public) + [listener["port"] for listener in routes["listeners"]]
-    state = Swarm(swarm["nodes"], swarm["services"], swarm["tasks"])
-    backends = valid_backends(state, addresses, occupied)
-    warnings = [*_unused_addresses(addresses, swarm["nodes"]), *shared_ports(state, backends)]
+    current = Swarm(swarm["nodes"], swarm["services"], swarm["tasks"])
+    backends = valid_backends(current, addresses, occupied)
+    warnings = [*_unused_addresses(addresses, swarm["nodes"]), *shared_ports(current, backends)]
     warnings += [f"Another program answers at {place}, so HAProxy does not use it. Stop it, or publish another port." for place in occupied]
     written = {"files": files, "links": links, "configuration": text, "routes": sorted(map(_route_line, backends))}
     return {"problems": routes["problems"], "warnings": warnings, "ports": ports, **written}

@@ -79,17 +79,23 @@ class PartlyLocked(StackFiles):
 def load_with_placeholders(stack: Json, files: PartlyLocked, has_unknown_env: bool) -> Request:
     """Load a stack. Each round learns further variables, or leaves out the options for which a placeholder has the wrong type."""
     placeholders: dict[str, str] = {}
+    given = stack.get("env", {})
+
+    def load() -> Request:
+        return load_stacks({"stacks": [{**stack, "env": {**placeholders, **given}}]}, files=files)
+
+    request = load()
     for _round in range(MAX_ROUNDS):
-        env = {**placeholders, **stack.get("env", {})}
-        request = load_stacks({"stacks": [{**stack, "env": env}]}, files=files)
-        missing = files.variables.difference(env, os.environ, stack.get("keep_env") or (), [NAME])
+        missing = files.variables.difference(placeholders, given, os.environ, stack.get("keep_env") or (), [NAME])
         if missing and (has_unknown_env or any(path.endswith("/.env") for path in files.locked)):
             placeholders.update(dict.fromkeys(missing, UNKNOWN))
+            request = load()
             continue
         unfit = {split_message(problem).path for problem in request.problems if UNKNOWN in problem}
         if unfit <= {"", *files.left_out} or any(UNKNOWN not in problem for problem in request.problems):
             break
         files.left_out.update(unfit - {""})
+        request = load()
     # an entry can need the option that was left out
     around = {path.rpartition(".")[0] for path in files.left_out} - {""}
     if not request.stacks:

@@ -25,8 +25,8 @@ def partial_entries(variables: Variables, name: str, keys: Collection[str]) -> P
         options = {key: {**option, "required": False} for key, option in spec["options"].items()}
         try:
             return parse_variable(source, raw, variables.template, {**spec, "options": options})
-        except AnsibleError:
-            return Parsed([], (f"{source}: its template fails.",), (), undefined=True)
+        except AnsibleError as error:
+            return Parsed([], (f"{source}: its template fails.",), (), undefined=(error,))
     return Parsed([], (), ())
 
 

@@ -42,7 +42,7 @@ def swarm_engines(run: Run) -> Json:
 
 def after_engine(run: Run, result: Json) -> Json:
     """Add the managers that the role must ask before it chooses the first Engine of this host."""
-    chooses = result.get("installed") is False and run.own.engine_source == "auto"
+    chooses = result.get("installed") is False and run.own.value("engine_source") == "auto"
     if not chooses or run.view or run.host not in run.site.groups.hosts:
         return result
     return {**result, "_ask": [name for name in run.site.groups.managers if name != run.host]}

@@ -28,7 +28,7 @@ def missed_limits(run: Run, manager: str) -> list[str]:
     if not run.selection:
         for host in run.active:
             ports += container_ports(run.site[host].containers_list).values()
-    warnings = []
+    warnings: list[str] = []
     for host, limit in idle:
         if limits_for([limit], ports):
             continue
