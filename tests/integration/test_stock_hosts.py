@@ -46,7 +46,7 @@ def play(tmp_path: Path) -> Play:
     return lambda name, variables: ansible.playbook(os.path.relpath(folder / name, folder), "-e", json.dumps({**SETTINGS, **variables}))
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def machines() -> Iterator[Machines]:
     lab = [str(LAB), "--name", NAME]
     try:

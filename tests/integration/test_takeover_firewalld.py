@@ -43,8 +43,8 @@ SITE = ("site.yml", "-e", json.dumps(VARIABLES))
 pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has no commit {RELEASE}")
 
 
-@pytest.fixture
-def machines(tmp_path: Path) -> Iterator[Machines]:
+@pytest.fixture(scope="module")
+def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
     lab = [str(LAB), "--name", NAME]
     run([*lab, "down"], timeout=300)
     run([*lab, "up", "--nodes", "2"], timeout=1200)
@@ -55,7 +55,7 @@ def machines(tmp_path: Path) -> Iterator[Machines]:
         run(["ip", "-netns", nodes.netns, "address", "add", f"{FORBIDDEN}/24", "dev", "br0"])
         nodes.shell(nodes.workers[0], f"firewall-offline-cmd --direct --add-rule {OWN_RULE}")
         boot_with_firewalls(nodes, dict.fromkeys(nodes.nodes, FIREWALLD))
-        Release(NAME, tmp_path / "release", RELEASE, VARIABLES).playbook("site.yml").succeeded()
+        Release(NAME, tmp_path_factory.mktemp("release"), RELEASE, VARIABLES).playbook("site.yml").succeeded()
         yield nodes
     finally:
         if not os.environ.get("HOSTS_LAB_KEEP"):
