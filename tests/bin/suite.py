@@ -87,6 +87,8 @@ ON_THEIR_OWN_LABS = (
     ("test_takeover.py",),
     ("test_takeover_firewalld.py",),
     ("test_own_roles.py",),
+    ("test_failed_cutover.py",),
+    ("test_source_addresses.py",),
 )
 """The next free lab takes each of these."""
 
