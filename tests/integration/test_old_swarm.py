@@ -87,7 +87,8 @@ def test_adopt_writes_one_host_for_each_machine(swarm, no_loss):
     assert [list(group["hosts"]) for group in groups.values()] == [["node1", "node3"], ["node2"]]
     notes = (swarm.inventory / "NOT-ADOPTED.md").read_text()
     assert all(word in notes for word in (VIRTUAL, *swarm.down_nodes().values()))
-    assert "WARNING" not in swarm.play("validate").output
+    (warning,) = re.findall(r"WARNING.*", swarm.play("validate").output)
+    assert "2 managers tolerate" in warning
 
 
 def test_the_first_site_changes_only_the_hosts(swarm, no_loss):
@@ -267,7 +268,7 @@ def test_rotate_after_its_advice(swarm, no_loss):
 
 
 def test_the_rules_stay_while_ufw_would_block_the_encrypted_network(swarm, no_loss):
-    assert "proto esp" in swarm.refusal("site", swarm_firewall_state="absent", host_state="absent")
+    assert "proto esp" in swarm.refusal("site", "--tags", "firewall", swarm_firewall_state="absent")
     assert all(swarm.machines.rules().values())
 
 

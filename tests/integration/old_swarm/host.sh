@@ -25,5 +25,4 @@ vrrp_instance own {
   }
 }
 END
-systemctl enable keepalived
 systemctl restart keepalived

@@ -9,15 +9,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from .stale import without_stale
+
 WINDOWS = "windows"
 WINDOWS_REASON = "it is a Windows node, and the tests run only on Linux"
 
 
 def untested_nodes(nodes: Iterable[Mapping[str, Any]], tested: Iterable[str]) -> list[dict[str, str]]:
-    """Return the nodes of `cluster_info` whose ID is not in `tested`, each with the reason."""
+    """Return the nodes of `cluster_info` whose ID is not in `tested`, each with the reason. A stale one needs no test."""
     ids = set(tested)
     untested = []
-    for node in sorted(nodes, key=lambda node: str(node["hostname"])):
+    for node in sorted(without_stale(list(nodes)), key=lambda node: str(node["hostname"])):
         if node["id"] not in ids:
             reason = WINDOWS_REASON if node.get("os") == WINDOWS else "no host of this run is this node"
             untested.append({"node": str(node["hostname"]), "os": str(node.get("os") or ""), "reason": reason})

@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import node_name
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.read import list_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.stale import stale_nodes
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.windows import untested_nodes
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_status import read_swarm
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.read_objects import READERS
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.scheduling import Candidates
@@ -52,6 +53,10 @@ def test_what_live_nodes_share_identifies_no_machine(shared):
 
 def test_the_node_of_a_host_that_answers_is_not_stale():
     assert stale_nodes([node(1), old(hostname="m1")], in_use={"old"}) == {}
+
+
+def test_a_live_host_is_not_called_untested_because_of_its_stale_node():
+    assert untested_nodes([node(1), old(hostname="m1")], ["n1"]) == []
 
 
 @pytest.fixture
