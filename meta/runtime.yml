@@ -177,6 +177,8 @@ plugin_routing:
       action_plugin: meshwork.swarm.run
     _floating:
       action_plugin: meshwork.swarm.run
+    _edge_reload:
+      action_plugin: meshwork.swarm._edge_host
     _edge_servers:
       action_plugin: meshwork.swarm.run
     _upgrade:

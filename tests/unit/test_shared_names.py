@@ -20,7 +20,7 @@ from variable_tables import playbooks_variables
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 ANY = r"\w+"
-OF_ANSIBLE = ("ansible_", "groups", "hostvars", "inventory_")
+OF_ANSIBLE = ("ansible_", "groups", "hostvars", "inventory_", "playbook_dir")
 WITHOUT_YAML = {"site_drains", *playbooks_variables()}
 """The result of a module that an action plugin runs, and the variables in playbooks/meta/."""
 

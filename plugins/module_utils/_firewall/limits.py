@@ -20,7 +20,7 @@ OPENS_PORT = (
 
 def limit_of(limits: Iterable[Published], port: int, protocol: str) -> Published | None:
     """Return the limit that applies to a port."""
-    return next((limit for limit in limits if limit.protocol == protocol and port in limit.ports), None)
+    return next((limit for limit in limits if limit.covers(port, protocol)), None)
 
 
 def without(limits: Iterable[Published], others: Iterable[Published]) -> list[Published]:

@@ -65,7 +65,7 @@ class Changes:
     def entries(self) -> list[Json]:
         return _entries(self.after) + [{"name": name, "state": "absent"} for name in self.before if name not in self.after]
 
-    def _differs(self, service: str, option: str) -> bool:
+    def _has_changed(self, service: str, option: str) -> bool:
         return bool((self.before.get(service, {}).get(option) or None) != (self.after.get(service, {}).get(option) or None))
 
     def _has_host_port(self, service: str) -> bool:
@@ -78,7 +78,7 @@ class Changes:
         moved = []
         for backend in _backends(self.before):
             service = backend.route.service
-            has_new_nodes = self._has_host_port(service) and self._differs(service, "placement")
+            has_new_nodes = self._has_host_port(service) and self._has_changed(service, "placement")
             if has_new_nodes or later.get(backend.name) != backend:
                 moved.append(backend.route)
         return moved
@@ -91,7 +91,7 @@ class Changes:
     @property
     def concern_edge(self) -> bool:
         """Return whether a backend can change. A service without a route can take the port of one with a route."""
-        has_ports = any(self._differs(name, "publish") or self._has_host_port(name) for name in {*self.before, *self.after})
+        has_ports = any(self._has_changed(name, "publish") or self._has_host_port(name) for name in {*self.before, *self.after})
         return has_ports or bool(self.moved_routes or self.new_routes)
 
 

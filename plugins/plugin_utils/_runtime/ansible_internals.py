@@ -159,6 +159,11 @@ def inventory_of(node: Any) -> Any:
     return node.get_variable_manager()._inventory
 
 
+def parsed_sources(manager: Any) -> list[str]:
+    """Return the sources that a plugin of an InventoryManager has accepted."""
+    return list(manager._inventory.processed_sources)
+
+
 def loaded_variables(task: Any) -> list[Mapping[str, Any]]:
     """Return the variables of all hosts that Ansible has loaded so far. `hostvars` would load and merge them again for each host."""
     manager = task.get_variable_manager()

@@ -17,6 +17,8 @@ from ansible.inventory.manager import IGNORED, InventoryManager
 from ansible.plugins.loader import inventory_loader
 from ansible.utils.path import unfrackpath
 
+from .ansible_internals import parsed_sources
+
 DEFAULT_SOURCE = "/etc/ansible/hosts"
 
 
@@ -27,7 +29,7 @@ class LoadedInventory:
         self.loader = manager._loader
         self.groups: Mapping[str, Any] = manager.groups
         self.hosts: Mapping[str, Any] = manager.hosts
-        self.parsed = frozenset(os.path.abspath(source) for source in manager._inventory.processed_sources if source)
+        self.parsed = frozenset(os.path.abspath(source) for source in parsed_sources(manager) if source)
         self.sources = [str(unfrackpath(source, follow=False)) for source in manager._sources if _is_path(source)]
 
     def files(self) -> Iterator[str]:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps our packed modules between runs, and tells each module what it may do with the bytecode on its host.
+"""Keeps our packed modules between runs, and decides what each module may do with the bytecode on its host.
 
 Ansible parses all source of a module to pack it, and keeps the pack for one run. No setting keeps it longer.
 A pack has only source: Ansible adds the options of a task afterwards.

@@ -7,6 +7,7 @@
 - name: Read the routes of the edge hosts
   meshwork.swarm._edge_host:
     step: "{{ __edge_step | default('routes') }}"
+    keep_error: true
   loop: "{{ groups.edge }}"
   loop_control:
     loop_var: __edge_host
@@ -14,8 +15,6 @@
   register: __edge_read
   ignore_unreachable: true
   any_errors_fatal: false
-  # the report names the host and its error
-  ignore_errors: true
 
 - name: Read the nodes, services and tasks for the routes
   meshwork.swarm.cluster_info:
@@ -36,6 +35,7 @@
   meshwork.swarm._edge_host:
     step: routes
     endpoints: "{{ __edge_idle.hosts[__edge_host] }}"
+    keep_error: true
   loop: "{{ __edge_idle.hosts | list }}"
   loop_control:
     loop_var: __edge_host
@@ -43,5 +43,3 @@
   register: __edge_probed
   ignore_unreachable: true
   any_errors_fatal: false
-  # the report names the host and its error
-  ignore_errors: true

@@ -13,6 +13,7 @@
 - name: Update the backends of HAProxy
   meshwork.swarm._edge_reload:
     update: "{{ __edge_updates.hosts[__edge_host] }}"
+    keep_error: true
   loop: "{{ __edge_updates.hosts | list }}"
   loop_control:
     loop_var: __edge_host
@@ -20,5 +21,3 @@
   register: __edge_written
   ignore_unreachable: true
   any_errors_fatal: false
-  # the report names the host and its error
-  ignore_errors: true

@@ -64,13 +64,15 @@ STEP = {"action": "update", "description": "update service web: image from 'a' t
 
 
 def test_module_runs_until_it_has_finished_and_returns_one_result(monkeypatch: pytest.MonkeyPatch) -> None:
-    first = unfinished(0, changed=True, steps=[STEP], diff=[{"before": 1}], services=["as planned"], warnings=["one"])
+    first = unfinished(
+        0, changed=True, steps=[STEP], diff=[{"before": {"web": {"replicas": 1}}}], services=["as planned"], warnings=["one"]
+    )
     last = {**DONE, "progress": {"lines": LINES[2]}, "ports": {"web": [30000]}, "warnings": ["one", "two"]}
     runs = Runs(monkeypatch, [first, unfinished(1), last])
     assert runs(swarm_progress=True) == {
         "changed": True,
         "steps": [STEP],
-        "diff": [{"before": 1}],
+        "diff": [{"before": {"web": {"replicas": 1}}}],
         "services": ["as they are"],
         "ports": {"web": [30000]},
         "warnings": ["one", "two"],

@@ -25,10 +25,10 @@ def own_address(node: Document) -> str:
 
 def stale_nodes(nodes: Sequence[Document], in_use: Collection[str] = ()) -> dict[str, str]:
     """Return the ID of each stale node with that of its successor. `in_use` are the IDs that hosts report as their own."""
-    ready = [node for node in nodes if node["state"] == "ready"]
+    ready = [node for node in nodes if node.get("state") == "ready"]
     stale = {}
     for node in nodes:
-        if node["state"] == "ready" or node["id"] in in_use:
+        if node.get("state") == "ready" or node["id"] in in_use:
             continue
         successor = _successor(node, ready)
         if successor:
@@ -44,7 +44,7 @@ def _successor(node: Document, ready: Sequence[Document]) -> str:
     same_source = {other["id"] for other in ready if other["address"] == node["address"]}
     matches = [same_source & same_hostname]
     # after an election, the state of a live node is unknown for some seconds
-    if node["state"] == "down":
+    if node.get("state") == "down":
         matches += [same_address, same_hostname]
     return next((str(min(ids)) for ids in matches if len(ids) == 1), "")
 

@@ -12,7 +12,6 @@ from typing import Any, NamedTuple
 
 from ..._base.core.plan import Plan, Problem
 from ..encryption.packet_path import Packet, Ruleset
-from ..limits import limit_of
 from ..rules.model import VRRP, Rule, parse_published, swarm_rules
 from ..rules.plan import Observed, current_published, join_words, last_options
 from .commands import TO_KEEP, allow_commands
@@ -87,7 +86,7 @@ def with_consequences(planned: Plan[Observed], remaining: Remaining | None, publ
 
 def _opened_limits(found: Observed, published: Collection[tuple[int, str]]) -> Iterator[str]:
     for limit in parse_published(current_published(found)):
-        is_published = any(limit_of([limit], port, protocol) for port, protocol in published)
+        is_published = any(limit.covers(port, protocol) for port, protocol in published)
         service = "its service" if is_published else "a service that publishes it"
         yield f"Port {limit.subject} opens: `absent` removes its limit, so any client can reach {service}."
 

@@ -114,6 +114,10 @@ class Published:
         """The port as users write it: "8080/tcp"."""
         return f"{range_text(self.ports)}/{self.protocol}"
 
+    def covers(self, port: int, protocol: str) -> bool:
+        """Return whether the limit applies to a port."""
+        return protocol == self.protocol and port in self.ports
+
     def shown(self) -> dict[str, Any]:
         """Return the limit as an entry of the option `published`."""
         sources = [source for family in FAMILIES for source in self.sources[family]]

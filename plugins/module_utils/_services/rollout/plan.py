@@ -322,7 +322,9 @@ def _update(
 ) -> Step:
     stale = found.stale.get(current.id)
     body = fill_in_ids(logins.labeled(spec), found.secrets, found.configs)
-    write = write_service(current.document, body, may_unpin=True, home=home)
+    # the document of a service that is only planned has neither
+    service = {**current.document, "ID": current.id, "Version": {"Index": current.version}}
+    write = write_service(service, body, may_unpin=True, home=home)
     call = as_port_change(write, current.document, stale is not None)
     tasks = found.desired_tasks.get(current.id, 0)
     impact = update_impact(() if is_forced else changes, current, tasks, logins, registry_for(item, current))

@@ -31,7 +31,8 @@ class Swarm:
 
     def get(self, path: str, query: Any = None) -> Any:
         if path != "/tasks":
-            return {"Version": {"Index": 1}, "Spec": self.specs[path.removeprefix("/services/")]}
+            name = path.removeprefix("/services/")
+            return {"ID": name, "Version": {"Index": 1}, "Spec": self.specs[name]}
         (name,) = query["filters"]["service"]
         if name not in self.looks:
             return [task("old", "running")]

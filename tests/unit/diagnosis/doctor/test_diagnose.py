@@ -551,6 +551,7 @@ def test_a_repair_has_no_values_that_could_be_options(hosts: Hosts) -> None:
 
 def test_every_finding_is_documented() -> None:
     code = "".join(path.read_text() for path in (CHECKOUT / "plugins/plugin_utils/_doctor").rglob("*.py"))
+    code += (CHECKOUT / "plugins/plugin_utils/_edge/answers.py").read_text()
     rows = re.findall(r"^\| (F[\d, F]+) \|", (CHECKOUT / "docs/diagnosis/findings.md").read_text(), re.MULTILINE)
     assert {each for row in rows for each in row.split(", ")} == set(re.findall(r'"(F\d+)"', code))
 
